@@ -91,13 +91,19 @@ messages:
 - id: kubernetes-some-content-namespace-finalizers-remaining
   says: 'Some content in the namespace has finalizers remaining'
   means: objects in the namespace wait for a controller that removes their finalizer
-  cure: 'See which finalizer the message names and start its controller, for Rook the operator. ceph.rook.io/disaster-protection guards the keys of the cluster: remove it only when the data is no longer needed.'
+  cure: 'See which finalizer the message names, and decide whether the data is still needed. If so, leave the finalizers alone and follow Rook''s guide for a deleted namespace: ceph.rook.io/disaster-protection guards the keys of the cluster.'
+  risky:
+    loses: finishing the deletion removes the PVCs, pools and keys in the namespace, so copy what is needed first
+    advice: If nothing is needed, start the controller of the finalizer, for Rook the operator. Remove a finalizer by hand only as a last resort.
   seen: 'Some content in the namespace has finalizers remaining: ceph.rook.io/disaster-protection in 2 resource instances'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/namespace/deletion/status_condition_utils.go
 - id: kubernetes-some-resources-remaining
   says: 'Some resources are remaining'
   means: objects in the namespace are not deleted because a controller still has to clean up after them
-  cure: 'Check the kinds in the message. Rook''s objects wait for the operator: let it run again and read why it refuses. Remove finalizers by hand only when the data of the cluster is no longer needed.'
+  cure: Check the kinds in the message, and decide whether their data is still needed. If so, leave the finalizers alone and follow Rook's guide for a deleted namespace. The status of Rook's objects says what they wait for.
+  risky:
+    loses: finishing the deletion removes the PVCs, pools and keys in the namespace, so copy what is needed first
+    advice: If nothing is needed, start the controller of the finalizer, for Rook the operator. Remove a finalizer by hand only as a last resort.
   seen: 'Some resources are remaining …'
   source: https://github.com/rook/rook/issues/12218
 - id: kubernetes-validatingadmissionpolicy
@@ -105,6 +111,6 @@ messages:
   means: the cluster policy {policy} forbids this object; the message that follows says why
   cure: 'Exclude the namespaces of Rook and CSI in the binding of {policy}, or change the field that it names at the source.'
   run:
-  - {changes: 'kubectl edit validatingadmissionpolicybinding <binding>', if: 'to exclude the namespaces in spec.matchResources'}
+  - {changes: 'kubectl edit validatingadmissionpolicybinding <binding>', if: 'to exclude the namespaces in spec.matchResources', hazard: loosen-security}
   seen: 'ValidatingAdmissionPolicy ''no-host-path'' with binding ''all'' denied request: host paths are not allowed'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/dispatcher.go

@@ -8,7 +8,7 @@ messages:
   means: 'the kubelet of this node has no serving certificate, as its request (CSR) was never approved, so logs, exec and metrics fail'
   cure: 'Approve the pending requests with "kubectl certificate approve", after checking the names in them. To handle this permanently, install an approver, or set serverTLSBootstrap: false in the configuration of the kubelet.'
   run:
-  - {changes: 'kubectl certificate approve <request>', if: 'for each pending request that really comes from your node'}
+  - {changes: 'kubectl certificate approve <request>', if: 'for each pending request that really comes from your node', hazard: loosen-security}
   seen:
   - 'Get "https://192.168.80.234:10250/containerLogs/rook-ceph/rook-ceph-mon-a/mon": remote error: tls: internal error'
   - 'Get "https://192.168.80.234:10250/containerLogs/kube-system/kube-proxy-l2f9s/kube-proxy": remote error: tls: internal error'
@@ -23,14 +23,17 @@ messages:
   cure: 'Set serverTLSBootstrap: true for the kubelets and approve their requests. For metrics-server alone --kubelet-insecure-tls also helps. For another server issue a certificate that has its address.'
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'for a kubelet, after setting serverTLSBootstrap to true'}
-  - {changes: 'kubectl certificate approve <request>', if: 'then, for the request of that node'}
+  - {changes: 'kubectl certificate approve <request>', if: 'then, for the request of that node', hazard: loosen-security}
   seen: 'x509: cannot validate certificate for 10.240.0.23 because it doesn''t contain any IP SANs'
   source: https://github.com/kelseyhightower/kubernetes-the-hard-way/issues/441
 - id: kubernetes-can-only-access-csinode-same-name-requesting
   says: 'can only access CSINode with the same name as the requesting node'
   lasts: true
   means: the kubelet runs under a different node name than its certificate says, usually because the host name of the node was changed
-  cure: Give the host its former name back, or set --hostname-override of the kubelet to the name that "kubectl get nodes" shows. Otherwise drain the node and rejoin it; the OSDs on it find their disks again under the new name only after the operator has run.
+  cure: Give the host its former name back, or set --hostname-override of the kubelet to the name that "kubectl get nodes" shows.
+  risky:
+    interrupts: monitors, OSDs and local volumes are bound to the name of their node and do not start under another, so rename one node at a time, while all PGs are active+clean
+    advice: If the new name must stay, drain the node and rejoin it. Its OSDs find their disks again only after the operator has run.
   run:
   - {disrupts: 'hostnamectl set-hostname <former name> && systemctl restart kubelet', on: '{node}', if: 'with the name that the certificate has'}
   - {reads: 'openssl x509 -noout -subject -in /var/lib/kubelet/pki/kubelet-client-current.pem', on: '{node}'}
@@ -56,7 +59,10 @@ messages:
   says: 'net/http: TLS handshake timeout'
   lasts: true
   means: the connection is made, but large packets get lost in transit, usually because the MTU of this node is larger or smaller than that of the others or of the network in between; a very busy server does the same
-  cure: Compare the MTU of the NICs of all nodes and set the same one everywhere. Test it with "ping -M do -s 1472 ADDRESS" (8972 for jumbo frames). With a tunnel or VPN underneath, the MTU of the pod network must be smaller by its header.
+  cure: Compare the MTU of the NICs of all nodes, and test the path with "ping -M do -s 1472 ADDRESS" (8972 for jumbo frames). It must be the same everywhere. With a tunnel or VPN underneath, the MTU of the pod network must be smaller by its header.
+  risky:
+    interrupts: a new MTU can reset the link, and one that the switches do not carry cuts the node off, so change one drained node at a time, with a console at hand
+    advice: Correct the MTU where it differs.
   run:
   - {reads: 'ip link | grep mtu', on: '{node}'}
   - {reads: 'ping -c 3 -M do -s 1472 <address>', on: '{node}', if: 'to test the way (8972 for jumbo frames)'}
@@ -132,8 +138,8 @@ messages:
   means: 'the caller does not trust the authority that signed the server''s certificate'
   cure: For a registry add its CA certificate to the trust store of every node and restart the container runtime. For a webhook or API service renew its caBundle, usually by restarting cert-manager or its operator.
   run:
-  - {disrupts: 'cp <ca file> /usr/local/share/ca-certificates/registry.crt && update-ca-certificates && systemctl restart containerd', on: '{node}', if: 'for a registry, on Debian or Ubuntu with containerd'}
-  - {disrupts: 'cp <ca file> /etc/pki/ca-trust/source/anchors/ && update-ca-trust && systemctl restart containerd', on: '{node}', if: 'the same on RHEL'}
+  - {disrupts: 'cp <ca file> /usr/local/share/ca-certificates/registry.crt && update-ca-certificates && systemctl restart containerd', on: '{node}', if: 'for a registry, on Debian or Ubuntu with containerd', hazard: loosen-security}
+  - {disrupts: 'cp <ca file> /etc/pki/ca-trust/source/anchors/ && update-ca-trust && systemctl restart containerd', on: '{node}', if: 'the same on RHEL', hazard: loosen-security}
   seen: 'Failed to pull image "registry.example.com/ceph:v19": tls: failed to verify certificate: x509: certificate signed by unknown authority'
   source: https://github.com/kubernetes/kubernetes/issues/93556
 - id: kubernetes-x509-certificate-valid

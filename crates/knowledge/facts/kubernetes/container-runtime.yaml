@@ -55,7 +55,7 @@ messages:
   says: 'cannot enter cgroupv2 "{path}" with domain controllers'
   lasts: true
   means: processes run in cgroup {path} itself, where only child cgroups are allowed, so containers cannot get limits below it
-  cure: 'That comes from kubelet and container runtime using different cgroup drivers, or from a node that is itself a container without a cgroup namespace. Set cgroupDriver: systemd for the kubelet and SystemdCgroup = true for containerd, then reboot the node.'
+  cure: 'That comes from kubelet and container runtime using different cgroup drivers, or from a node that is itself a container without a cgroup namespace. Drain the node, set cgroupDriver: systemd for the kubelet and SystemdCgroup = true for containerd, then reboot it.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'before the cgroup drivers are changed, while all PGs are active+clean'}
   - {reads: 'grep cgroupDriver /var/lib/kubelet/config.yaml; grep SystemdCgroup /etc/containerd/config.toml', on: '{node}'}
@@ -101,7 +101,7 @@ messages:
   cure: 'Remove hostUsers: false from the pod template. Or upgrade the nodes: it needs containerd 2.0 or CRI-O 1.25, runc 1.2 or crun 1.9, and Linux 6.3.'
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
   seen: 'Failed to create pod sandbox: can''t set `spec.hostUsers: false`, RuntimeClass handler "runc" does not support user namespaces'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/userns/userns_manager.go
 - id: kubernetes-cannot-setuid-unmapped-uid-user-namespace
@@ -206,7 +206,7 @@ messages:
   means: containerd is not running on the node, so the kubelet can neither start nor see pods there
   cure: 'Start it on {node} and read its last log lines if it exits again: usually a wrong line in /etc/containerd/config.toml after an upgrade, or a full disk. The Ceph containers keep running while it is down; do not reboot more than one node at a time.'
   run:
-  - {disrupts: 'systemctl restart containerd', on: '{node}'}
+  - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'if containerd is a service of its own, unlike on k3s and RKE2'}
   - {reads: 'journalctl -u containerd -n 50 --no-pager; df -h /var/lib/containerd', on: '{node}'}
   seen: 'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused"'
   source: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
@@ -283,7 +283,7 @@ messages:
   says: '/dev/null: permission denied'
   weak: true
   means: 'the container lost its access to devices for a moment: old versions of runc remove it while the kubelet changes the CPUs of the container (cpuManagerPolicy static)'
-  cure: 'Upgrade runc to 1.0.0 or later. Until then set cpuManagerPolicy: none in the configuration of the kubelet, or restart the pod.'
+  cure: Upgrade runc to 1.0.0 or later. Until then restart the pod.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'until runc is upgraded, if the pod does not recover'}
   - {reads: 'runc --version', on: '{node}'}
@@ -375,7 +375,7 @@ messages:
   cure: Install {handler} on the node and define it under crio.runtime.runtimes in /etc/crio/crio.conf.d, or remove runtimeClassName from the pod. Pods of Rook and of the CSI drivers need none.
   look: ['Object spec.runtimeClassName']
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"runtimeClassName":null}}}}''', if: 'if a workload of your own does without that runtime'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"runtimeClassName":null}}}}''', if: 'if a workload of your own does without that runtime', hazard: loosen-security}
   - {reads: 'crio status config | grep -A3 "crio.runtime.runtimes"', on: '{node}'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to find runtime handler kata from runtime list map[crun:0xc000 runc:0xc001]'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/oci/oci.go
@@ -407,7 +407,10 @@ messages:
 - id: kubernetes-failed-reserve-container-name
   says: 'failed to reserve container name'
   means: an earlier attempt to create this container still hangs in containerd, usually because the disk of the node is slow
-  cure: 'Restart containerd on the node if it does not clear on its own. Move OSDs off the system disk of the node: its load is the usual reason.'
+  cure: 'Restart containerd on the node if it does not clear on its own. Load on the system disk of the node is the usual reason: check whether an OSD shares it.'
+  risky:
+    loses: replacing a disk loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts its OSD, and never replace two at a time
+    advice: To move such an OSD, add one on another disk, then mark the old one out and remove it.
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'if it does not clear on its own'}
   seen: 'Error: failed to reserve container name "osd_rook-ceph-osd-0_rook-ceph_1_0": name is reserved for "2"'
@@ -449,7 +452,7 @@ messages:
   means: 'the pod runs in its own user namespace (hostUsers: false), for which the runc or crun of this node is too old'
   cure: 'Upgrade runc to 1.2 or crun to 1.9 or later on the node, or remove hostUsers: false from the pod template.'
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
   - {reads: 'runc --version; crun --version', on: '{node}'}
   seen: 'idmap mounts specified but OCI runtime does not support them. Perhaps the OCI runtime is too old'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/container_create_linux.go
@@ -554,7 +557,7 @@ messages:
 - id: kubernetes-pleg-last-seen-active
   says: 'pleg was last seen active'
   means: the container runtime of the node responds too slowly, so the kubelet reports the node as not ready
-  cure: Restart the container runtime of the node, or reboot the node if processes hang in state D. Load on its system disk and a hanging Ceph mount are the usual reasons.
+  cure: Restart the container runtime of the node. Load on its system disk and a hanging Ceph mount are the usual reasons. If processes still hang in state D while all PGs are active+clean, drain the node and reboot it.
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'with containerd'}
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'with CRI-O'}
@@ -724,7 +727,7 @@ messages:
   means: 'the pod requests its own user namespace (hostUsers: false), and the kernel of this node has user namespaces disabled'
   cure: 'Remove hostUsers: false from the pod, as the Rook and CSI pods need the host user namespace. For others raise user.max_user_namespaces on the node.'
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
   - {reads: 'sysctl user.max_user_namespaces', on: '{node}'}
   seen: 'runc create failed: user namespaces aren''t enabled in the kernel'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
@@ -735,7 +738,7 @@ messages:
   cure: 'Remove hostUsers: false from the pod template, or upgrade the nodes to containerd 2.0 or CRI-O 1.25 or later.'
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
   seen: 'Failed to create pod sandbox: user namespaces is not supported by the runtime'
   source: https://github.com/kubernetes/enhancements/blob/master/keps/sig-node/127-user-namespaces/README.md
 - id: kubernetes-writing-file-devices-allow-operation-not-permitted
@@ -751,7 +754,10 @@ messages:
   says: 'You have to remove that container to be able to reuse that name'
   lasts: true
   means: 'CRI-O on this node still keeps an old container of the same name, as after a crash'
-  cure: 'Remove the old container with crictl on the node; the message gives its id. If crictl does not know it, stop the kubelet and CRI-O, run "crio wipe -f" and start both again: containers and images are recreated, volumes and disks of Ceph are not touched.'
+  cure: Remove the old container with crictl on the node; the message gives its id.
+  risky:
+    interrupts: a wipe removes all containers and images of the node, including its monitors, OSDs and CSI node plugins, so drain it first, while all PGs are active+clean
+    advice: If crictl does not know the container, stop the kubelet and CRI-O, run "crio wipe -f" and start both again. Volumes and disks of Ceph are not touched.
   run:
   - {disrupts: 'crictl rm -f <id>', on: '{node}', if: 'with the id of the old container in the message'}
   seen: 'Error: error creating container storage: the container name "k8s_osd_rook-ceph-osd-0_rook-ceph_1_0" is already in use by 5d3f. You have to remove that container to be able to reuse that name: that name is already in use'

@@ -46,7 +46,10 @@ messages:
   says: 'the member has been permanently removed from the cluster'
   lasts: true
   means: 'this etcd member was removed from the cluster, but its node still starts it with the old data'
-  cure: Verify with etcdctl member list that the others have a quorum. Then rejoin the node (kubeadm reset and join, or your distribution's procedure), or move its old data directory aside and add it as a new member. Never do that while the quorum is lost.
+  cure: Verify with etcdctl member list that the others have a quorum, and save a snapshot of etcd from one of them. This node must then join etcd as a new member.
+  risky:
+    loses: kubeadm reset deletes the etcd data of this node and stops its pods, so drain it first, and never do it while the quorum is lost
+    advice: Move its old data directory aside and add it as a new member, or rejoin the node (kubeadm reset and join, or your distribution's procedure).
   look: ['Pods kube-system component=etcd']
   run:
   - {reads: 'etcdctl member list -w table', on: 'a sound control-plane node', if: 'with the certificates of etcd, to see the other members'}
@@ -58,7 +61,7 @@ messages:
   cure: 'Save a snapshot of etcd, then compact and defragment it and clear the alarm with "etcdctl alarm disarm". Raise --quota-backend-bytes if it fills again, and find what writes so many objects.'
   run:
   - {reads: 'etcdctl snapshot save etcd-backup.db', on: 'a control-plane node', if: 'first, with the endpoint and certificates of etcd'}
-  - {changes: 'etcdctl compact <revision>', on: 'a control-plane node', if: 'then, with the revision that etcdctl endpoint status -w json shows'}
+  - {changes: 'etcdctl compact <revision>', on: 'a control-plane node', if: 'then, with the revision that etcdctl endpoint status -w json shows', hazard: irreversible}
   - {disrupts: 'etcdctl defrag', on: 'a control-plane node', if: 'then, for one member after the other'}
   - {changes: 'etcdctl alarm disarm', on: 'a control-plane node', if: 'at last'}
   seen: 'etcdserver: mvcc: database space exceeded'
@@ -67,7 +70,10 @@ messages:
   says: 'Was the raft log corrupted, truncated, or lost?'
   lasts: true
   means: this etcd member lost what it had written last, because of a power loss or a disk that acknowledges writes too early
-  cure: If the other members have a quorum, remove this one, move its data directory aside and add it again; it then copies the data. If it was the only member, restore the last snapshot. The Ceph data is not touched.
+  cure: Check whether the other members have a quorum, and keep a copy of the data directory of this one. With a quorum it can copy the data from them as a new member.
+  risky:
+    loses: restoring a snapshot loses all newer objects, including PVs, keys and monitor addresses, so do it only if no healthy member is left
+    advice: If the others have a quorum, remove this member, move its data directory aside and add it again. If it was the only member, restore the last snapshot.
   look: ['Pods kube-system component=etcd']
   seen: 'panic: tocommit(1234) is out of range [lastIndex(1200)]. Was the raft log corrupted, truncated, or lost?'
   source: https://github.com/etcd-io/etcd

@@ -12,19 +12,25 @@ messages:
   says: 'cannot delete Pods that declare no controller (use --force to override)'
   lasts: true
   means: pods on this node were created by hand, and nothing would recreate them elsewhere after a drain
-  cure: Save the manifests of the pods that the message names, if you need them again, and drain with --force. PVCs that they use stay.
+  cure: Save the manifests of the pods that the message names, and ask their owners whether they may stop.
+  risky:
+    loses: nothing recreates these pods, and their emptyDir and ephemeral volumes are deleted with them, so copy what is needed first
+    advice: Then drain with --force. Other PVCs that they use stay.
   run:
   - {reads: 'kubectl -n <namespace> get pod <pod> -o yaml > <pod>.yaml', if: 'for each pod that is needed again'}
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --force', if: 'then'}
+  - {destroys: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data --force', if: 'then'}
   seen: 'error: unable to drain node "worker-1" due to error: cannot delete Pods that declare no controller (use --force to override): default/debug, continuing command...'
   source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/drain/filters.go
 - id: kubernetes-cannot-delete-pods-local-storage-use-emptydir
   says: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)'
   lasts: true
   means: pods on this node use an emptyDir volume, whose content is deleted with the pod, and "kubectl drain" asks before that
-  cure: 'Add --delete-emptydir-data. For Rook and CSI pods that is safe: the Ceph data is on disks, PVCs and under /var/lib/rook. Look first at the other pods that the message names.'
+  cure: 'Check whether the pods that the message names need what is in their emptyDir. Rook and CSI pods do not: the Ceph data is on disks, PVCs and under /var/lib/rook.'
+  risky:
+    loses: the emptyDir volumes of all evicted pods are deleted, so copy what is needed first
+    advice: Then add --delete-emptydir-data.
   run:
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if no pod needs what is in its emptyDir'}
+  - {destroys: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if no pod needs what is in its emptyDir'}
   seen: 'error: unable to drain node "worker-1" due to error: cannot delete Pods with local storage (use --delete-emptydir-data to override): rook-ceph/rook-ceph-mgr-a-5d8f9c7b6-x2x4z, continuing command...'
   source: https://github.com/kubernetes/kubectl/blob/v0.37.3/pkg/drain/filters.go
 - id: kubernetes-drain-node-delete-manager-checkpoint-file
@@ -72,7 +78,7 @@ messages:
   means: two PodDisruptionBudgets cover this pod, and Kubernetes then never evicts it
   cure: Delete the one that you created yourself or that another tool created. For Ceph daemons keep those of Rook (rook-ceph-mon-pdb, rook-ceph-osd and others), which follow the health of Ceph.
   run:
-  - {changes: 'kubectl -n {object_ns} delete poddisruptionbudget <name>', if: 'only the one that is not of Rook'}
+  - {changes: 'kubectl -n {object_ns} delete poddisruptionbudget <name>', if: 'only the one that is not of Rook', hazard: lower-redundancy}
   seen: 'error when evicting pods/"app-0" -n "default": This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
   source: https://github.com/kubernetes-sigs/karpenter/blob/main/pkg/controllers/node/termination/terminator/eviction.go
 - id: kubernetes-usage-emptydir-volume-exceeds-limit

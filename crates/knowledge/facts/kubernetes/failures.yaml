@@ -15,8 +15,8 @@ failures:
   means: no security context constraint admits it
   cure: apply the SCCs of Rook's operator-openshift.yaml, and check which ServiceAccounts they name
   run:
-  - {changes: 'kubectl apply -f <file>', if: 'with only the SecurityContextConstraints of operator-openshift.yaml in the file'}
-  - {changes: 'kubectl edit scc rook-ceph rook-ceph-csi', if: 'if their users lack the ServiceAccount of the pod'}
+  - {changes: 'kubectl apply -f <file>', if: 'with only the SecurityContextConstraints of operator-openshift.yaml in the file', hazard: loosen-security}
+  - {changes: 'kubectl edit scc rook-ceph rook-ceph-csi', if: 'if their users lack the ServiceAccount of the pod', hazard: loosen-security}
   seen: 'pods "rook-ceph-mon-a-1" is forbidden: unable to validate against any security context constraint: [provider "restricted-v2": Forbidden: not usable by user or serviceaccount]'
   source: https://github.com/rook/rook/issues/3541
 - id: kubernetes-pod-creation-exceeded-quota
@@ -35,7 +35,7 @@ failures:
   cure: bring the backend back; if it is gone permanently, save and delete the webhook's configuration
   run:
   - {reads: 'kubectl get <kind of the configuration> <name> -o yaml > webhook.yaml', if: 'if the backend is gone for good, to save its configuration'}
-  - {changes: 'kubectl delete -f webhook.yaml', if: 'then'}
+  - {changes: 'kubectl delete -f webhook.yaml', if: 'then', hazard: loosen-security}
   seen: 'Error creating: Internal error occurred: failed calling webhook "pods.net.example.org": failed to call webhook'
   source: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/
 - id: kubernetes-pod-creation-denied-request
@@ -51,8 +51,8 @@ failures:
   means: its ServiceAccount does not exist
   cure: 'create it: with common.yaml of the installed Rook version, for CSI with csi-operator.yaml (Rook 1.18 and later) or the chart ceph-csi-drivers (1.20 and later)'
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'for CSI from Rook 1.18, likewise'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'for CSI from Rook 1.18, likewise', hazard: loosen-security}
   seen: 'Error creating: pods "rook-ceph-detect-version-" is forbidden: error looking up service account rook-ceph-mirror/rook-ceph-cmd-reporter: serviceaccount "rook-ceph-cmd-reporter" not found'
   source: https://github.com/rook/rook/issues/7226
 - id: kubernetes-pod-creation-priority-class
@@ -88,7 +88,7 @@ failures:
   means: its node still has the taint out-of-service
   cure: remove the taint out-of-service once the node is healthy again
   run:
-  - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready'}
+  - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready', hazard: unfence}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-placement-node-kubernetes-network-unavailable
@@ -267,7 +267,7 @@ failures:
   means: open files
   cure: raise the limit LimitNOFILE of the container runtime on the host, then delete the pods that failed
   run:
-  - {disrupts: 'sudo mkdir -p /etc/systemd/system/containerd.service.d && sudo sh -c ''printf "[Service]\nLimitNOFILE=1048576\n" > /etc/systemd/system/containerd.service.d/limits.conf'' && sudo systemctl daemon-reload && sudo systemctl restart containerd', on: '{node}'}
+  - {disrupts: 'sudo mkdir -p /etc/systemd/system/containerd.service.d && sudo sh -c ''printf "[Service]\nLimitNOFILE=1048576\n" > /etc/systemd/system/containerd.service.d/limits.conf'' && sudo systemctl daemon-reload && sudo systemctl restart containerd', on: '{node}', if: 'if the node runs containerd as a service of its own'}
   seen: 'bdev(0x555568325400 /var/lib/ceph/osd/ceph-1/block) open open got: (24) Too many open files'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/blk/kernel/KernelDevice.cc
 - id: kubernetes-host-limit-threads

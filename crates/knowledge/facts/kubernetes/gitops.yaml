@@ -12,7 +12,7 @@ messages:
   means: 'the application belongs to the Argo CD project {project}, which does not exist'
   cure: 'Create AppProject {project} in the namespace of Argo CD, or set spec.project of the Application to default.'
   run:
-  - {changes: 'kubectl -n <namespace> patch applications.argoproj.io <application> --type merge -p ''{"spec":{"project":"default"}}''', if: 'to move it to the default project'}
+  - {changes: 'kubectl -n <namespace> patch applications.argoproj.io <application> --type merge -p ''{"spec":{"project":"default"}}''', if: 'to move it to the default project', hazard: loosen-security}
   seen: 'InvalidSpecError: Application referencing project storage which does not exist'
   source: https://github.com/argoproj/argo-cd/blob/0017d06856f067f1072c0a7dba931340ddc6fc38/util/argo/argo.go
 - id: kubernetes-building-typed-value-field-not-declared-schema
@@ -28,7 +28,7 @@ messages:
   means: Argo CD may manage only namespaced objects here, and {kind} {name} is cluster-scoped
   cure: 'Rook cannot be installed without such objects. Set clusterResources to true in the Secret of the cluster in Argo CD, or let an administrator apply crds.yaml, common.yaml and the StorageClasses.'
   run:
-  - {changes: 'kubectl -n <namespace of Argo CD> patch secret <secret of the cluster> --type merge -p ''{"stringData":{"clusterResources":"true"}}''', if: 'if Argo CD may manage the whole cluster'}
+  - {changes: 'kubectl -n <namespace of Argo CD> patch secret <secret of the cluster> --type merge -p ''{"stringData":{"clusterResources":"true"}}''', if: 'if Argo CD may manage the whole cluster', hazard: loosen-security}
   seen: 'cluster level CustomResourceDefinition "cephclusters.ceph.rook.io" can not be managed when in namespaced mode'
   source: https://github.com/argoproj/argo-cd/blob/00f25e40a74e1706eb9fc3674d3c5dd160c0328b/gitops-engine/pkg/cache/cluster.go
 - id: kubernetes-cross-namespace-references-not-allowed-cannot-access
@@ -58,7 +58,7 @@ messages:
   means: 'the Argo CD project {project} does not allow the cluster or namespace of this application'
   cure: 'Add the server and the namespace of the message to spec.destinations of AppProject {project}, or move the Application to a project that has them.'
   run:
-  - {changes: 'kubectl -n <namespace> edit appproject {project}', if: 'in the namespace of Argo CD'}
+  - {changes: 'kubectl -n <namespace> edit appproject {project}', if: 'in the namespace of Argo CD', hazard: loosen-security}
   seen: 'InvalidSpecError: application destination server ''https://kubernetes.default.svc'' and namespace ''rook-ceph'' do not match any of the allowed destinations in project ''apps'''
   source: https://github.com/argoproj/argo-cd/blob/0017d06856f067f1072c0a7dba931340ddc6fc38/util/argo/argo.go
 - id: kubernetes-exceeded-maximum-retries-cannot-remediate-failed
@@ -111,16 +111,19 @@ messages:
   means: the chart depends on charts from {repos}, which the Argo CD project {project} does not allow
   cure: Add {repos} to sourceRepos of AppProject {project}. The operator chart of Rook pulls one from https://ceph.github.io/ceph-csi-operator when it is built from Git; the published chart includes it.
   run:
-  - {changes: 'kubectl -n <namespace> edit appproject {project}', if: 'in the namespace of Argo CD'}
+  - {changes: 'kubectl -n <namespace> edit appproject {project}', if: 'in the namespace of Argo CD', hazard: loosen-security}
   seen: 'helm repos https://ceph.github.io/ceph-csi-operator are not permitted in project ''storage'''
   source: https://github.com/argoproj/argo-cd/blob/0001e1f327ec9d8085c1361ec769d48ea66b244e/reposerver/repository/repository.go
 - id: kubernetes-kustomization-path-not-found
   says: 'kustomization path not found'
   lasts: true
   means: the directory that spec.path of the Flux Kustomization specifies is not in the repository
-  cure: Correct spec.path (it is relative to the root of the repository), or the branch of the GitRepository. Nothing is deleted meanwhile.
+  cure: Find the directory and branch that hold these manifests now, and check with "flux diff kustomization" that none is missing there. Nothing is deleted meanwhile.
+  risky:
+    loses: 'with prune: true, Flux deletes every object that the new directory lacks, including PVCs and pools, so disable prune first'
+    advice: Correct spec.path (it is relative to the root of the repository), or the branch of the GitRepository.
   run:
-  - {changes: 'kubectl -n <namespace> edit kustomizations.kustomize.toolkit.fluxcd.io <name>', if: 'to correct spec.path, unless Git holds this Kustomization, too'}
+  - {changes: 'kubectl -n <namespace> edit kustomizations.kustomize.toolkit.fluxcd.io <name>', if: 'if the new directory has all objects or prune is off, to correct spec.path, unless Git holds this Kustomization, too'}
   seen: 'kustomization path not found: stat /tmp/kustomization-1834/clusters/prod/storage: no such file or directory'
   source: https://github.com/fluxcd/kustomize-controller/blob/v1.9.4/internal/controller/kustomization_controller.go
 - id: kubernetes-mapping-key-already-defined-line
@@ -146,7 +149,7 @@ messages:
   means: Argo CD was configured to manage certain namespaces of this cluster only, and {namespace} is not one of them
   cure: 'Add {namespace} to the namespaces in the Secret of the cluster in Argo CD, or empty that list to let it manage all. {kind} {name} is left as it is until then.'
   run:
-  - {changes: 'argocd cluster set <cluster> --namespace <namespaces so far> --namespace {namespace}', if: 'with all namespaces that it shall manage'}
+  - {changes: 'argocd cluster set <cluster> --namespace <namespaces so far> --namespace {namespace}', if: 'with all namespaces that it shall manage', hazard: loosen-security}
   seen: 'ComparisonError: failed to get cluster info: namespace "rook-ceph" for CephCluster "rook-ceph" is not managed'
   source: https://github.com/argoproj/argo-cd/blob/00f25e40a74e1706eb9fc3674d3c5dd160c0328b/gitops-engine/pkg/cache/cluster.go
 - id: kubernetes-namespaces-not-found
@@ -173,7 +176,7 @@ messages:
   means: Argo CD is set to impersonate a service account here, and the project names none for namespace {namespace} on {server}
   cure: Add server, namespace and a service account to destinationServiceAccounts of the AppProject. For Rook this account needs permission to create CRDs, ClusterRoles and StorageClasses.
   run:
-  - {changes: 'kubectl -n <namespace of Argo CD> edit appproject <project>', if: 'to add an entry to destinationServiceAccounts'}
+  - {changes: 'kubectl -n <namespace of Argo CD> edit appproject <project>', if: 'to add an entry to destinationServiceAccounts', hazard: loosen-security}
   seen: 'no matching service account found for destination server https://kubernetes.default.svc and namespace rook-ceph'
   source: https://github.com/argoproj/argo-cd/blob/master/controller/sync.go
 - id: kubernetes-not-permitted-project
@@ -184,7 +187,7 @@ messages:
   means: 'the Argo CD project {project} does not allow this kind of object, namespace or repository'
   cure: 'Add what the message names to AppProject {project}: clusterResourceWhitelist for objects without a namespace (StorageClass, CRD, ClusterRole), destinations for namespaces, sourceRepos for repositories.'
   run:
-  - {changes: 'kubectl -n <namespace> edit appproject {project}', if: 'in the namespace of Argo CD'}
+  - {changes: 'kubectl -n <namespace> edit appproject {project}', if: 'in the namespace of Argo CD', hazard: loosen-security}
   seen:
   - 'resource storage.k8s.io:StorageClass is not permitted in project storage'
   - 'application repo https://charts.rook.io/release is not permitted in project ''storage'''
@@ -204,7 +207,10 @@ messages:
   says: 'is part of applications {first} and {second}'
   lasts: true
   means: two Argo CD applications, {first} and {second}, contain the same object and overwrite each other
-  cure: Remove the object from one of the two. Disable prune for both before that, so that the object is not deleted in between.
+  cure: Disable prune for both applications, and decide which of them keeps the object.
+  risky:
+    loses: an application that prunes deletes the object, and a PVC or pool its data with it, so keep prune off until only the other one tracks it
+    advice: Then remove the object from the other application.
   run:
   - {changes: 'argocd app set <application> --auto-prune=false', if: 'before the object is removed from one, for each of the two'}
   seen: 'SharedResourceWarning: StorageClass/rook-ceph-block is part of applications argocd/rook and argocd/cluster-base'

@@ -3,9 +3,12 @@ messages:
   says: 'another operation (install/upgrade/rollback) is in progress'
   lasts: true
   means: an earlier Helm run of this release was interrupted, and its state still says that it is in progress
-  cure: Make sure that nobody is running Helm for this release now. Then roll back to the last good revision with "helm rollback", or delete only the newest Secret sh.helm.release.v1 with status pending. Never uninstall the Rook charts for that.
+  cure: Make sure that nobody is running Helm for this release now. Then save and delete only the newest Secret sh.helm.release.v1 with status pending, and repeat the upgrade. Never uninstall the Rook charts for that.
+  risky:
+    loses: a rollback deletes the objects that the older revision lacks, such as pools, and can downgrade Rook or Ceph, so compare both with "helm get manifest" first
+    advice: Alternatively, roll back to the last good revision with "helm rollback".
   run:
-  - {disrupts: 'helm -n <namespace> rollback <release> <last good revision>', if: 'if nobody runs Helm for it now'}
+  - {destroys: 'helm -n <namespace> rollback <release> <last good revision>', if: 'if nobody runs Helm for it now, and that revision has the same pools, stores and versions'}
   - {reads: 'helm list -A --pending'}
   seen: 'Helm upgrade failed for release rook-ceph/rook-ceph with chart rook-ceph@v1.18.2: another operation (install/upgrade/rollback) is in progress'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/action.go
@@ -67,9 +70,12 @@ messages:
   says: 'corrupted release record. You must manually delete the resources'
   lasts: true
   means: 'what Helm has stored of this release can no longer be read, so Helm does not know what belongs to it'
-  cure: 'Nothing was deleted. Roll the release back to an earlier revision if there is one, and uninstall then. If you delete by hand, leave CRDs and objects of ceph.rook.io alone while the data is needed.'
+  cure: Nothing was deleted. Check with "helm history" whether there is an earlier revision, and what it contains. Leave CRDs, PVCs and objects of ceph.rook.io alone while the data is needed.
+  risky:
+    loses: uninstalling deletes the objects of the release, for Rook the CephCluster and its pools, so copy their data first
+    advice: To remove the release, roll it back to the earlier revision and then uninstall it.
   run:
-  - {disrupts: 'helm -n <namespace> rollback <release> <revision>', if: 'if there is an earlier revision'}
+  - {disrupts: 'helm -n <namespace> rollback <release> <revision>', if: 'if the release is to be removed, and there is an earlier revision', hazard: downgrade}
   - {reads: 'helm -n <namespace> history <release>', if: 'to list the revisions'}
   seen: 'Error: uninstallation completed with 1 error(s): corrupted release record. You must manually delete the resources: YAML parse error'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/uninstall.go
@@ -140,9 +146,12 @@ messages:
   says: 'a name that is still in use'
   lasts: true
   means: 'a Helm release of this name already exists in the namespace, perhaps a failed one or one that was uninstalled with its history kept'
-  cure: 'See "helm list -a": upgrade that release instead of installing it. If it is a failed first attempt that created nothing of value, uninstall it and install again; never uninstall the chart rook-ceph-cluster while it holds data.'
+  cure: 'See "helm list -a": upgrade that release instead of installing it, with its version and all its values ("helm get values"). If it belongs to something else, choose another name.'
+  risky:
+    loses: uninstalling deletes the objects of the release, for Rook the CephCluster and its pools, so copy their data first
+    advice: Only if it is a failed first attempt that holds no data, uninstall it and install again.
   run:
-  - {disrupts: 'helm -n <namespace> upgrade <release> <chart> -f <values>', if: 'for the release that exists'}
+  - {disrupts: 'helm -n <namespace> upgrade <release> <chart> --version <version> -f <values>', if: 'for the release that exists, with its version and all its values'}
   seen: 'Error: INSTALLATION FAILED: cannot re-use a name that is still in use'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/install.go
 - id: kubernetes-namespace-exists-cannot-imported-into-current
@@ -181,7 +190,7 @@ messages:
   means: 'the first installation of this Helm release failed, so there is nothing that Helm could upgrade'
   cure: Fix what made the installation fail ("helm history"), then run "helm upgrade --install". If it still refuses, delete the Secrets sh.helm.release.v1 of this release; the objects in the cluster stay.
   run:
-  - {disrupts: 'helm -n <namespace> upgrade --install <release> <chart> -f <values>', if: 'after the repair'}
+  - {disrupts: 'helm -n <namespace> upgrade --install <release> <chart> --version <version> -f <values>', if: 'after the repair'}
   - {reads: 'helm list -A --failed'}
   seen: 'UPGRADE FAILED: "rook-ceph" has no deployed releases'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/storage/driver/driver.go
@@ -237,7 +246,10 @@ messages:
   says: 'uninstall: Release not loaded: {release}: release: not found'
   lasts: true
   means: 'Helm knows no release {release} in this namespace'
-  cure: 'Look in all namespaces and specify the right one with --namespace. Before you uninstall Rook charts, read Rook''s teardown page: the order decides whether data and nodes are left clean.'
+  cure: Look for the release in all namespaces, and check what it contains ("helm get manifest").
+  risky:
+    loses: uninstalling deletes the objects of the release, for Rook the CephCluster and its pools, so copy their data first
+    advice: To uninstall it, specify its namespace with --namespace. For Rook charts follow the order of Rook's teardown page.
   run:
   - {reads: 'helm list -A -a'}
   seen: 'Error: uninstall: Release not loaded: rook-ceph: release: not found'
@@ -246,7 +258,10 @@ messages:
   says: 'has been uninstalled due to {flag} being set'
   weak: true
   means: 'the installation by Helm was not ready in time or failed, and --{flag} removed it again'
-  cure: 'Emptying /var/lib/rook destroys the mon stores of any cluster that used it. Install the Rook charts without --{flag} and --wait, since Ceph needs longer than Helm waits. First check whether a CephCluster is left that is being deleted: it must be gone, and /var/lib/rook of the nodes empty, before a new cluster is created.'
+  cure: First check whether a CephCluster is left that is being deleted, and whether /var/lib/rook of the nodes belongs to a cluster that is still needed. Install the Rook charts without --{flag} and --wait, since Ceph needs longer than Helm waits.
+  risky:
+    loses: emptying /var/lib/rook destroys the mon stores of any cluster that used it, so keep a copy
+    advice: Before a new cluster is created, the old CephCluster must be gone and /var/lib/rook of the nodes empty.
   seen: 'INSTALLATION FAILED: release rook-ceph-cluster failed, and has been uninstalled due to atomic being set: context deadline exceeded'
   source: https://github.com/helm/helm/blob/v3.19.5/pkg/action/install.go
 - id: kubernetes-updates-statefulset-spec-fields-other

@@ -59,7 +59,10 @@ messages:
   says: 'io.containerd.snapshotter.v1.overlayfs/snapshots/{path}: no such file or directory'
   lasts: true
   means: containerd of the node lists a layer of the image whose files are gone, after a crash or a manual cleanup
-  cure: 'Remove the image on {node} with crictl rmi, then delete the pod: the image is pulled again. If many images are affected, drain the node and empty the containerd directory while containerd is stopped. Nothing under /var/lib/rook is affected.'
+  cure: 'Remove the image on {node} with crictl rmi, then delete the pod: the image is pulled again.'
+  risky:
+    loses: images that were loaded by hand are lost, so export them first
+    advice: If many images are affected, drain the node and empty /var/lib/containerd while kubelet and containerd are stopped. Never touch /var/lib/rook.
   look: ['Object spec.containers.*.image']
   run:
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'with the image of the container'}
@@ -89,7 +92,7 @@ messages:
   says: 'error creating pod sandbox with name "{name}": layer not known'
   lasts: true
   means: 'the image store of CRI-O on this node was damaged, as by a power loss'
-  cure: Drain the node, stop kubelet and crio, and delete the directory /var/lib/containers/storage/overlay-images only; then reboot. CRI-O pulls the images again. Leave /var/lib/rook and the disks of OSDs alone.
+  cure: Drain the node, stop kubelet and crio, and move only the directory /var/lib/containers/storage/overlay-images aside; then reboot. CRI-O pulls the images again. Leave /var/lib/rook and the disks of OSDs alone.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
   - {disrupts: 'systemctl stop kubelet crio && mv /var/lib/containers/storage/overlay-images /var/lib/containers/storage/overlay-images.damaged && systemctl reboot', on: '{node}', if: 'after that'}
@@ -100,7 +103,10 @@ messages:
   says: 'creating read-write layer with ID'
   lasts: true
   means: 'the store of CRI-O on this node lacks a part of an image, as after a power loss or a change of its storage driver'
-  cure: 'Drain the node, stop kubelet and crio and reboot. If it persists, run "crio wipe -f" before crio and kubelet start: it deletes images and dead containers only, and they are pulled again. Leave /var/lib/rook and the disks of OSDs alone.'
+  cure: Drain the node, stop kubelet and crio and reboot.
+  risky:
+    loses: images that were loaded by hand are lost, so export them first
+    advice: 'If it persists, run "crio wipe -f" before crio and kubelet start: it deletes images and containers only. Leave /var/lib/rook and the disks of OSDs alone.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'while all PGs are active+clean'}
   - {disrupts: 'systemctl stop kubelet crio && systemctl reboot', on: '{node}', if: 'after that'}
@@ -111,11 +117,11 @@ messages:
   says: 'Data on the volume is lost!'
   lasts: true
   means: the PersistentVolume of this PVC was deleted; Kubernetes reports the data as lost, but the image is often still in Ceph
-  cure: 'Delete nothing more. Look for the image or subvolume in Ceph, then recreate the PersistentVolume with the same name, volumeHandle and attributes from a backup, with persistentVolumeReclaimPolicy: Retain, and delete and recreate the PVC with the same volumeName.'
+  cure: 'Delete nothing more, and keep the PVC. Look for the image or subvolume in Ceph, then recreate the PersistentVolume with the same name, volumeHandle and attributes from a backup, with persistentVolumeReclaimPolicy: Retain and the uid of this PVC in claimRef. The PVC then binds again.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls <pool>', if: 'to find the image of an RBD volume'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls <file system> csi', if: 'to find the subvolume of a CephFS volume'}
-  - {changes: 'kubectl create -f <file>', if: 'with the PersistentVolume from a backup, with policy Retain and without the uid in claimRef'}
+  - {changes: 'kubectl create -f <file>', if: 'with the PersistentVolume from a backup, with policy Retain and the uid of this PVC in claimRef'}
   seen: 'Bound claim has lost its PersistentVolume. Data on the volume is lost!'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-denied-requested-access-resource
@@ -152,7 +158,10 @@ messages:
   says: 'does not support d_type. If the backing filesystem is xfs, please reformat with ftype=1'
   lasts: true
   means: 'the disk with the container images was formatted in an old way (XFS with ftype=0), on which containers cannot run'
-  cure: Drain the node, stop kubelet and containerd, and give /var/lib/containerd a new file system created with "mkfs.xfs -n ftype=1" or ext4; the images are pulled again. Do not format the disk that holds /var/lib/rook or OSDs.
+  cure: /var/lib/containerd needs XFS with ftype=1, or ext4. Check what else is on its disk, often the system and /var/lib/rook, and find an empty disk or partition for it.
+  risky:
+    loses: formatting erases the device, so never use one that holds the system, /var/lib/rook or an OSD
+    advice: Drain the node, stop kubelet and containerd, format the empty device with "mkfs.xfs -n ftype=1" and mount it there. The images are pulled again.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'before the file system is replaced, while all PGs are active+clean'}
   - {reads: 'xfs_info /var/lib/containerd | grep ftype', on: '{node}'}
@@ -165,7 +174,7 @@ messages:
   cure: 'Remove hostUsers: false from the pod template. Or upgrade the node to Linux 5.19 or later with the overlayfs snapshotter; slow_chown = true works everywhere, but copies each image.'
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
   seen: 'Failed to create pod sandbox: snapshotter "overlayfs" doesn''t support idmap mounts on this host, configure `slow_chown` to allow a slower and expensive fallback'
   source: https://github.com/containerd/containerd/blob/v2.3.4/client/snapshotter_opts_unix.go
 - id: kubernetes-error-creating-overlay-mount-merged-invalid-argument
@@ -237,10 +246,13 @@ messages:
   says: 'failed to allocate IP {ip}: provided IP is already allocated'
   lasts: true
   means: a service requests the fixed address {ip}, which another service has
-  cure: 'Find the other service and delete or move it, if this is the service of a monitor: monitors are known by their address. For other services remove clusterIP from the manifest.'
+  cure: 'Remove clusterIP from the manifest, unless this is the service of a monitor: monitors are known by their address. In that case find the other service that has it, and who uses it.'
+  risky:
+    interrupts: clients of the other service lose their connections when its address changes, so never do this to another monitor or the cluster DNS
+    advice: To free the address for a monitor, save the other service and recreate it without clusterIP and clusterIPs.
   run:
   - {reads: 'kubectl -n <namespace> get service <other service> -o yaml > service.yaml', if: 'if a monitor needs the address, to save the other service'}
-  - {changes: 'kubectl replace --force -f service.yaml', if: 'then, with clusterIP and clusterIPs taken out of the file'}
+  - {disrupts: 'kubectl replace --force -f service.yaml', if: 'then, with clusterIP and clusterIPs taken out of the file', hazard: stop-io}
   seen: 'Service "web" is invalid: spec.clusterIPs: Invalid value: []string{"10.43.0.10"}: failed to allocate IP 10.43.0.10: provided IP is already allocated'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/service/ipallocator/interfaces.go
 - id: kubernetes-failed-fetch-anonymous-token-401-unauthorized
@@ -284,7 +296,10 @@ messages:
   says: 'failed to get reader from content store'
   lasts: true
   means: the store of containerd on this node has lost a part of the image, usually after a power loss
-  cure: 'Delete the image on the node ("crictl rmi"), restart containerd and let it be pulled again. If that does not help, drain the node, stop kubelet and containerd, and clean /var/lib/containerd; never touch /var/lib/rook.'
+  cure: Delete the image on the node ("crictl rmi"), restart containerd and let it be pulled again.
+  risky:
+    loses: images that were loaded by hand are lost, so export them first
+    advice: If that does not help, drain the node and empty /var/lib/containerd while kubelet and containerd are stopped. Never touch /var/lib/rook.
   run:
   - {disrupts: 'crictl rmi <image> && systemctl restart containerd', on: '{node}', if: 'with the image of the message'}
   seen: 'failed to extract layer sha256:7da916cc: failed to get reader from content store: blob sha256:9e2fb2be expected at /var/lib/containerd/io.containerd.content.v1.content/blobs/sha256/9e2fb2be: blob not found: not found'
@@ -320,7 +335,7 @@ messages:
   cure: 'Correct name and tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. With a mirror copy the image there first.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook', hazard: downgrade}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.33": failed to resolve reference "quay.io/ceph/ceph:v19.2.33": quay.io/ceph/ceph:v19.2.33: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/client/pull.go
 - id: kubernetes-failed-size-validation
@@ -333,9 +348,9 @@ messages:
 - id: kubernetes-fatal-glibc-error-cpu-does-not-support
   says: 'Fatal glibc error: CPU does not support {level}'
   means: the CPU of this node lacks the instructions {level} that the image is built for, usually because the virtual machine exposes an emulated CPU
-  cure: 'Set the CPU type of the virtual machine to host (or x86-64-v2-AES; libvirt: host-passthrough), then power it off and on; a reboot from inside is not enough. On old hardware without {level} keep these pods off the node, or stay with images of an older base.'
+  cure: 'Set the CPU type of the virtual machine to host (or x86-64-v2-AES; libvirt: host-passthrough), then drain the node and power it off and on; a reboot from inside is not enough. On old hardware without {level} keep these pods off the node, or stay with images of an older base.'
   run:
-  - {changes: 'qm set <vm id> --cpu host', on: 'the Proxmox host', if: 'on Proxmox, then power the machine off and on'}
+  - {changes: 'qm set <vm id> --cpu host', on: 'the Proxmox host', if: 'on Proxmox, then drain the node and power it off and on'}
   seen: 'Fatal glibc error: CPU does not support x86-64-v2'
   source: https://github.com/kubevirt/containerized-data-importer/issues/2652
 - id: kubernetes-find-user-no-matching-entries-passwd-file
@@ -387,7 +402,7 @@ messages:
   cure: 'Correct the tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. Ceph tags look like v19.2.3, Rook tags like v1.18.2.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook', hazard: downgrade}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.33": reading manifest v19.2.33 in quay.io/ceph/ceph: manifest unknown'
   source: https://github.com/docker/distribution/blob/v2.8.3/registry/api/errcode/register.go
 - id: kubernetes-media-type-no-longer-supported-containerd
@@ -475,7 +490,10 @@ messages:
   says: 'no volume plugin matched'
   lasts: true
   means: 'Kubernetes no longer supports this kind of volume: the in-tree drivers for RBD and CephFS were removed in version 1.31, and FlexVolumes of Rook before'
-  cure: 'The data is still in Ceph. Create a new PersistentVolume of the CSI driver for the same image or path (staticVolume: "true"), with persistentVolumeReclaimPolicy: Retain, and a PVC for it. The tool persistent-volume-migrator of Ceph does it for many.'
+  cure: The data is still in Ceph. Set the reclaim policy of the old PersistentVolume to Retain, and stop the pods that use it. The image or path then needs a PersistentVolume of the CSI driver.
+  risky:
+    loses: an image that is mounted through both volumes gets corrupted, so check that no node still maps it, and take a snapshot
+    advice: 'Create that PersistentVolume (staticVolume: "true") with persistentVolumeReclaimPolicy: Retain, and a PVC for it. The tool persistent-volume-migrator of Ceph does it for many.'
   seen: 'failed to get Plugin from volumeSpec for volume "pv-old" err=no volume plugin matched'
   source: https://github.com/kubernetes/kubernetes/pull/124546
 - id: kubernetes-node-low-resource-ephemeral-storage
@@ -593,7 +611,7 @@ messages:
   means: the image policy of this node (policy.json) forbids {image}
   cure: 'Allow its registry in /etc/containers/policy.json on all nodes; on OpenShift in allowedRegistries of image.config.openshift.io/cluster. Then start the pod again.'
   run:
-  - {changes: 'kubectl edit image.config.openshift.io/cluster', if: 'on OpenShift, to add the registry to allowedRegistries'}
+  - {changes: 'kubectl edit image.config.openshift.io/cluster', if: 'on OpenShift, to add the registry to allowedRegistries', hazard: loosen-security}
   - {reads: 'cat /etc/containers/policy.json', on: '{node}'}
   seen: 'SignatureValidationFailed: Source image rejected: Running image docker://quay.io/ceph/ceph:v19.2.3 is rejected by policy.'
   source: https://github.com/containers/image/blob/v5.36.2/signature/policy_eval_simple.go

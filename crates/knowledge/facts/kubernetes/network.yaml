@@ -12,10 +12,10 @@ messages:
   says: ':443: i/o timeout'
   weak: true
   means: this pod gets no answer on port 443; the first address of the service range is the Kubernetes API
-  cure: If a NetworkPolicy selects the pod, allow its egress to the API server and DNS, or delete the policy. If all pods of one node fail, fix the Service proxy or the network plugin there. For an outside address open firewall and proxy.
+  cure: If a NetworkPolicy selects the pod, allow its egress to the API server and DNS. If all pods of one node fail, fix the Service proxy or the network plugin there. For an outside address open firewall and proxy.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
-  - {changes: 'kubectl -n {object_ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects the pod'}
+  - {changes: 'kubectl -n {object_ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects the pod', hazard: loosen-security}
   - {disrupts: 'kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}', if: 'if all pods of this node fail, and it has kube-proxy'}
   seen: 'Get "https://10.96.0.1:443/api/v1/nodes": dial tcp 10.96.0.1:443: i/o timeout'
   source: https://github.com/kelseyhightower/kubernetes-the-hard-way/issues/698
@@ -26,7 +26,7 @@ messages:
   cure: Bring the pods of CoreDNS to Ready. If only pods of one node fail, fix its network plugin or kube-proxy; if a NetworkPolicy selects the pod, allow its egress to port 53.
   look: ['Pods kube-system k8s-app=kube-dns', 'Pods kube-system k8s-app=kube-proxy']
   run:
-  - {changes: 'kubectl -n {object_ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects the pod, to allow egress to port 53'}
+  - {changes: 'kubectl -n {object_ns} edit networkpolicy <policy>', if: 'if a NetworkPolicy selects the pod, to allow egress to port 53', hazard: loosen-security}
   seen: 'dial tcp: lookup quay.io: i/o timeout: read udp 10.42.1.5:40000->10.96.0.10:53: i/o timeout'
   source: https://github.com/coredns/deployment/issues/225
 - id: kubernetes-connect-no-route-host
@@ -36,7 +36,7 @@ messages:
   cure: Open the port of {address} in the firewall (firewalld, nftables) of its node, or bring that node back. If {address} is a Service, check that its pods are Ready and that kube-proxy runs on this node.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
-  - {changes: 'firewall-cmd --add-port=<port>/tcp && firewall-cmd --permanent --add-port=<port>/tcp', on: 'the node that has this address', if: 'if firewalld closes the port'}
+  - {changes: 'firewall-cmd --add-port=<port>/tcp && firewall-cmd --permanent --add-port=<port>/tcp', on: 'the node that has this address', if: 'if firewalld closes the port', hazard: loosen-security}
   seen: 'Get "https://10.96.0.1:443/api/v1/nodes": dial tcp 10.96.0.1:443: connect: no route to host'
   source: https://github.com/golang/go/blob/go1.26.8/src/net/net.go
 - id: kubernetes-connection-server-refused-did-you-specify-right
@@ -74,7 +74,10 @@ messages:
   says: 'dropped over-mtu packet: {size} > {mtu}'
   lasts: true
   means: packets of {size} bytes arrive at an interface of this node that accepts only {mtu}, so large transfers hang while pings work
-  cure: 'Set the same MTU on all nodes, switches and bridges of this network, and that of the pod network 50 to 100 bytes lower. "ping -M do -s 8972" between two nodes proves an MTU of 9000.'
+  cure: 'Find the node, switch or bridge of this network whose MTU differs: all need the same, and the pod network 50 to 100 bytes less. "ping -M do -s 8972" between two nodes proves an MTU of 9000.'
+  risky:
+    interrupts: a new MTU can reset the link, and one that the switches do not carry cuts the node off, so change one drained node at a time, with a console at hand
+    advice: Correct the MTU where it differs.
   run:
   - {reads: 'ip link | grep mtu', on: '{node}'}
   seen: 'openvswitch: eth0: dropped over-mtu packet: 9000 > 1500'
@@ -86,7 +89,7 @@ messages:
   cure: 'Open port 10250 of the nodes for the control plane, in the firewall of the node and in the security groups of the cloud. If {address} is the wrong one of several, set --node-ip of the kubelet.'
   look: ['Node status.addresses']
   run:
-  - {changes: 'firewall-cmd --permanent --zone=<zone> --add-port=10250/tcp && firewall-cmd --zone=<zone> --add-port=10250/tcp', on: '{node}', if: 'if firewalld closes the port, with the zone of the control plane'}
+  - {changes: 'firewall-cmd --permanent --zone=<zone> --add-port=10250/tcp && firewall-cmd --zone=<zone> --add-port=10250/tcp', on: '{node}', if: 'if firewalld closes the port, with the zone of the control plane', hazard: loosen-security}
   seen: 'Error from server: error dialing backend: dial tcp 10.0.3.123:10250: i/o timeout'
   source: https://github.com/kubernetes/kubernetes/issues/107186
 - id: kubernetes-failed-add-ipvs-service
@@ -104,7 +107,7 @@ messages:
   says: 'failed to allocate a serviceIP: range is full'
   lasts: true
   means: all addresses of the range for Services are in use, so no Service can be created
-  cure: 'Delete Services that nobody needs. From Kubernetes 1.33 on, add a range with an object of kind ServiceCIDR that overlaps neither pods nor nodes.'
+  cure: Delete Services that nobody needs, but never those of the monitors (rook-ceph-mon-*). From Kubernetes 1.33 on, add a range with an object of kind ServiceCIDR that overlaps neither pods nor nodes.
   run:
   - {changes: 'echo ''{"apiVersion":"networking.k8s.io/v1","kind":"ServiceCIDR","metadata":{"name":"more-services"},"spec":{"cidrs":["<range>"]}}'' | kubectl create -f -', if: 'from Kubernetes 1.33, with a free range'}
   seen: 'Internal error occurred: failed to allocate a serviceIP: range is full'
@@ -180,7 +183,10 @@ messages:
   says: 'node IP: "{ip}" not found in the host''s network interfaces'
   lasts: true
   means: the kubelet is set to use the address {ip}, which this node no longer has
-  cure: 'Give the node its old address back: Ceph monitors on the host network keep theirs permanently. Otherwise correct --node-ip of the kubelet, restart it, and let Rook replace the monitor of this node.'
+  cure: 'Give the node its old address back: Ceph monitors on the host network keep theirs permanently.'
+  risky:
+    interrupts: Rook can replace a monitor only while the others have a quorum, so change the address of one node at a time
+    advice: If the new address must stay, correct --node-ip of the kubelet, restart it, and let Rook replace the monitor of this node.
   run:
   - {reads: 'ip -brief address', on: '{node}'}
   seen: '"Failed to set some node status fields" err="failed to validate nodeIP: node IP: \"10.0.0.5\" not found in the host''s network interfaces" node="worker-1"'
@@ -189,7 +195,10 @@ messages:
   says: 'is not within the service CIDR {range}; please recreate'
   lasts: true
   means: the range for service addresses of this Kubernetes was changed to {range}, and the service still has an address of the old one, which nothing serves any more
-  cure: 'Change the range back if you can. Otherwise delete and recreate the services; but those of the monitors (rook-ceph-mon-*) carry their identity: do not delete them, and let Rook replace the monitors one at a time while they have quorum.'
+  cure: 'Change the range back if you can. Do not delete the services of the monitors (rook-ceph-mon-*): their addresses are their identity.'
+  risky:
+    interrupts: a recreated service gets a new address, which cuts off clients that use the old one, and Ceph stops if its monitors lose quorum
+    advice: Otherwise delete and recreate the other services, and let Rook replace the monitors one at a time while they have quorum.
   seen: 'Cluster IP 10.51.0.1 is not within the service CIDR 10.52.0.0/16; please recreate service'
   source: https://github.com/kubernetes/kubernetes/issues/12289
 - id: kubernetes-open-proc-sys-net-netfilter-nf-conntrack
@@ -246,7 +255,10 @@ messages:
   says: 'status is now: CIDRNotAvailable'
   weak: true
   means: no range of pod addresses is left for this node, as the pod network of the cluster is exhausted
-  cure: Remove nodes that are gone, or enlarge --cluster-cidr of the kube-controller-manager or lower --node-cidr-mask-size for a new cluster. If the network plugin assigns addresses itself (Calico, Cilium, Kube-OVN), ignore it.
+  cure: If the network plugin assigns addresses itself (Calico, Cilium, Kube-OVN), ignore it. Otherwise remove nodes that are gone, which frees their ranges.
+  risky:
+    interrupts: kube-controller-manager does not start if the range of an existing node is outside the new range, and the network plugin must use the same one
+    advice: If that is not enough, enlarge --cluster-cidr of kube-controller-manager so that it includes the old range.
   seen: 'Node worker1 status is now: CIDRNotAvailable'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/nodeipam/ipam/range_allocator.go
 - id: kubernetes-temporary-failure-name-resolution
@@ -262,7 +274,7 @@ messages:
   cure: Update kernel and firmware of the NIC. If it began with a new kernel, go back to the previous one. Disabling offloads (ethtool -K) often helps until then.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'ethtool -K <interface> tso off gso off gro off', on: '{node}', if: 'until the update, to switch off offloads'}
+  - {disrupts: 'ethtool -K <interface> tso off gso off gro off', on: '{node}', if: 'until the update, to switch off offloads'}
   - {reads: 'ethtool -i <interface>', on: '{node}', if: 'for the driver and firmware versions'}
   seen: 'NETDEV WATCHDOG: enp65s0f0 (ixgbe): transmit queue 3 timed out 5004 ms'
   source: https://github.com/torvalds/linux/blob/v6.12/net/sched/sch_generic.c

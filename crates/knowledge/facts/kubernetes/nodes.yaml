@@ -38,7 +38,10 @@ messages:
   says: 'controller is down; will reset: CSTS='
   lasts: true
   means: an NVMe disk of the node stopped responding to the kernel, which resets it
-  cure: Update the firmware of the disk, and check whether it gets too hot or loses power. If it came with a power-saving state, boot with nvme_core.default_ps_max_latency_us=0 pcie_aspm=off. Replace the disk if it persists; the OSD on it must be replaced only when all PGs are active+clean.
+  cure: Update the firmware of the disk, and check whether it gets too hot or loses power. If it came with a power-saving state, boot with nvme_core.default_ps_max_latency_us=0 pcie_aspm=off.
+  risky:
+    loses: replacing a disk loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts its OSD, and never replace two at a time
+    advice: If it persists, mark its OSD out, wait until all PGs are active+clean, and replace the disk.
   run:
   - {reads: 'dmesg -T | grep -i nvme; nvme list', on: '{node}'}
   seen: 'nvme nvme1: controller is down; will reset: CSTS=0xffffffff, PCI_STATUS=0xffff'
@@ -72,9 +75,12 @@ messages:
   says: 'critical medium error, dev {device}'
   lasts: true
   means: 'the disk {device} of this node has sectors that it can no longer read'
-  cure: Replace the disk. If an OSD is on it, mark the OSD out and wait until all PGs are active+clean first; if the system or a monitor is on it, back that up immediately.
+  cure: 'The disk is failing: find out what is on it. If it is an OSD, mark it out and wait until all PGs are active+clean; if it is the system or a monitor, back that up immediately.'
+  risky:
+    loses: replacing a disk loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts its OSD, and never replace two at a time
+    advice: Then replace the disk.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out <id>', if: 'if an OSD lies on it'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out <id>', if: 'if an OSD lies on it', hazard: lower-redundancy}
   - {reads: 'smartctl -a /dev/{device}', on: '{node}'}
   seen: 'blk_update_request: critical medium error, dev sdb, sector 123456 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 0'
   source: https://github.com/canonical/hotsos/blob/v1.1.14/hotsos/defs/scenarios/kernel/disk_failure.yaml
@@ -110,7 +116,10 @@ messages:
   says: 'EXT4-fs error (device {device})'
   lasts: true
   means: the ext4 file system on {device} of the node is damaged, usually by a failing disk or a lost connection to it
-  cure: 'Take a snapshot before you run fsck on a volume. If {device} is an rbd device, fix Ceph first, then stop the pods that use the volume and run fsck on it. If it is a disk of the node, drain the node, boot it from another medium and run fsck; check the health of the disk before you use it again.'
+  cure: If {device} is an rbd device, fix Ceph first, then stop the pods that use the volume and take a snapshot of it. If it is a disk of the node, check its health, back it up and drain the node. "e2fsck -n" shows the damage and changes nothing.
+  risky:
+    loses: a repair can drop files, so take a snapshot or a copy first
+    advice: Then run fsck on the unmounted device. For a disk of the node, boot it from another medium.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'for a disk of the node, before fsck, while all PGs are active+clean'}
   - {reads: 'dmesg -T | grep -E "EXT4-fs|I/O error"; lsblk', on: '{node}'}
@@ -120,7 +129,10 @@ messages:
   says: 'failed command: READ FPDMA QUEUED'
   lasts: true
   means: a SATA disk of the node fails to read, because of bad sectors, a loose cable or lack of power
-  cure: 'Check the disk with smartctl: pending or reallocated sectors mean that it must be replaced; CRC errors mean the cable. Replace the OSD on it only when all other replicas are present (all PGs active+clean).'
+  cure: 'Check the disk with smartctl: pending or reallocated sectors mean that it is failing; CRC errors mean the cable.'
+  risky:
+    loses: replacing a disk loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts its OSD, and never replace two at a time
+    advice: If the disk is failing, mark its OSD out, wait until all PGs are active+clean, and replace it.
   run:
   - {reads: 'dmesg -T | grep -E "ata[0-9]"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the disk on that port'}
@@ -165,7 +177,7 @@ messages:
 - id: kubernetes-grpc-received-message-larger-than-max
   says: 'grpc: received message larger than max'
   means: one list is longer than gRPC allows, usually because thousands of exited containers or pods are left on the node
-  cure: Delete terminated pods and the jobs that leave them, and remove dead containers on the node with crictl. Then restart the kubelet. If a CSI sidecar reports it, delete old snapshots or volumes of that driver.
+  cure: 'Delete terminated pods and the jobs that leave them, and remove dead containers on the node with crictl. Then restart the kubelet. If a CSI sidecar reports it, the driver''s list of snapshots or volumes is too long: look for what creates so many.'
   run:
   - {disrupts: 'crictl ps -a -q --state exited | xargs -r crictl rm', on: '{node}', if: 'if exited containers pile up (their logs go with them)'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after that'}
@@ -174,11 +186,14 @@ messages:
 - id: kubernetes-hostpath-type-check-failed-not-directory
   says: 'hostPath type check failed: {path} is not a directory'
   means: the host directory {path} does not exist on this node
-  cure: 'If it is under a kubelet directory, set the right one: nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config. Otherwise create the directory, or correct the path in the custom resource.'
+  cure: If it is under a kubelet directory, find the one that the kubelets really use (--root-dir), and do not just create it. Otherwise create the directory, or correct the path in the custom resource.
+  risky:
+    interrupts: the setting restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, and nodes with another kubelet directory can no longer mount volumes
+    advice: If all nodes use the same directory, set it in nodePlugin.kubeletDirPath of OperatorConfig ceph-csi-operator-config, in Rook 1.19 and earlier ROOK_CSI_KUBELET_DIR_PATH of ConfigMap rook-ceph-operator-config.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'for a kubelet directory, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"<directory>"}}''', if: 'if the kubelets of all nodes use that directory, up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"nodePlugin":{"kubeletDirPath":"<directory>"}}}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   - {changes: 'mkdir -p {path}', on: '{node}', if: 'only for a directory that does not belong to the kubelet'}
   seen: 'MountVolume.SetUp failed for volume "registration-dir" : hostPath type check failed: /var/lib/kubelet/plugins_registry/ is not a directory'
   source: https://github.com/rook/rook/issues/4133
@@ -206,7 +221,10 @@ messages:
   says: 'I/O error, dev {device}, sector'
   weak: true
   means: 'the kernel of this node could not read or write the disk {device}'
-  cure: For a volume (rbd) check the health of Ceph and the blocklist. For a disk of the node check its SMART data, cable and controller, and replace it if the errors grow.
+  cure: For a volume (rbd) check the health of Ceph and the blocklist. For a disk of the node check its SMART data, cable and controller.
+  risky:
+    loses: replacing a disk loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts its OSD, and never replace two at a time
+    advice: If the errors grow, back up what is on the disk or mark its OSD out, then replace it.
   run:
   - {reads: 'dmesg -T | grep {device}', on: '{node}'}
   seen: 'blk_update_request: I/O error, dev rbd2, sector 33928 op 0x0:(READ) flags 0x3000 phys_seg 1 prio class 0'
@@ -243,7 +261,7 @@ messages:
 - id: kubernetes-mkdir-read-only-file-system
   says: 'mkdir {path}: read-only file system'
   means: '{path} is on a read-only part of the node''s system, as on Talos, Flatcar or Bottlerocket'
-  cure: 'Use a writable directory: spec.dataDirHostPath: /var/lib/rook in the CephCluster. It cannot be changed while daemons use it. If the directory was writable before, the disk of the node has errors: check its kernel log.'
+  cure: 'If the directory was writable before, the disk of the node has errors: check its kernel log. A new cluster needs a writable directory, such as spec.dataDirHostPath: /var/lib/rook in the CephCluster. Never change that for a cluster whose monitors have run: their stores are in the old directory.'
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|read-only"', on: '{node}'}
@@ -283,8 +301,8 @@ messages:
   means: the node joined k3s or RKE2 under a name that is taken, or was reinstalled and lost its password
   cure: If two machines have this name, give one of them another (node-name in its configuration). If the machine was reinstalled, delete its old password Secret; the agent then registers automatically.
   run:
-  - {changes: 'kubectl -n kube-system delete secret {node}.node-password.k3s', if: 'if the machine was reinstalled, on k3s'}
-  - {changes: 'kubectl -n kube-system delete secret {node}.node-password.rke2', if: 'the same on RKE2'}
+  - {changes: 'kubectl -n kube-system delete secret {node}.node-password.k3s', if: 'if the machine was reinstalled, on k3s', hazard: loosen-security}
+  - {changes: 'kubectl -n kube-system delete secret {node}.node-password.rke2', if: 'the same on RKE2', hazard: loosen-security}
   seen: 'Node password rejected, duplicate hostname or contents of ''/etc/rancher/node/password'' may not match server node-passwd entry, try enabling a unique node name with the --with-node-id flag'
   source: https://docs.k3s.io/architecture
 - id: kubernetes-node-rebooted-boot-id
@@ -385,7 +403,10 @@ messages:
 - id: kubernetes-registerplugin-error-dial-failed-socket
   says: 'RegisterPlugin error -- dial failed at socket {socket},'
   means: the kubelet sees socket {socket} of a CSI driver, but nothing responds there
-  cure: Delete the node plugin pod of this driver on the node, so that it recreates the socket. If the driver was removed, delete the leftover socket on the node.
+  cure: Check why the node plugin pod of this driver on the node does not respond; it recreates the socket when it starts. If the driver was removed, delete the leftover socket on the node.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts on its node, so move the pods that use them first
+    advice: Delete that node plugin pod.
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'for the node plugin of this driver on the node'}
   - {changes: 'rm {socket}', on: '{node}', if: 'only if the driver was removed'}
@@ -394,7 +415,10 @@ messages:
 - id: kubernetes-registerplugin-get-plugin-info-using-getinfo-socket
   says: 'RegisterPlugin error -- failed to get plugin info using RPC GetInfo at socket {socket}'
   means: socket {socket} of a CSI driver is there, but its registrar does not respond, as after a crash of the node plugin
-  cure: 'Delete the node plugin pod of this driver on the node; the new one registers the driver again, and volumes that are mounted stay. If the driver was removed from the cluster, delete the leftover socket on the node.'
+  cure: Check why the node plugin pod of this driver on the node does not respond; it registers the driver again when it starts. If the driver was removed from the cluster, delete the leftover socket on the node.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts on its node, so move the pods that use them first
+    advice: Delete that node plugin pod.
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'for the node plugin of this driver on the node'}
   - {changes: 'rm {socket}', on: '{node}', if: 'only if the driver was removed'}
@@ -497,17 +521,20 @@ messages:
   overrides: [kubernetes-did-not-match-pod-node-affinity-selector]
   lasts: true
   means: the node has reached its maximum number of pods, so that no slot is left for this pod of the CSI drivers
-  cure: 'Give the node plugins priority over other pods: priorityClassName system-node-critical under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_PRIORITY_CLASSNAME). Or raise maxPods of the kubelet.'
+  cure: Move another pod off the node, or raise maxPods of the kubelet.
+  risky:
+    interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
+    advice: 'To keep it from recurring, give the node plugins priority: priorityClassName system-node-critical under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_PRIORITY_CLASSNAME).'
   look: ['Node status.capacity.pods', 'Object spec.priorityClassName']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":"system-node-critical"}}''', if: 'up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"priorityClassName":"system-node-critical"}}}''', if: 'from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":"system-node-critical"}}''', if: 'up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"priorityClassName":"system-node-critical"}}}''', if: 'from Rook 1.20', hazard: stop-io}
   seen: '0/3 nodes are available: 1 Too many pods, 2 node(s) didn''t match Pod''s node affinity/selector.'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-unable-ensure-pod-container-exists
   says: 'unable to ensure pod container exists'
   means: the kubelet cannot create the cgroup of the pod
-  cure: 'Restart the kubelet, then reboot the node: old kernels leak cgroups. On a new node set the same cgroup driver (systemd) for kubelet and container runtime.'
+  cure: 'Restart the kubelet. If it persists, drain the node and reboot it: old kernels leak cgroups. On a new node set the same cgroup driver (systemd) for kubelet and container runtime.'
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if it stays, while all PGs are active+clean'}
@@ -545,7 +572,10 @@ messages:
   says: 'XFS ({device}): {...}Shutting down filesystem'
   lasts: true
   means: the kernel hit errors on the file system of {device} and shut it down, so every access fails
-  cure: 'Bring the disk or volume behind it back to health. Then scale the pods that use it down until it is unmounted, and up again: XFS repairs itself from its log. Run xfs_repair only if the mount then fails, and never with -L first.'
+  cure: 'Bring the disk or volume behind it back to health. Then scale the pods that use it down until it is unmounted, and up again: XFS repairs itself from its log.'
+  risky:
+    loses: a repair can drop files, so take a snapshot or a copy first
+    advice: Run xfs_repair only if the mount then fails, and never with -L first.
   run:
   - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy'}
   - {changes: 'kubectl -n <namespace> scale <workload> --replicas=<former number>', if: 'when it is detached'}

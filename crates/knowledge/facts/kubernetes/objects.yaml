@@ -39,8 +39,11 @@ objects:
   object: 'CSINode *'
   made_by: the kubelet of the node of that name
   needed_by: attaching volumes to that node
-  cure: Restart the kubelet of the node, then delete the CSI node plugin pods there so that they register again.
+  cure: Restart the kubelet of the node, and check that the new CSINode lists the drivers.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts on its node, so move the pods that use them first
+    advice: If a driver is missing, delete its node plugin pod there so that it registers again.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for each CSI node plugin on that node'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'then, for each CSI node plugin on that node that the CSINode does not list'}
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/nodeinfomanager/nodeinfomanager.go

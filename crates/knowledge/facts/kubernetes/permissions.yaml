@@ -5,8 +5,8 @@ messages:
   means: the ServiceAccount in the message has no permission to {verb} {resource}
   cure: 'Apply common.yaml (and csi-operator.yaml) of the exact version that is running, or upgrade its Helm chart: new versions need new permissions. In namespaces other than rook-ceph correct the names in the RoleBindings.'
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there', hazard: loosen-security}
   seen: 'nodes is forbidden: User "system:serviceaccount:monitoring:exporter" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
 - id: kubernetes-create-session-key-disk-quota-exceeded
@@ -42,7 +42,7 @@ messages:
   means: 'the ServiceAccount {account} was deleted, so pods that run under it cannot start again'
   cure: Recreate it with the chart or manifest that created it (for Rook common.yaml or the chart), not by hand, as its role bindings belong to it. Waiting pods start automatically.
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook, without Helm, in the namespace rook-ceph'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook, without Helm, in the namespace rook-ceph', hazard: loosen-security}
   seen: 'MountVolume.SetUp failed for volume "kube-api-access-lppj9" : failed to fetch token: serviceaccounts "rook-ceph-osd" not found'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/token/token_manager.go
 - id: kubernetes-failed-list-unauthorized
@@ -58,7 +58,10 @@ messages:
 - id: kubernetes-failed-quota-must-specify
   says: 'failed quota: {quota}: must specify'
   means: ResourceQuota {quota} requires requests and limits for CPU or memory of every container, and this pod sets none
-  cure: 'Create a LimitRange with default requests and limits in the namespace: pods without their own then get these. Or set spec.resources of the CephCluster for what the message names (cmd-reporter, prepareosd, mgr and others), or delete ResourceQuota {quota}.'
+  cure: Set spec.resources of the CephCluster for what the message names (cmd-reporter, prepareosd, mgr and others), or delete ResourceQuota {quota}.
+  risky:
+    interrupts: default limits apply to every new container without its own, and Ceph daemons are killed when they exceed them, so set theirs first
+    advice: Alternatively, create a LimitRange with default requests and limits in the namespace.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to set requests and limits in spec.resources'}
   - {changes: 'kubectl -n {object_ns} delete resourcequota {quota}', if: 'or, if the namespace needs no quota'}
@@ -69,14 +72,17 @@ messages:
   means: its ServiceAccount may not use the lease {lease}, so no pod becomes the leader and nothing does the work
   cure: 'Apply common.yaml (and csi-operator.yaml) of the running Rook version, or upgrade its Helm chart: it restores Role and RoleBinding that allow leases. CSI sidecars then acquire the lease automatically.'
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there', hazard: loosen-security}
   seen: 'error retrieving resource lock rook-ceph/external-attacher-leader-rook-ceph-cephfs-csi-ceph-com: leases.coordination.k8s.io "external-attacher-leader-rook-ceph-cephfs-csi-ceph-com" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/issues/4814
 - id: kubernetes-node-requested-token-bound-pod-scheduled-different
   says: 'node requested token bound to a pod scheduled on a different node'
   means: the kubelet requests a token for a pod that the API server has on another node, usually because the node was renamed or two nodes have the same name
-  cure: Give each node its own hostname and let it join again under that name. If only one pod is affected, delete it.
+  cure: If only one pod is affected, delete it. If the node was renamed, give it its former name back. Otherwise check whether two machines have the same name.
+  risky:
+    interrupts: monitors, OSDs and local volumes are bound to the name of their node and do not start under another, so rename one node at a time, while all PGs are active+clean
+    advice: If two machines have the same name, rename the one without monitors and OSDs and let it join again.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if only this pod is hit'}
   seen: 'failed to fetch token: serviceaccounts "default" is forbidden: node requested token bound to a pod scheduled on a different node'

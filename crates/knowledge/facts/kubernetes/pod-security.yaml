@@ -33,7 +33,7 @@ messages:
   cure: Remove the AppArmor profile from the pod (securityContext.appArmorProfile or the annotation container.apparmor.security.beta.kubernetes.io), or let it run only on nodes that have AppArmor.
   look: ['Object spec.securityContext.appArmorProfile']
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if a workload of your own may run without the profile'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if a workload of your own may run without the profile', hazard: loosen-security}
   seen: 'Cannot enforce AppArmor: AppArmor is not enabled on the host'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/security/apparmor/validate.go
 - id: kubernetes-cannot-set-blockownerdeletion-if-ownerreference
@@ -42,8 +42,8 @@ messages:
   means: the ServiceAccount of the operator lacks permission to update finalizers, which OpenShift and some other clusters require of the owner of objects
   cure: Apply the roles of your Rook version again (common.yaml and csi-operator.yaml, or the charts). If it persists, allow the verb update on the resource <kind>/finalizers of the owner in the ClusterRole of the operator.
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph'}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there', hazard: loosen-security}
   seen: 'deployments.apps "rook-ceph.rbd.csi.ceph.com-ctrlplugin" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on: , <nil>'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/gc/gc_admission.go
 - id: kubernetes-cannot-set-blockownerdeletion-if-ownerreference-in-mgr
@@ -54,7 +54,7 @@ messages:
   means: this cluster checks who may own what, as OpenShift does, and the container watch-active of the Ceph manager lacks a permission for that, so the services of the manager keep pointing to the wrong pod
   cure: 'Upgrade Rook to 1.18.9 or later with its roles. Until then add cephclusters/finalizers with the verb update to the Role rook-ceph-mgr.'
   run:
-  - {changes: 'kubectl -n {ns} patch role rook-ceph-mgr --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["ceph.rook.io"],"resources":["cephclusters/finalizers"],"verbs":["update"]}}]'''}
+  - {changes: 'kubectl -n {ns} patch role rook-ceph-mgr --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["ceph.rook.io"],"resources":["cephclusters/finalizers"],"verbs":["update"]}}]''', hazard: loosen-security}
   seen: 'services "rook-ceph-mgr" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
   source: https://github.com/rook/rook/commit/54594126e
 - id: kubernetes-cannot-verify-user-non-root
@@ -98,9 +98,12 @@ messages:
 - id: kubernetes-disk-resource-already-being-used
   says: 'The disk resource ''{disk}'' is already being used by'
   means: 'Google Cloud still has the disk attached to another instance'
-  cure: 'Treat a node as lost only when it is known to be powered off. Check which node it is and whether a pod there still uses the disk. If not, wait a few minutes for the detach. If the node is dead permanently, taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. Detach by hand only when nothing there uses the disk.'
+  cure: Check which node it is and whether a pod there still uses the disk. If not, wait a few minutes for the detach. Treat a node as lost only when it is known to be powered off.
+  risky:
+    loses: a node that still runs can corrupt the volumes that are taken from it, so make sure that it is powered off
+    advice: If the node is dead, taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute. Detach by hand only when nothing there uses the disk.
   run:
-  - {disrupts: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if the other node is dead and powered off'}
+  - {destroys: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if the other node is dead and powered off'}
   seen: 'AttachVolume.Attach failed for volume "pvc-bef35f1d-f729-11e8-8637-42010a8e0004" : GCE 200 - RESOURCE_IN_USE_BY_ANOTHER_RESOURCE: The disk resource ''projects/openshift-ci-infra/zones/us-east1-c/disks/kubernetes-dynamic-pvc-1'' is already being used by ''projects/openshift-ci-infra/zones/us-east1-c/instances/origin-ci-ig-n-cdgz'''
   source: https://github.com/openshift/release/issues/7550
 - id: kubernetes-error-loading-seccomp-filter-errno-524
@@ -141,7 +144,7 @@ messages:
   look: ['Object spec.securityContext.sysctls']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to take {sysctl} out of a workload of your own'}
-  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'or, after adding it to allowedUnsafeSysctls of the kubelet'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'or, after adding it to allowedUnsafeSysctls of the kubelet', hazard: loosen-security}
   seen:
   - 'forbidden sysctl: "net.core.somaxconn" not allowlisted'
   - 'SysctlForbidden: forbidden sysctl: "net.core.somaxconn" not allowlisted'
@@ -166,7 +169,7 @@ messages:
   look: ['Namespace/{object_ns} metadata.annotations.openshift\.io/sa\.scc\.supplemental-groups']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroup":null}}}}}''', if: 'for a workload of your own'}
-  - {changes: 'oc adm policy add-scc-to-user nonroot-v2 -z <account> -n {object_ns}', if: 'if it must be group {group}'}
+  - {changes: 'oc adm policy add-scc-to-user nonroot-v2 -z <account> -n {object_ns}', if: 'if it must be group {group}', hazard: loosen-security}
   seen: 'pods "app-0" is forbidden: unable to validate against any security context constraint: [provider "restricted-v2": .spec.securityContext.fsGroup: Invalid value: []int64{2000}: 2000 is not an allowed group]'
   source: https://github.com/openshift/apiserver-library-go/blob/1ca7e512e7489c766ec98db88dd9a37e0df8f6ab/pkg/securitycontextconstraints/group/mustrunas.go
 - id: kubernetes-get-apparmor-parser-version-exec-executable-file
@@ -219,7 +222,7 @@ messages:
   means: no PodSecurityPolicy that the service account of this pod may use allows what the pod requests
   cure: 'Bind the ClusterRole psp:rook to the service account of the pod: Rook''s own are rook-ceph-system, rook-ceph-default, rook-ceph-osd, rook-ceph-mgr and rook-ceph-cmd-reporter. With Helm set pspEnable to true. Kubernetes 1.25 and later has no such policies.'
   run:
-  - {changes: 'kubectl -n {object_ns} create rolebinding <account>-psp --clusterrole=psp:rook --serviceaccount={object_ns}:<account>', if: 'for each service account whose pods are refused'}
+  - {changes: 'kubectl -n {object_ns} create rolebinding <account>-psp --clusterrole=psp:rook --serviceaccount={object_ns}:<account>', if: 'for each service account whose pods are refused', hazard: loosen-security}
   seen: 'Error creating: pods "rook-ceph-mon-a-canary-w6tjrhd4fn-" is forbidden: PodSecurityPolicy: unable to admit pod: [spec.volumes[2]: Invalid value: "hostPath": hostPath volumes are not allowed to be used]'
   source: https://github.com/rook/rook/issues/14379
 - id: kubernetes-pthread-create-failed-operation-not-permitted
@@ -233,7 +236,7 @@ messages:
 - id: kubernetes-relabel-failed-input-output-error
   says: 'relabel failed {path}: {...}input/output error'
   means: 'the file system of a volume fails when CRI-O gives its files their SELinux label'
-  cure: First check whether Ceph is healthy and the node reaches the OSDs. Then delete the pod, so that the volume is mounted again; if the error persists, check the file system with the volume unmounted.
+  cure: First check whether Ceph is healthy and the node reaches the OSDs. Then delete the pod, so that the volume is mounted again; if the error persists, check the unmounted file system read-only ("e2fsck -n" or "xfs_repair -n").
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when Ceph is healthy and the node reaches the OSDs'}
   - {reads: 'dmesg -T | tail -50', on: '{node}'}
@@ -247,7 +250,7 @@ messages:
   cure: 'Remove runAsUser and fsGroup from the pod: OpenShift sets both, and the files of a Ceph volume are assigned to this group. If the program needs user {user}, let its service account use the SCC nonroot-v2 (anyuid for root).'
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to remove runAsUser and fsGroup from a workload of your own'}
-  - {changes: 'oc adm policy add-scc-to-user nonroot-v2 -z <account> -n {object_ns}', if: 'if the program needs user {user}'}
+  - {changes: 'oc adm policy add-scc-to-user nonroot-v2 -z <account> -n {object_ns}', if: 'if the program needs user {user}', hazard: loosen-security}
   seen: 'pods "app-0" is forbidden: unable to validate against any security context constraint: [provider "restricted-v2": .containers[0].runAsUser: Invalid value: 1000: must be in the ranges: [1000660000, 1000669999]]'
   source: https://github.com/openshift/apiserver-library-go/blob/322dfebbf3c632f40b4d0f8103b6c1e74bfcfb6d/pkg/securitycontextconstraints/user/mustrunasrange.go
 - id: kubernetes-runc-did-not-terminate-successfully-exit-status
@@ -314,7 +317,7 @@ messages:
   says: 'sysctl "{sysctl}" not allowed in host network namespace'
   lasts: true
   means: the pod uses the host network and may not change {sysctl}, which would change the node itself
-  cure: Remove {sysctl} from securityContext.sysctls of the pod, or hostNetwork. If no pod requests it, it is set in default_sysctls of CRI-O. If the node needs the value, set it in /etc/sysctl.d.
+  cure: Remove {sysctl} from securityContext.sysctls of the pod. If no pod requests it, it is set in default_sysctls of CRI-O. If the node needs the value, set it in /etc/sysctl.d.
   look: ['Object spec.securityContext.sysctls']
   run:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
@@ -349,7 +352,7 @@ messages:
   cure: Update containerd on the node to 1.7.16, 1.6.32 or later and restart it; pods that are created afterwards can be stopped. To stop the old ones now, disable the AppArmor profile of runc with the commands below; they run on the node.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
-  - {changes: 'ln -s /etc/apparmor.d/runc /etc/apparmor.d/disable/ && apparmor_parser -R /etc/apparmor.d/runc', on: '{node}', if: 'to stop the old pods now, at the price of the AppArmor profile of runc'}
+  - {changes: 'ln -s /etc/apparmor.d/runc /etc/apparmor.d/disable/ && apparmor_parser -R /etc/apparmor.d/runc', on: '{node}', if: 'to stop the old pods now, at the price of the AppArmor profile of runc', hazard: loosen-security}
   seen: 'error killing pod: [failed to "KillContainer" for "app" with KillContainerError: "rpc error: code = Unknown desc = failed to kill container \"12aff\": unknown error after kill: runc did not terminate successfully: exit status 1: unable to signal init: permission denied'
   source: https://github.com/opencontainers/runc/issues/4281
 - id: kubernetes-unable-validate-against-any-security-context
@@ -357,8 +360,8 @@ messages:
   means: OpenShift does not allow the ServiceAccount of this pod to use host paths or privileged containers
   cure: Apply the SecurityContextConstraints of operator-openshift.yaml of your version and compare their users with the ServiceAccount and namespace of the pod.
   run:
-  - {changes: 'kubectl apply -f <file>', if: 'with only the SecurityContextConstraints of operator-openshift.yaml in the file'}
-  - {changes: 'kubectl edit scc rook-ceph rook-ceph-csi', if: 'if their users lack the ServiceAccount of the pod'}
+  - {changes: 'kubectl apply -f <file>', if: 'with only the SecurityContextConstraints of operator-openshift.yaml in the file', hazard: loosen-security}
+  - {changes: 'kubectl edit scc rook-ceph rook-ceph-csi', if: 'if their users lack the ServiceAccount of the pod', hazard: loosen-security}
   seen: 'pods "rook-ceph-mon-a-1" is forbidden: unable to validate against any security context constraint: [provider "restricted-v2": Forbidden: not usable by user or serviceaccount]'
   source: https://github.com/rook/rook/issues/3541
 - id: kubernetes-violates-podsecurity

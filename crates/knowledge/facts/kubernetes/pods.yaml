@@ -142,14 +142,20 @@ messages:
   says: '`selector` does not match template `labels`'
   lasts: true
   means: the labels that the workload selects are not those that it gives its pods
-  cure: 'Make spec.selector.matchLabels and spec.template.metadata.labels equal. The selector of an existing workload cannot change: then correct the labels of the template, or delete the workload and recreate it; its PVCs stay.'
+  cure: Make spec.selector.matchLabels and spec.template.metadata.labels equal. The selector of an existing workload cannot change, so correct the labels of the template.
+  risky:
+    loses: 'deleting a workload deletes its ephemeral volumes, and the PVCs of a StatefulSet with whenDeleted: Delete, so set their PVs to Retain first'
+    advice: If the selector must change, delete the workload and recreate it.
   seen: 'The Deployment "app" is invalid: spec.template.metadata.labels: Invalid value: map[string]string{"app":"web"}: `selector` does not match template `labels`'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/apps/validation/validation.go
 - id: kubernetes-timed-out-waiting-dependency-graph-builder-sync
   says: 'timed out waiting for dependency graph builder sync during GC sync'
   lasts: true
   means: the Kubernetes garbage collector is stalled, since it cannot list some kind of object; so nothing that lost its owner is deleted any more
-  cure: 'Find the kind that cannot be listed: an APIService that is not Available, or a CRD whose conversion webhook is gone. Fix its service, or delete the APIService or CRD if nobody uses it; deleting a CRD deletes its objects. Removing finalizers by hand helps only once.'
+  cure: 'Find the kind that cannot be listed: an APIService that is not Available, or a CRD whose conversion webhook is gone. Fix its service, or delete the APIService if its software was removed.'
+  risky:
+    loses: deleting a CRD deletes all its objects and what they own, so never do it for Rook, CSI or snapshots
+    advice: Delete the CRD only if nobody uses it.
   run:
   - {changes: 'kubectl delete apiservice <name>', if: 'only if the software behind it is gone'}
   seen: 'E1223 10:00:00.000000 1 garbagecollector.go:251] "Unhandled Error" err="timed out waiting for dependency graph builder sync during GC sync (attempt 12)"'

@@ -2,7 +2,10 @@ messages:
 - id: kubernetes-bound-non-existent-pv
   says: 'bound to non-existent pv'
   means: the volume of the PVC was deleted while the PVC still references it
-  cure: Recreate the PersistentVolume with the same name if its data still exists in the storage. If not, delete the PVC and restore a backup.
+  cure: Recreate the PersistentVolume with the same name if its data still exists in the storage.
+  risky:
+    loses: a new PVC starts empty, and the old one is the last reference to the volume, so save its manifest first
+    advice: Only if the data is gone, delete the PVC and restore a backup.
   seen: '0/3 nodes are available: 3 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-did-not-enough-free-storage
@@ -16,7 +19,10 @@ messages:
 - id: kubernetes-did-not-find-available-persistent-volumes-bind
   says: 'didn''t find available persistent volumes to bind'
   means: the PVC needs a volume created by hand (local volumes), and no free one matches its size, class and node
-  cure: Create a PersistentVolume of this StorageClass on a free disk. One with status Released is not reused until its claimRef is removed; make sure that its data is not needed.
+  cure: Create a PersistentVolume of this StorageClass on a free disk. One with status Released is not reused, as it still holds the data of its former PVC.
+  risky:
+    loses: the next PVC can overwrite what is on a released volume, so copy it first, and check that no OSD or monitor needs it
+    advice: To reuse such a volume, remove its claimRef.
   run:
   - {changes: 'kubectl create -f <file>', if: 'with a new PersistentVolume on a free disk'}
   seen: '0/3 nodes are available: 3 node(s) didn''t find available persistent volumes to bind.'
@@ -24,7 +30,7 @@ messages:
 - id: kubernetes-did-not-free-ports-requested-pod
   says: 'didn''t have free ports for the requested pod ports'
   means: another pod on each free node already has a host port that this pod needs
-  cure: 'Take one of the two pods off the host network, or give it another port: a second daemon or CSI pod on the node has the same one. With spec.network.provider: host only one monitor fits on a node.'
+  cure: 'Find the pod on the node that has the same port, and give one of the two another port, or add a node. Do not take Ceph daemons or CSI node plugins off the host network for that. With spec.network.provider: host only one monitor fits on a node.'
   look: ['CephCluster spec.network.provider']
   seen: '0/3 nodes are available: 3 node(s) didn''t have free ports for the requested pod ports.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeports/node_ports.go
@@ -48,7 +54,10 @@ messages:
 - id: kubernetes-did-not-match-pod-anti-affinity-rules
   says: 'didn''t match pod anti-affinity rules'
   means: every free node already runs a pod that this one must not share a node with
-  cure: 'Add a node, or request fewer: spec.mon.count of the CephCluster, or replicas of the CSI controller (1 on a cluster with one node). For a test cluster set spec.mon.allowMultiplePerNode: true.'
+  cure: 'Add a node, or request fewer replicas of the CSI controller (1 on a cluster with one node). For a test cluster set spec.mon.allowMultiplePerNode: true.'
+  risky:
+    interrupts: with fewer than three monitors, the loss of one stops all I/O, so keep at least three
+    advice: If there are more monitors than nodes, lower spec.mon.count of the CephCluster.
   look: ['CephCluster spec.mon.count']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":true}}}''', if: 'for the monitors of a test cluster'}
@@ -59,7 +68,10 @@ messages:
 - id: kubernetes-did-not-match-pod-node-affinity-selector
   says: 'didn''t match Pod''s node affinity/selector'
   means: no free node has the labels that this pod requests
-  cure: 'Bring back the node that the pod is bound to, under its old name and labels: mons, OSDs and local volumes are bound by kubernetes.io/hostname. If it is gone permanently, replace the daemon using Rook''s procedure. For other pods correct spec.placement of the CephCluster.'
+  cure: 'Bring back the node that the pod is bound to, under its old name and labels: mons, OSDs and local volumes are bound by kubernetes.io/hostname. For other pods correct spec.placement of the CephCluster.'
+  risky:
+    loses: purging an OSD loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts it
+    advice: If the node is gone permanently, replace the daemon using Rook's procedure.
   look: ['Object spec.nodeSelector']
   run:
   - {changes: 'kubectl label node <node> --overwrite kubernetes.io/hostname=<old name>', if: 'if the node is back, but with another label'}
@@ -78,7 +90,7 @@ messages:
 - id: kubernetes-did-not-match-requested-node-name
   says: 'didn''t match the requested node name'
   means: the pod may run on one named node only, and that node is not there
-  cure: Bring that node back, or remove the pod's owner if the node is gone permanently.
+  cure: Bring that node back. If it is gone permanently, remove its name from the pod template of the owner, if it is there, and delete the pod.
   seen: '0/3 nodes are available: 3 node(s) didn''t match the requested node name.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodename/node_name.go
 - id: kubernetes-did-not-satisfy-existing-pods-anti-affinity
@@ -100,9 +112,12 @@ messages:
 - id: kubernetes-exceed-max-volume-count
   says: 'exceed max volume count'
   means: the nodes have as many volumes attached as their CSI driver allows
-  cure: Add a node, or delete VolumeAttachments whose pods are gone.
+  cure: Add a node, or move pods with volumes to nodes that have room. Check for VolumeAttachments whose pods are gone.
+  risky:
+    interrupts: deleting a VolumeAttachment detaches the volume, so check first that the node no longer mounts or maps it
+    advice: Delete those leftover VolumeAttachments.
   run:
-  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'only if its pod is gone and the node no longer uses the volume'}
+  - {disrupts: 'kubectl delete volumeattachment <name>', if: 'only if its pod is gone and the node no longer uses the volume', hazard: stop-io}
   seen: '0/3 nodes are available: 3 node(s) exceed max volume count.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - id: kubernetes-insufficient
@@ -127,11 +142,14 @@ messages:
   overrides: [kubernetes-did-not-match-pod-node-affinity-selector]
   lasts: true
   means: this pod of the CSI drivers requests more CPU than an allowed node has left
-  cure: 'Lower its requests: resources under nodePlugin or controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and those for CephFS in ConfigMap rook-ceph-operator-config). Requests count, not actual usage.'
+  cure: 'Free CPU on the node: requests count, not actual usage. For a controller pod, lower resources under controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PROVISIONER_RESOURCE and that for CephFS in ConfigMap rook-ceph-operator-config).'
+  risky:
+    interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
+    advice: 'For a node plugin, lower resources under nodePlugin (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE and that for CephFS).'
   look: ['Object spec.containers.*.resources.requests.cpu', 'Node status.allocatable.cpu']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to lower the requests, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to lower the requests, up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: '0/3 nodes are available: 1 Insufficient cpu, 2 node(s) didn''t match Pod''s node affinity/selector.'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-insufficient-ephemeral-storage
@@ -165,11 +183,14 @@ messages:
   overrides: [kubernetes-did-not-match-pod-node-affinity-selector]
   lasts: true
   means: this pod of the CSI drivers requests more memory than an allowed node has left
-  cure: 'Free memory on the node, or lower the requests of the pod: resources under nodePlugin or controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE, CSI_RBD_PROVISIONER_RESOURCE and those for CephFS in ConfigMap rook-ceph-operator-config). Without the node plugin no new Ceph volume is mounted on that node.'
+  cure: 'Free memory on the node: without the node plugin no new Ceph volume is mounted there. For a controller pod, lower resources under controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_RBD_PROVISIONER_RESOURCE and that for CephFS in ConfigMap rook-ceph-operator-config).'
+  risky:
+    interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
+    advice: 'For a node plugin, lower resources under nodePlugin (Rook 1.19 and earlier: CSI_RBD_PLUGIN_RESOURCE and that for CephFS).'
   look: ['Object spec.containers.*.resources.requests.memory', 'Node status.allocatable.memory']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to lower the requests, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to lower the requests, up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: '0/3 nodes are available: 1 Insufficient memory, 2 node(s) didn''t match Pod''s node affinity/selector.'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-insufficient-quota-match-these-scopes
@@ -266,12 +287,15 @@ messages:
 - id: kubernetes-persistentvolumeclaim-being-deleted
   says: 'persistentvolumeclaim "{claim}" is being deleted'
   means: PVC {claim} was deleted while pods still use it, so no new pod may start with it
-  cure: 'Protect the data first if anybody needs it: set the reclaim policy of its PersistentVolume to Retain. Then delete the pods that use the PVC, and recreate it with volumeName set to that volume, after its claimRef was removed.'
+  cure: 'Protect the data first: set the reclaim policy of its PersistentVolume to Retain, and save the manifest of the PVC. The PVC stays as long as a pod uses it.'
+  risky:
+    loses: the PVC is deleted with its last pod, and its data too unless the reclaim policy is Retain
+    advice: Then delete the pods that use the PVC, remove uid and resourceVersion from claimRef of the volume, and recreate the PVC with volumeName set to it.
   run:
   - {changes: 'kubectl patch pv "$(kubectl -n {object_ns} get pvc {claim} -o jsonpath=''{.spec.volumeName}'')" --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   - {reads: 'kubectl -n {object_ns} get pvc {claim} -o yaml > {claim}.yaml'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod <pods that use the claim>', if: 'only when the policy is Retain'}
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"claimRef":null}}''', if: 'when the PVC is gone, before it is recreated'}
+  - {destroys: 'kubectl -n {object_ns} delete pod <pods that use the claim>', if: 'only when the policy is Retain'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'when the PVC is gone, before it is recreated'}
   seen: '0/3 nodes are available: persistentvolumeclaim "data" is being deleted.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
 - id: kubernetes-persistentvolumeclaim-not-found
@@ -292,8 +316,8 @@ messages:
   - 'Namespace/{object_ns} metadata.annotations.scheduler\.alpha\.kubernetes\.io/node-selector'
   - 'Namespace/{object_ns} metadata.annotations.openshift\.io/node-selector'
   run:
-  - {changes: 'kubectl annotate namespace {object_ns} scheduler.alpha.kubernetes.io/node-selector-', if: 'if its pods may run on all nodes'}
-  - {changes: 'kubectl annotate namespace {object_ns} --overwrite openshift.io/node-selector=', if: 'the same on OpenShift'}
+  - {changes: 'kubectl annotate namespace {object_ns} scheduler.alpha.kubernetes.io/node-selector-', if: 'if its pods may run on all nodes', hazard: loosen-security}
+  - {changes: 'kubectl annotate namespace {object_ns} --overwrite openshift.io/node-selector=', if: 'the same on OpenShift', hazard: loosen-security}
   seen: 'Error creating: pods "rook-ceph-osd-0-" is forbidden: pod node label selector conflicts with its namespace node label selector'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/podnodeselector/admission.go
 - id: kubernetes-pod-tolerations-possibly-merged-namespace-default
@@ -303,8 +327,8 @@ messages:
   cure: 'Add the tolerations of Rook and of the CSI drivers to the list in the annotation of the namespace, or remove the annotation.'
   look: ['Namespace/{object_ns} metadata.annotations.scheduler\.alpha\.kubernetes\.io/tolerationsWhitelist']
   run:
-  - {changes: 'kubectl edit namespace {object_ns}', if: 'to add the tolerations to the list'}
-  - {changes: 'kubectl annotate namespace {object_ns} scheduler.alpha.kubernetes.io/tolerationsWhitelist-', if: 'or, to allow all'}
+  - {changes: 'kubectl edit namespace {object_ns}', if: 'to add the tolerations to the list', hazard: loosen-security}
+  - {changes: 'kubectl annotate namespace {object_ns} scheduler.alpha.kubernetes.io/tolerationsWhitelist-', if: 'or, to allow all', hazard: loosen-security}
   seen: 'Error creating: pods "csi-rbdplugin-" is forbidden: pod tolerations (possibly merged with namespace default tolerations) conflict with its namespace whitelist'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/podtolerationrestriction/admission.go
 - id: kubernetes-pod-unbound-immediate-persistentvolumeclaims
@@ -360,12 +384,15 @@ messages:
   says: 'taint {...}CriticalAddonsOnly'
   lasts: true
   means: the nodes with room are reserved for the system's own pods (taint CriticalAddonsOnly), as servers of K3s and RKE2 and system pools of AKS often are
-  cure: 'Add other nodes for storage and applications. If Ceph is to run on these, tolerate CriticalAddonsOnly in spec.placement.all of the CephCluster; the CSI node plugins need that, too, wherever pods use Ceph volumes: nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
+  cure: Add other nodes for storage and applications. If Ceph is to run on these, tolerate CriticalAddonsOnly in spec.placement.all of the CephCluster.
+  risky:
+    interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
+    advice: 'If pods on these nodes use Ceph volumes, add the taint to nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
   look: ['CephCluster spec.placement.all.tolerations']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if Ceph shall run there, to tolerate it in spec.placement.all'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for CSI_PLUGIN_TOLERATIONS, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'for nodePlugin.tolerations, from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for CSI_PLUGIN_TOLERATIONS, up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'for nodePlugin.tolerations, from Rook 1.20', hazard: stop-io}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {CriticalAddonsOnly: true}.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-ebs-csi-aws-agent-not-ready
@@ -401,7 +428,10 @@ messages:
 - id: kubernetes-taint-node-cloudprovider-kubernetes-shutdown
   says: 'taint {...}node.cloudprovider.kubernetes.io/shutdown'
   means: the virtual machines of these nodes are stopped in the cloud
-  cure: Start the machines again, or delete the Nodes if they are gone permanently. Before that move monitors and OSDs that live there.
+  cure: Start the machines again.
+  risky:
+    loses: OSDs on the disks of these machines may hold the last replica, so keep the disks until all PGs are active+clean
+    advice: If they are gone permanently, replace their monitors and OSDs, then delete the Nodes.
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.cloudprovider.kubernetes.io/shutdown: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-cloudprovider-kubernetes-uninitialized
@@ -447,7 +477,7 @@ messages:
   means: someone marked these nodes as out of service, so that their volumes could move
   cure: 'Remove the taint once the node has been rebooted and is Ready again. Never remove it before the reboot: the node might still write to volumes that moved.'
   run:
-  - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready'}
+  - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready', hazard: unfence}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-pid-pressure
@@ -461,10 +491,13 @@ messages:
 - id: kubernetes-taint-node-kubernetes-unreachable
   says: 'taint {...}node.kubernetes.io/unreachable'
   means: the nodes that could take this pod do not respond to the control plane
-  cure: 'Treat a node as lost only when it is known to be powered off. Bring the node or its network back. If it is lost permanently, delete the Node; monitors then move automatically, volumes that were attached there need the out-of-service taint first.'
+  cure: Bring the node or its network back. Treat a node as lost only when it is known to be powered off.
+  risky:
+    loses: a node that still runs can corrupt the volumes that are taken from it, so make sure that it is powered off
+    advice: If it is lost permanently, give it the out-of-service taint, and delete the Node when its volumes have moved. Monitors then move automatically.
   run:
-  - {disrupts: 'kubectl taint node <lost node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node is lost for good and powered off, to free its volumes'}
-  - {disrupts: 'kubectl delete node <lost node>', if: 'when they have moved'}
+  - {destroys: 'kubectl taint node <lost node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if the node is lost for good and powered off, to free its volumes'}
+  - {disrupts: 'kubectl delete node <lost node>', if: 'when they have moved', hazard: irreversible}
   seen: '0/3 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/unreachable: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-unschedulable
@@ -485,22 +518,28 @@ messages:
   says: 'taint {...}node-role.kubernetes.io/control-plane'
   lasts: true
   means: the only nodes with room run the control plane, which accepts no other pods
-  cure: 'Add worker nodes. In a small cluster let the control plane run workloads, too: remove the taint from its nodes, or tolerate it in spec.placement.all of the CephCluster and, for the CSI pods, under nodePlugin and controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PROVISIONER_TOLERATIONS).'
+  cure: 'Add worker nodes. In a small cluster let the control plane run workloads, too: remove the taint from its nodes, or tolerate it in spec.placement.all of the CephCluster and under controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_PROVISIONER_TOLERATIONS).'
+  risky:
+    interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
+    advice: 'If pods on these nodes use Ceph volumes, add the taint to nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
   run:
-  - {changes: 'kubectl taint nodes -l node-role.kubernetes.io/control-plane node-role.kubernetes.io/control-plane-', if: 'in a small cluster, to let all pods onto the control plane'}
+  - {changes: 'kubectl taint nodes -l node-role.kubernetes.io/control-plane node-role.kubernetes.io/control-plane-', if: 'in a small cluster, to let all pods onto the control plane', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to tolerate it in spec.placement.all'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'and for the CSI pods, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'and for the CSI pods, up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-role-kubernetes-etcd
   says: 'taint {...}node-role.kubernetes.io/etcd'
   lasts: true
   means: the nodes with room are reserved for etcd, as Rancher sets them up
-  cure: Leave them to etcd if you can, since Ceph would slow its disks down, and add worker nodes. Only the CSI node plugins may need the toleration there (nodePlugin.tolerations of the Driver, CSI_PLUGIN_TOLERATIONS up to Rook 1.19), if pods on these nodes use Ceph volumes.
+  cure: Leave them to etcd if you can, since Ceph would slow its disks down, and add worker nodes.
+  risky:
+    interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
+    advice: 'If pods on these nodes use Ceph volumes, add the taint to nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'only if pods there use Ceph volumes, for CSI_PLUGIN_TOLERATIONS up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20, for nodePlugin.tolerations'}
+  - {disrupts: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'only if pods there use Ceph volumes, for CSI_PLUGIN_TOLERATIONS up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node-role.kubernetes.io/etcd: true}.'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - id: kubernetes-taint-tobedeleted-bycluster-autoscaler
@@ -519,7 +558,7 @@ messages:
   look: ['Node spec.taints.*.key']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
-  - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover'}
+  - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover, and is not out-of-service'}
   seen: '0/3 nodes are available: 3 node(s) had taints that the pod didn''t tolerate.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-too-many-pods
@@ -546,7 +585,7 @@ messages:
   look: ['Node spec.taints.*.key']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
-  - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover'}
+  - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover, and is not out-of-service'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: database}.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-untolerated-taint-in-csi
@@ -555,11 +594,14 @@ messages:
   overrides: [kubernetes-did-not-match-pod-node-affinity-selector]
   lasts: true
   means: 'the free nodes have a taint that this pod of the CSI drivers does not tolerate'
-  cure: 'Add the taint of the message to tolerations under controllerPlugin of the Driver, and under nodePlugin where pods with Ceph volumes run (Rook 1.19 and earlier: CSI_PROVISIONER_TOLERATIONS and CSI_PLUGIN_TOLERATIONS in ConfigMap rook-ceph-operator-config).'
+  cure: 'Add the taint of the message to tolerations under controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_PROVISIONER_TOLERATIONS in ConfigMap rook-ceph-operator-config). The node plugins need it only where pods use Ceph volumes.'
+  risky:
+    interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
+    advice: 'If pods on these nodes use Ceph volumes, add the taint to nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
   look: ['Node spec.taints.*.key']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to add the toleration, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to add the toleration, up to Rook 1.19', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: storage}.'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-volume-node-affinity-conflict

@@ -67,7 +67,10 @@ messages:
 - id: kubernetes-field-immutable
   says: 'field is immutable'
   means: a field was changed that can be set only when the object is created
-  cure: Restore the old value. If the change is needed, save the object, delete it and recreate it; never do that with a CephCluster, a pool or a PVC that holds data.
+  cure: Restore the old value. If the change is needed, create a second object under another name, and move to it.
+  risky:
+    loses: deleting a PVC, PV, OBC, snapshot, Secret or object of ceph.rook.io can delete its data, and a Service loses its address, so never do it to those
+    advice: An object that holds no data can be saved, deleted and recreated.
   seen: 'Deployment.apps "rook-ceph-operator" is invalid: spec.selector: Invalid value: field is immutable'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
 - id: kubernetes-invalid-value-must-no-more
@@ -153,7 +156,7 @@ messages:
   cure: 'Keep the old CRD until all objects are rewritten: "kubectl get KIND -A -o yaml | kubectl replace -f -" does it and changes nothing else. Then remove {version} from status.storedVersions with the command below, and apply the new CRD. Never delete the CRD: all its objects would be deleted with it.'
   run:
   - {changes: 'kubectl get <kind> -A -o yaml | kubectl replace -f -', if: 'first, to rewrite all objects'}
-  - {changes: 'kubectl patch crd <name> --subresource=status --type merge -p ''{"status":{"storedVersions":["<version>"]}}''', if: 'then, with the version that the CRD stores now'}
+  - {changes: 'kubectl patch crd <name> --subresource=status --type merge -p ''{"status":{"storedVersions":["<version>"]}}''', if: 'then, with the version that the CRD stores now', hazard: irreversible}
   seen: 'CustomResourceDefinition.apiextensions.k8s.io "volumesnapshots.snapshot.storage.k8s.io" is invalid: status.storedVersions[0]: Invalid value: "v1beta1": must appear in spec.versions'
   source: https://github.com/kubernetes/kubernetes/issues/87691
 - id: kubernetes-unsupported-value-supported-values

@@ -22,9 +22,12 @@ messages:
 - id: kubernetes-attach-disk-while-being-detached
   says: 'AttachDiskWhileBeingDetached'
   means: Azure is still detaching the disk from its previous machine, or that detach has failed
-  cure: Wait ten minutes. If it persists, check in Azure which machine holds the disk, make sure that no pod there uses it, and detach it there (az vm disk detach, or az vmss disk detach). Do not delete the disk.
+  cure: Wait ten minutes. If it persists, check in Azure which machine holds the disk, and whether a pod there uses it. Do not delete the disk.
+  risky:
+    loses: detaching a mounted disk loses unwritten data, so make sure that the machine no longer mounts it
+    advice: Then detach it there (az vm disk detach, or az vmss disk detach).
   run:
-  - {disrupts: 'az vm disk detach --resource-group <group> --vm-name <machine> --name <disk>', if: 'after ten minutes, only if no pod on that machine uses the disk'}
+  - {destroys: 'az vm disk detach --resource-group <group> --vm-name <machine> --name <disk>', if: 'after ten minutes, only if no pod on that machine uses the disk'}
   seen: 'Code="AttachDiskWhileBeingDetached" Message="Cannot attach data disk ''b1380f4b-691d-45e5-ae65-3f1b20e0fed0'' to VM ''k8s-cust-20422154-vmss_11'' because the disk is currently being detached or the last detach operation failed."'
   source: https://github.com/kubernetes/kubernetes/issues/78657
 - id: kubernetes-bidirectional-mount-propagation-available-only
@@ -95,7 +98,10 @@ messages:
 - id: kubernetes-fsck-found-errors-device-but-could-not-correct
   says: '''fsck'' found errors on device {device} but could not correct them'
   means: the file system on the volume is damaged and needs a manual repair
-  cure: Stop the application. Take a snapshot of the volume first, then run fsck (or xfs_repair) on the device from a pod that maps it; a repair can drop files. Never format it.
+  cure: Stop the application and take a snapshot of the volume. "e2fsck -n" or "xfs_repair -n" shows the damage and changes nothing. Never format it.
+  risky:
+    loses: a repair can drop files, so take a snapshot or a copy first
+    advice: Then run fsck (or xfs_repair) on the device from a pod that maps it.
   seen: '''fsck'' found errors on device /dev/rbd0 but could not correct them: fsck from util-linux 2.37.4'
   source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/mount_linux.go
 - id: kubernetes-get-volume-attachment-volumeattachments-storage-not-found
@@ -117,10 +123,13 @@ messages:
 - id: kubernetes-multi-attach-error-volume
   says: 'Multi-Attach error for volume "{volume}"'
   means: another node still has the volume attached, which only one node may have
-  cure: If the other pod is still running, delete it and wait. If its node is dead, make sure that it is powered off, then taint it with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; the volume moves automatically. Remove the taint only after the node has been rebooted.
+  cure: If the other pod is still running and may stop, delete it and wait. If its node does not respond, bring it back, or make sure that it is powered off.
+  risky:
+    loses: a node that still runs can corrupt the volumes that are taken from it, so make sure that it is powered off
+    advice: Taint a dead node with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; the volume moves automatically. Remove the taint only after the node has been rebooted.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod <other pod>', if: 'if the other pod still runs'}
-  - {disrupts: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if its node is dead and powered off'}
+  - {destroys: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if its node is dead and powered off'}
   seen: 'Multi-Attach error for volume "pvc-1" Volume is already exclusively attached to one node and can''t be attached to another'
   source: https://github.com/ceph/ceph-csi/issues/740
 - id: kubernetes-must-not-already-exist-volumedevices
@@ -147,7 +156,7 @@ messages:
   cure: 'Set automountServiceAccountToken: true in the ServiceAccount, and exempt the namespace of Rook from such a policy. Then delete the pod, so that it is recreated.'
   look: ['Object spec.automountServiceAccountToken', 'Object spec.serviceAccountName']
   run:
-  - {changes: 'kubectl -n {object_ns} patch serviceaccount <account> --type merge -p ''{"automountServiceAccountToken":true}''', if: 'with the ServiceAccount of the pod'}
+  - {changes: 'kubectl -n {object_ns} patch serviceaccount <account> --type merge -p ''{"automountServiceAccountToken":true}''', if: 'with the ServiceAccount of the pod', hazard: loosen-security}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'failed to create k8s client: open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
   source: https://github.com/kubernetes/client-go/blob/v0.35.3/rest/config.go
@@ -163,18 +172,18 @@ messages:
   says: 'references non-existent config key: {key}'
   lasts: true
   means: the ConfigMap that the pod mounts has no key of this name
-  cure: Add the key to the ConfigMap, or restart the operator that writes it. The pod starts automatically afterwards.
+  cure: 'Add the key to the ConfigMap, or restart the operator that writes it. The pod starts automatically afterwards. If it is rook-ceph-mon-endpoints, do not restart the operator, as it may start a new cluster: restore the key from a backup.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the ConfigMap'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the ConfigMap, unless it is rook-ceph-mon-endpoints'}
   - {changes: 'kubectl -n {object_ns} edit configmap <name>', if: 'else, to add the key'}
   seen: 'MountVolume.SetUp failed for volume "config" : configmap references non-existent config key: config.json'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/configmap/configmap.go
 - id: kubernetes-references-non-existent-secret-key
   says: 'references non-existent secret key: {key}'
   means: the secret that the pod mounts has no key of this name
-  cure: Add the key to the secret, or restart the operator that writes it. The pod starts automatically afterwards.
+  cure: 'Add the key to the Secret, or restart the operator that writes it. The pod starts automatically afterwards. If it is rook-ceph-mon, do not restart the operator, as it may start a new cluster: restore the key from a backup.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the Secret'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the Secret, unless it is rook-ceph-mon'}
   - {changes: 'kubectl -n {object_ns} edit secret <name>', if: 'else, to add the key'}
   seen: 'MountVolume.SetUp failed for volume "keyring" : references non-existent secret key: keyring'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/secret/secret.go
@@ -182,7 +191,7 @@ messages:
   says: 'Remounting filesystem read-only'
   lasts: true
   means: the kernel hit errors on a file system of this node and made it read-only
-  cure: For a volume (rbd) bring its storage or network back to health, then scale its pods down until it is detached, and up again; it is checked at the next mount. For a disk of the node check SMART and the kernel log, and reboot.
+  cure: For a volume (rbd) bring its storage or network back to health, then scale its pods down until it is detached, and up again; it is checked at the next mount. For a disk of the node check SMART and the kernel log, then drain the node and reboot it.
   run:
   - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy'}
   - {changes: 'kubectl -n <namespace> scale <workload> --replicas=<former number>', if: 'when it is detached'}
@@ -208,7 +217,7 @@ messages:
   cure: 'Remove hostUsers: false from the pod template, or use RBD volumes for this pod. CephFS can do it with kernel 6.7 or later.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
   seen: 'failed to set MOUNT_ATTR_IDMAP on /var/lib/kubelet/pods/1f/volumes/kubernetes.io~csi/pvc-1/mount: invalid argument (maybe the filesystem used doesn''t support idmap mounts on this kernel?)'
   source: https://github.com/nebius/soperator/issues/1510
 - id: kubernetes-timed-out-waiting-external-attacher-csi-driver
@@ -242,9 +251,12 @@ messages:
 - id: kubernetes-volume-attachment-being-deleted
   says: 'volume attachment is being deleted'
   means: the volume is currently being detached from this node, and that does not finish
-  cure: Check the VolumeAttachment and the container csi-attacher, which must remove its finalizer. When the driver is gone permanently and the node no longer uses the volume, remove the finalizer by hand.
+  cure: Check the VolumeAttachment and the container csi-attacher, which must remove its finalizer.
+  risky:
+    loses: without the finalizer a second node can mount the volume and corrupt it, so check that this node no longer mounts or maps it
+    advice: When the driver is gone permanently, remove the finalizer by hand.
   run:
-  - {changes: 'kubectl patch volumeattachment <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good and the node no longer uses the volume'}
+  - {destroys: 'kubectl patch volumeattachment <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good and the node no longer uses the volume'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : volume attachment is being deleted'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_attacher.go
 - id: kubernetes-volume-not-attached-according-node-status

@@ -26,7 +26,7 @@ messages:
   says: 'Cannot bind to requested volume "{volume}"'
   lasts: true
   means: the PVC requests PersistentVolume {volume}, which does not match it; the end of the message says how
-  cure: 'Recreate the PVC so that storageClassName, accessModes and volumeMode are those of the volume, and its size is not larger. For a volume without class write storageClassName: "".'
+  cure: 'The PVC is Pending and was never bound. Recreate it so that storageClassName, accessModes and volumeMode are those of the volume, and its size is not larger. For a volume without class write storageClassName: "".'
   look: ['PersistentVolume/{volume} spec.storageClassName', 'PersistentVolume/{volume} spec.accessModes']
   seen: 'Cannot bind to requested volume "data-old": storageClassName does not match'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
@@ -34,7 +34,7 @@ messages:
   says: 'cannot get resource "persistentvolumes" {...}no relationship found between node ''{name}'' and this object'
   lasts: true
   means: the volume does not reference the PVC of this pod (spec.claimRef), as happens when volumes and PVCs were restored or written by hand, so the node may not read it
-  cure: Write namespace, name and uid of the PVC into spec.claimRef of the PersistentVolume; the PVC itself must reference the volume in spec.volumeName. Set its reclaim policy to Retain before you change anything.
+  cure: Set the reclaim policy of the PersistentVolume to Retain first. Then, if no other PVC owns it, write namespace, name and uid of the PVC into its spec.claimRef; the PVC itself must reference the volume in spec.volumeName.
   look: ['PersistentVolume/{pv} spec.claimRef']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -59,7 +59,10 @@ messages:
 - id: kubernetes-detected-topology-value-collision
   says: 'detected topology value collision'
   means: the CSI driver reports a different zone for the node than its label says
-  cure: Restore the old zone label of the node, or delete the node plugin pod there after the label was changed on purpose.
+  cure: Restore the old zone label of the node, unless it was changed on purpose.
+  risky:
+    interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts on its node, so move the pods that use them first
+    advice: If the new label must stay, delete the node plugin pod there.
   run:
   - {changes: 'kubectl label node {node} --overwrite <label>=<zone>', if: 'to give the node the value that the driver reports'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the label was changed on purpose'}
@@ -79,7 +82,7 @@ messages:
   means: a program on the node itself still has the disk of this volume open, usually LVM or multipath that grabbed what it found on it
   cure: Find the holder with lsblk and fuser on the node. Deactivate a volume group that belongs to the volume (vgchange -an NAME), and let a filter in /etc/lvm/lvm.conf and a blacklist in /etc/multipath.conf exclude rbd devices. The kubelet then continues automatically.
   run:
-  - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'only for a volume group that lies on this volume'}
+  - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'only for a volume group that lies on this volume', hazard: stop-io}
   - {reads: 'lsblk', on: '{node}'}
   seen: 'UnmountDevice failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001-0009-rook-ceph-1") on node "worker-1" : the device is in use when it was no longer expected to be in use'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
@@ -143,7 +146,10 @@ messages:
   says: 'makeLoopDevice failed for path'
   lasts: true
   means: 'the kubelet cannot create a loop device for this raw block volume: none is free, the loop module is missing, or the disk is gone'
-  cure: Check on the node whether the path in the message leads to a disk. Then load the module ("modprobe loop") and free loop devices, which "losetup -a" lists; do not detach those of running pods.
+  cure: Check on the node whether the path in the message leads to a disk. Then load the module ("modprobe loop"), and see with "losetup -a" which loop devices are in use.
+  risky:
+    interrupts: a pod or OSD can lose its disk with its loop device, so detach none that belongs to a running pod
+    advice: If none is free, detach those that deleted pods left behind.
   run:
   - {changes: 'modprobe loop', on: '{node}'}
   - {reads: 'losetup -a', on: '{node}'}
@@ -160,7 +166,10 @@ messages:
   says: 'no deletable volume plugin matched'
   lasts: true
   means: 'nothing can delete this volume automatically: local volumes and others created by hand have no driver that does it'
-  cure: 'Set persistentVolumeReclaimPolicy: Retain on such volumes. To use the disk again, make sure first that no OSD or monitor needs what is on it, then clean it on its node, delete the PersistentVolume and recreate it.'
+  cure: 'Set persistentVolumeReclaimPolicy: Retain on such volumes.'
+  risky:
+    loses: cleaning the disk erases it, so make sure first that no OSD, monitor or application needs what is on it
+    advice: To use the disk again, clean it on its node, delete the PersistentVolume and recreate it.
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
   seen: 'error getting deleter volume plugin for volume "local-pv-1": no deletable volume plugin matched'
@@ -169,7 +178,7 @@ messages:
   says: 'no persistent volumes available for this claim and no storage class is set'
   lasts: true
   means: the PVC names no StorageClass, and the cluster has no default one
-  cure: 'Mark a StorageClass as default with the annotation storageclass.kubernetes.io/is-default-class: "true"; waiting PVCs without storageClassName then use it. A PVC with storageClassName: "" must be recreated.'
+  cure: 'Mark a StorageClass as default with the annotation storageclass.kubernetes.io/is-default-class: "true"; waiting PVCs without storageClassName then use it. A PVC with storageClassName: "" that is Pending and was never bound must be recreated.'
   run:
   - {changes: 'kubectl annotate storageclass <class> --overwrite storageclass.kubernetes.io/is-default-class=true', if: 'for the class that shall be the default'}
   seen: 'no persistent volumes available for this claim and no storage class is set'
@@ -187,14 +196,17 @@ messages:
 - id: kubernetes-only-bound-persistent-volume-claims-can-expanded
   says: 'Only bound persistent volume claims can be expanded'
   means: the PVC has no volume yet, so it cannot be expanded
-  cure: Delete the PVC and create it with the size you want, or first fix what keeps it Pending.
+  cure: Fix what keeps the PVC from binding, then expand it. If it is Pending and was never bound, you can also recreate it with the size you want.
   seen: 'persistentvolumeclaims "data-0" is forbidden: Only bound persistent volume claims can be expanded'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/storage/persistentvolume/resize/admission.go
 - id: kubernetes-pvc-not-created-pod-not-owner
   says: 'PVC {claim} was not created for pod {pod} (pod is not owner)'
   lasts: true
   means: the pod requests a volume of its own (ephemeral), and a PVC with the name that it would get, {claim}, exists already and belongs to something else
-  cure: Check what {claim} holds and who uses it. If nobody needs it, delete it, and the pod continues; otherwise rename the volume in the pod or the pod itself.
+  cure: Rename the volume in the pod, or the pod itself. Check what {claim} holds and who uses it.
+  risky:
+    loses: deleting a PVC can delete its data, so copy it or set its PV to Retain first
+    advice: If nobody needs {claim}, delete it instead, and the pod continues.
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to rename the volume in a workload of your own'}
   seen: 'PVC apps/web-scratch was not created for pod apps/web (pod is not owner)'
@@ -203,20 +215,23 @@ messages:
   says: 'kubernetes.io/pvc-protection in {count} resource instances'
   lasts: true
   means: '{count} PVCs of the namespace cannot be deleted, since pods still use them'
-  cure: Check who uses them (Used By in "kubectl describe pvc") and delete those pods, including completed ones. If a pod is stuck in Terminating on a node that is down, bring the node back or mark it out of service. Do not remove the finalizer while a pod may write.
+  cure: Set the reclaim policy of their PersistentVolumes to Retain if the data is needed. Check which pods use them (Used By in "kubectl describe pvc"), and bring back nodes that are down. Do not remove the finalizer while a pod may write.
+  risky:
+    loses: each PVC is deleted with its last pod, and its data too unless the reclaim policy is Retain
+    advice: Then delete those pods, including completed ones. If one is stuck in Terminating on a node that is powered off, mark the node out of service.
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pods that use them>', if: 'only if the data of the PVCs may be deleted with them'}
-  - {disrupts: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if such a pod hangs on a node that is powered off'}
+  - {destroys: 'kubectl -n <namespace> delete pod <pods that use them>', if: 'only if the data of the PVCs may be deleted with them'}
+  - {destroys: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'if such a pod hangs on a node that is powered off'}
   seen: 'Some content in the namespace has finalizers remaining: kubernetes.io/pvc-protection in 3 resource instances'
   source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection
 - id: kubernetes-requested-persistentvolumeclaim-due-incompatible
   says: 'to requested PersistentVolumeClaim "{claim}" due to incompatible volumeMode'
   lasts: true
   means: the PersistentVolume that PVC {claim} references is a raw block device and the PVC requests a file system, or the other way round
-  cure: Set the same spec.volumeMode in PVC and PersistentVolume; it can be set only when they are created. Set the reclaim policy of the volume to Retain before you recreate either.
+  cure: 'Set the reclaim policy of the volume to Retain. Then recreate the PVC, which is Pending and was never bound, with the spec.volumeMode of the volume. Do not change the mode of a volume that holds data: it could be formatted or overwritten.'
   look: ['PersistentVolumeClaim/{object_ns}/{claim} spec.volumeMode']
   run:
-  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for the volume that the PVC references, before either is recreated'}
+  - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'for the volume that the PVC references, before the PVC is recreated'}
   seen: 'Cannot bind PersistentVolume to requested PersistentVolumeClaim "data" due to incompatible volumeMode.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/volume/persistentvolume/pv_controller.go
 - id: kubernetes-setting-volume-ownership-taking-longer-than-expected
@@ -232,7 +247,7 @@ messages:
   says: 'storageclass.storage.k8s.io "{sclass}" not found'
   lasts: true
   means: the PVC requests StorageClass {sclass}, which does not exist
-  cure: 'Create StorageClass {sclass}: the waiting PVC then gets its volume automatically. Or recreate the PVC with one that exists; the class of a PVC cannot be changed.'
+  cure: 'Create StorageClass {sclass}: the waiting PVC then gets its volume automatically. If the PVC is Pending and was never bound, you can also recreate it with a class that exists; the class of a PVC cannot be changed.'
   run:
   - {changes: 'kubectl create -f <file>', if: 'with the manifest of StorageClass {sclass}'}
   seen: 'storageclass.storage.k8s.io "rook-ceph-block" not found'
@@ -241,7 +256,10 @@ messages:
   says: 'Two claims are bound to the same volume, this one is bound incorrectly'
   lasts: true
   means: the volume of this PVC belongs to another PVC, as happens when PVCs and volumes were restored or copied by hand
-  cure: Check in spec.claimRef of the PersistentVolume which PVC owns it. Delete this PVC only when the volume it references has reclaim policy Retain or the other PVC uses it, then recreate the PVC without spec.volumeName.
+  cure: Set the reclaim policy of the PersistentVolume to Retain, and check in its spec.claimRef which PVC owns it. If that is an earlier copy of this PVC, write the uid of this one there.
+  risky:
+    loses: a recreated PVC gets a new, empty volume, so keep the old one with reclaim policy Retain
+    advice: If another PVC uses the volume, delete this one and recreate it without spec.volumeName.
   look: ['PersistentVolume/{pv} spec.claimRef', 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy']
   run:
   - {changes: 'kubectl patch pv {pv} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'''}
@@ -262,7 +280,10 @@ messages:
   says: 'has volumeMode Filesystem, but is specified in volumeDevices'
   lasts: true
   means: the PVC has a file system, and the pod requests it as a raw block device
-  cure: 'Use volumeMounts in the container, or create a new PVC with volumeMode: Block. For OSDs set volumeMode: Block in volumeClaimTemplates of the device set and delete the wrong, still empty PVC.'
+  cure: 'Use volumeMounts in the container, or create a new PVC with volumeMode: Block. For OSDs set volumeMode: Block in volumeClaimTemplates of the device set.'
+  risky:
+    loses: deleting a PVC can delete its data, so check that no OSD or application has ever used it
+    advice: For an OSD, then delete the wrong PVC, so that Rook creates a new one.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for OSDs, to set volumeMode to Block in volumeClaimTemplates of the device set'}

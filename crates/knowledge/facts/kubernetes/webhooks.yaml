@@ -11,7 +11,7 @@ messages:
   means: the Gatekeeper constraint {constraint} forbids this object
   cure: Add the namespace of Rook to spec.match.excludedNamespaces of the constraint. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods start automatically.
   run:
-  - {changes: 'kubectl edit <kind of the constraint> {constraint}', if: 'to add the namespace to spec.match.excludedNamespaces'}
+  - {changes: 'kubectl edit <kind of the constraint> {constraint}', if: 'to add the namespace to spec.match.excludedNamespaces', hazard: loosen-security}
   seen: 'Error creating: admission webhook "validation.gatekeeper.sh" denied the request: [psp-privileged-container] Privileged container is not allowed: osd, securityContext: {"privileged": true}'
   source: https://open-policy-agent.github.io/gatekeeper/website/docs/exempt-namespaces
 - id: kubernetes-admission-webhook-validation-sh-denied-request-azurepolicy
@@ -26,7 +26,7 @@ messages:
   means: a Kyverno policy forbids this object; the rest of the message names the policy and the rule
   cure: 'Exempt the namespace of Rook from the policy: with spec.rules[*].exclude of the ClusterPolicy, or with a PolicyException. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods start automatically.'
   run:
-  - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to exclude the namespace in the rule that the message names'}
+  - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to exclude the namespace in the rule that the message names', hazard: loosen-security}
   seen: 'admission webhook "validate.kyverno.svc-fail" denied the request: resource Pod/rook-ceph/rook-ceph-osd-0-1 was blocked due to the following policies disallow-host-path: host-path: ''validation error: HostPath volumes are forbidden'''
   source: https://github.com/kyverno/kyverno/blob/13060b3c0361f768cca28a8662cdb9cdedac17d0/pkg/webhooks/utils/block.go
 - id: kubernetes-calling-webhook-server-could-not-find-requested
@@ -36,7 +36,7 @@ messages:
   cure: The webhook configuration is left over from another version. Upgrade that software completely, or delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that it no longer creates itself.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
-  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
+  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good', hazard: loosen-security}
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: the server could not find the requested resource'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/validating/dispatcher.go
 - id: kubernetes-calling-webhook-x509-certificate-signed-unknown
@@ -53,7 +53,10 @@ messages:
   says: 'changes of immutable fields of a rule spec in a generate rule is disallowed'
   lasts: true
   means: a rule of a Kyverno policy that generates objects may not change what it watches or creates
-  cure: 'Delete the policy and create it again with the new rule, or add a rule with another name. With synchronize: true set it to false first, or what the policy created is deleted with it.'
+  cure: Add the new rule under another name.
+  risky:
+    loses: 'with synchronize: true, what a rule created is deleted with it, PVCs and Secrets included, so set it to false first'
+    advice: Then remove the old rule, or delete the policy and recreate it.
   run:
   - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to set synchronize to false, or to add the rule under another name'}
   seen: 'admission webhook "validate-policy.kyverno.svc" denied the request: changes of immutable fields of a rule spec in a generate rule is disallowed'
@@ -73,7 +76,7 @@ messages:
   cure: Start the pods behind the webhook and check whether the API server reaches its service. If its software was removed, delete the leftover ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names it.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
-  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
+  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good', hazard: loosen-security}
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: Post "https://webhook.example.svc:443/validate": …'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
 - id: kubernetes-failed-calling-webhook-connect-connection-refused
@@ -81,7 +84,7 @@ messages:
   means: the program behind webhook {webhook} is not running or has just started, so the API server rejects what it should check
   cure: Check the pods of the service in the message and start them. If they cannot start because of this very webhook, set its failurePolicy to Ignore temporarily, or exclude their namespace. What was rejected is retried by its controller.
   run:
-  - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore'}
+  - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore', hazard: loosen-security}
   seen: 'Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": dial tcp 10.96.4.5:443: connect: connection refused'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/validating/dispatcher.go
 - id: kubernetes-failed-calling-webhook-connect-no-route-host
@@ -89,7 +92,7 @@ messages:
   means: 'the API server cannot reach the pod behind webhook {webhook}: a firewall or the pod network blocks it'
   cure: 'Check whether pods of the control plane nodes reach pods of the other nodes. Open the ports of the network plugin between the nodes, or restart its pod on the control plane. As an emergency workaround set failurePolicy: Ignore for this webhook.'
   run:
-  - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore'}
+  - {changes: 'kubectl edit <validatingwebhookconfiguration or mutatingwebhookconfiguration> <name>', if: 'only as an emergency exit, to set failurePolicy of {webhook} to Ignore', hazard: loosen-security}
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": dial tcp 10.96.4.5:443: connect: no route to host'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/validating/dispatcher.go
 - id: kubernetes-failed-calling-webhook-context-deadline-exceeded
@@ -113,7 +116,7 @@ messages:
   cure: Bring the pods of that service back. If they cannot start because of this same webhook, or the program was removed, delete its webhook configuration; the program recreates it when it starts.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
-  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
+  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good', hazard: loosen-security}
   seen: 'Internal error occurred: failed calling webhook "validate.kyverno.svc-fail": failed to call webhook: Post "https://kyverno-svc.kyverno.svc:443/validate/fail?timeout=10s": no endpoints available for service "kyverno-svc"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/util/proxy/proxy.go
 - id: kubernetes-failed-calling-webhook-service-not-found
@@ -123,7 +126,7 @@ messages:
   cure: Delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names this webhook, if nobody needs the software any more. Otherwise reinstall it.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
-  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good'}
+  - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good', hazard: loosen-security}
   seen: 'Internal error occurred: failed calling webhook "validate.example.com": failed to call webhook: Post "https://webhook.example.svc:443/validate?timeout=10s": service "webhook" not found'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/util/webhook/error.go
 - id: kubernetes-failed-calling-webhook-x509-certificate-expired
@@ -131,7 +134,7 @@ messages:
   overrides: [kubernetes-x509-certificate-expired-not-yet-valid]
   lasts: true
   means: the certificate that the pod behind the webhook {webhook} presents has expired; often it was renewed long ago, but the pod never loaded it
-  cure: 'Restart the Deployment behind the webhook. If the Secret with its certificate has expired, too, renew it: with cert-manager delete the Secret, otherwise upgrade or reinstall that software.'
+  cure: 'Restart the Deployment behind the webhook. If the certificate in its Secret has expired, too, renew it: with cert-manager by "cmctl renew", otherwise as the documentation of that software says. Do not uninstall it for that.'
   run:
   - {disrupts: 'kubectl -n <namespace> rollout restart deployment <name>', if: 'for the Deployment behind the webhook'}
   seen: 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-07-18T15:56:39Z is after 2026-07-06T18:39:24Z'
@@ -142,7 +145,7 @@ messages:
   means: a Kyverno policy requires a signature on image {image}, and it has none that matches or cannot be verified
   cure: 'Exempt Rook and Ceph images from that policy (exclude their namespace or registry), or copy them with their own signature into your registry. If all images fail, Kyverno cannot reach the registry: give it the pull secret and the proxy.'
   run:
-  - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to leave the images of Rook and Ceph out'}
+  - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to leave the images of Rook and Ceph out', hazard: loosen-security}
   seen: 'verify-image: failed to verify image quay.io/ceph/ceph:v19.2.3: .attestors[0].entries[0].keys: no signatures found'
   source: https://github.com/kyverno/kyverno/blob/027e89ca259f841c190a55512228cb4f2a45be1e/pkg/engine/internal/imageverifier.go
 - id: kubernetes-tls-handshake-remote-bad-certificate

@@ -2,9 +2,12 @@ messages:
 - id: multus-already-exists-interface-other
   says: 'already exists for an interface other than'
   means: a dead pod left its interface with the same address on the node, so Calico cannot assign the address to the new pod
-  cure: 'Find the interface that the end of the message names. If no running pod on {node} has that address, delete the interface with "ip link delete"; the pod then starts automatically. If a running pod has it, the address was assigned twice: delete the newer pod and run "calicoctl ipam check".'
+  cure: 'Find the interface that the end of the message names, and check whether a running pod on {node} has that address. If so, the address was assigned twice: delete the newer pod and run "calicoctl ipam check".'
+  risky:
+    interrupts: a running pod loses its network with its interface, so check that none uses it
+    advice: If no pod has the address, delete the interface with "ip link delete"; the pod then starts automatically.
   run:
-  - {disrupts: 'ip link delete <interface>', on: '{node}', if: 'if no running pod of the node has that address'}
+  - {disrupts: 'ip link delete <interface>', on: '{node}', if: 'if no running pod of the node has that address', hazard: stop-io}
   - {reads: 'calicoctl ipam check', if: 'if one has it, after the newer pod is deleted'}
   - {reads: 'ip route | grep cali', on: '{node}'}
   seen: 'plugin type="calico" failed (add): error adding host side routes for interface: cali0a1b2c3d, error: route (Ifindex: 51, Dst: 10.244.3.17/32, Scope: link) already exists for an interface other than ''cali0a1b2c3d'': route (Ifindex: 12, Dst: 10.244.3.17/32, Scope: link, Iface: cali9f8e7d6c)'
@@ -27,11 +30,14 @@ messages:
   says: 'BGP not established with'
   in: [calico-node, calico, canal, Unhealthy]
   means: 'calico-node cannot exchange routes with other nodes: port 179 is closed, or Calico picked the address of the wrong interface'
-  cure: Open TCP port 179 between the nodes. If the annotation projectcalico.org/IPv4Address of a node is a wrong address, set nodeAddressAutodetectionV4 in Installation default (or IP_AUTODETECTION_METHOD of calico-node) to the right interface.
+  cure: Open TCP port 179 between the nodes. Check whether the annotation projectcalico.org/IPv4Address of each node is the address of the right interface.
+  risky:
+    interrupts: the rule applies to all nodes, and one that picks a wrong address or none cuts off their pods, so check it against every node first
+    advice: If an address is wrong, set nodeAddressAutodetectionV4 in Installation default (or IP_AUTODETECTION_METHOD of calico-node) to the right interface.
   look: ['Node metadata.annotations.projectcalico\.org/IPv4Address']
   run:
-  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'if the address is wrong, with the Tigera operator'}
-  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=interface=<interface>', if: 'if it is wrong, without the operator (restarts every calico-node pod)'}
+  - {disrupts: 'kubectl edit installations.operator.tigera.io default', if: 'if the address is wrong, with the Tigera operator', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=interface=<interface>', if: 'if it is wrong, without the operator (restarts every calico-node pod)', hazard: stop-io}
   - {reads: 'nc -zv -w 3 <address of another node> 179', on: '{node}', if: 'to try the port'}
   seen: 'calico/node is not ready: BIRD is not ready: BGP not established with 192.168.10.172 '
   source: https://github.com/projectcalico/calico/issues/6546
@@ -39,11 +45,14 @@ messages:
   says: 'BPF dataplane mode enabled but not supported by the kernel'
   lasts: true
   means: 'Calico is set to its eBPF mode, which the kernel of this node is too old for; without kube-proxy pods here reach no Service'
-  cure: 'Upgrade the kernel of this node to the version that the end of the line requires, or a later one. Until then keep pods off the node, or switch the whole cluster back: linuxDataplane: Iptables in Installation default, with kube-proxy running again.'
+  cure: Upgrade the kernel of this node to the version that the end of the line requires, or a later one. Until then keep pods off the node.
+  risky:
+    interrupts: switching the dataplane restarts every calico-node pod and can break open connections, including those of Ceph, so do it in a maintenance window
+    advice: 'To switch the whole cluster back instead, start kube-proxy again, then set linuxDataplane: Iptables in Installation default.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl cordon {node}', if: 'to keep new pods off the node'}
-  - {changes: 'kubectl patch installations.operator.tigera.io default --type merge -p ''{"spec":{"calicoNetwork":{"linuxDataplane":"Iptables"}}}''', if: 'or, once kube-proxy runs again (restarts every calico-node pod)'}
+  - {disrupts: 'kubectl patch installations.operator.tigera.io default --type merge -p ''{"spec":{"calicoNetwork":{"linuxDataplane":"Iptables"}}}''', if: 'or, once kube-proxy runs again (restarts every calico-node pod)', hazard: stop-io}
   seen: '[ERROR][62] felix/daemon.go 376: BPF dataplane mode enabled but not supported by the kernel.  Disabling BPF mode. error=kernel is too old (have: 4.15.0 but want at least: 5.3.0)'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/daemon/daemon.go
 - id: multus-calico-currently-not-ready-process-requests
@@ -57,23 +66,29 @@ messages:
 - id: multus-calico-node-already-using-ipv4-address
   says: "Calico node '{other}' is already using the IPv4 address {address}."
   means: 'two nodes claim {address}: Calico detected a shared address (a virtual IP or bridge), or node {other} was renamed'
-  cure: 'Delete the Calico node object of a node that no longer exists. Otherwise make address detection skip the shared interface (skip-interface, or kubernetes: NodeInternalIP) and restart calico-node.'
+  cure: Check whether the machine {other} still exists. If not, delete its Calico node object. If it does, find the interface on which both nodes have {address}.
+  risky:
+    interrupts: the rule applies to all nodes, and one that picks a wrong address or none cuts off their pods, so check it against every node first
+    advice: 'Make address detection skip the shared interface (skip-interface, or kubernetes: NodeInternalIP) and restart calico-node.'
   look: ['Node/{other} status.addresses']
   run:
-  - {disrupts: 'calicoctl delete node {other}', if: 'only if the machine {other} no longer exists'}
-  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'otherwise, with the Tigera operator, to set nodeAddressAutodetectionV4'}
-  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'or without it (restarts every calico-node pod)'}
+  - {disrupts: 'calicoctl delete node {other}', if: 'only if the machine {other} no longer exists', hazard: stop-io}
+  - {disrupts: 'kubectl edit installations.operator.tigera.io default', if: 'otherwise, with the Tigera operator, to set nodeAddressAutodetectionV4', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'or without it (restarts every calico-node pod)', hazard: stop-io}
   seen: "Calico node 'worker-1' is already using the IPv4 address 10.0.0.5."
   source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-calico-node-already-using-ipv6-address
   says: 'Calico node ''{other}'' is already using the IPv6 address {address}.'
   means: 'two nodes claim {address}: Calico detected a shared address (a virtual IP or bridge), or node {other} was renamed'
-  cure: 'Delete the Calico node object of a node that no longer exists. Otherwise make address detection skip the shared interface (skip-interface, or kubernetes: NodeInternalIP) and restart calico-node.'
+  cure: Check whether the machine {other} still exists. If not, delete its Calico node object. If it does, find the interface on which both nodes have {address}.
+  risky:
+    interrupts: the rule applies to all nodes, and one that picks a wrong address or none cuts off their pods, so check it against every node first
+    advice: 'Make address detection skip the shared interface (skip-interface, or kubernetes: NodeInternalIP) and restart calico-node.'
   look: ['Node/{other} status.addresses']
   run:
-  - {disrupts: 'calicoctl delete node {other}', if: 'only if the machine {other} no longer exists'}
-  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'otherwise, with the Tigera operator, to set nodeAddressAutodetectionV6'}
-  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'or without it (restarts every calico-node pod)'}
+  - {disrupts: 'calicoctl delete node {other}', if: 'only if the machine {other} no longer exists', hazard: stop-io}
+  - {disrupts: 'kubectl edit installations.operator.tigera.io default', if: 'otherwise, with the Tigera operator, to set nodeAddressAutodetectionV6', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'or without it (restarts every calico-node pod)', hazard: stop-io}
   seen: 'Calico node ''node-b'' is already using the IPv6 address fd00::5.'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-cannot-allocate-new-block-due-per-host
@@ -81,7 +96,7 @@ messages:
   means: this node has as many Calico address blocks as maxBlocksPerHost allows (20 where it is not set), and all are full
   cure: 'Raise maxBlocksPerHost in IPAMConfig default; without it (or with 0) the limit is 20 blocks. Free leaked addresses with "calicoctl ipam check" first. With a blockSize of /30 to /32 twenty blocks are few addresses: use /26 in a new IPPool.'
   run:
-  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked'}
+  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
   - {changes: 'kubectl edit ipamconfigs.crd.projectcalico.org default', if: 'if the blocks are really full, to raise maxBlocksPerHost'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'failed to request IPv4 addresses: cannot allocate new block due to per host block limit'
@@ -108,9 +123,12 @@ messages:
   says: 'Configured MTU is larger than detected host interface MTU hostMTU={host} mtu={mtu}'
   lasts: true
   means: Calico is configured to use MTU {mtu} for pods, but it finds only {host} on the interfaces of this node, so large packets are dropped
-  cure: Give the interface that connects the nodes its MTU ({mtu} plus 50 for VXLAN, 20 for IPIP), or remove mtu from spec.calicoNetwork of Installation default, so that Calico detects it. If it looks at the wrong interface, set mtuIfacePattern in FelixConfiguration default. Pods pick up the new value when they restart.
+  cure: Remove mtu from spec.calicoNetwork of Installation default, so that Calico detects it. If it looks at the wrong interface, set mtuIfacePattern in FelixConfiguration default. Pods pick up the new value when they restart.
+  risky:
+    interrupts: a new MTU can reset the link, and one that the switches do not carry cuts the node off, so change one drained node at a time, with a console at hand
+    advice: To keep MTU {mtu} instead, give the interface that connects the nodes 50 more for VXLAN, or 20 more for IPIP.
   run:
-  - {changes: 'ip link set dev <interface> mtu <{mtu} plus the tunnel header>', on: '{node}', if: 'if the switch carries it, until the next boot'}
+  - {disrupts: 'ip link set dev <interface> mtu <{mtu} plus the tunnel header>', on: '{node}', if: 'if the switch carries it, until the next boot', hazard: stop-io}
   - {changes: 'kubectl patch installations.operator.tigera.io default --type merge -p ''{"spec":{"calicoNetwork":{"mtu":null}}}''', if: 'or, to let Calico measure it'}
   - {changes: 'kubectl edit felixconfigurations.crd.projectcalico.org default', if: 'if it looks at a wrong interface, to set mtuIfacePattern'}
   - {reads: 'ip link', on: '{node}'}
@@ -123,29 +141,35 @@ messages:
   cure: Read error= at the end of the line. For "forbidden" apply the whole manifest or chart of the installed version again, not only its image. For "Unauthorized" delete the calico-node pod, which gets a new token.
   look: ['Object spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'for "forbidden", without a chart'}
+  - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'for "forbidden", without a chart', hazard: stop-io}
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}', if: 'for "Unauthorized"'}
   seen: '[WARNING][8] startup/startup.go: Connection to the datastore is unauthorized error=connection is unauthorized: nodes "foo" is forbidden'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-could-not-autodetect-ipv4-address
   says: "Couldn't autodetect an IPv4 address"
   means: Calico finds no interface that matches its rule for detecting the node address
-  cure: 'Set nodeAddressAutodetectionV4 in Installation default (operator) or IP_AUTODETECTION_METHOD of DaemonSet calico-node to a rule that fits all nodes, such as kubernetes: NodeInternalIP or interface=eth.*.'
+  cure: Compare the interfaces of this node with nodeAddressAutodetectionV4 in Installation default (operator) or IP_AUTODETECTION_METHOD of DaemonSet calico-node. If the matching interface is down or has no address, fix that.
+  risky:
+    interrupts: the rule applies to all nodes, and one that picks a wrong address or none cuts off their pods, so check it against every node first
+    advice: 'Otherwise set a rule that fits all nodes, such as kubernetes: NodeInternalIP or interface=eth.*.'
   look: ['Node status.addresses']
   run:
-  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'with the Tigera operator, to set nodeAddressAutodetectionV4'}
-  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'without it (restarts every calico-node pod)'}
+  - {disrupts: 'kubectl edit installations.operator.tigera.io default', if: 'with the Tigera operator, to set nodeAddressAutodetectionV4', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP_AUTODETECTION_METHOD=kubernetes-internal-ip', if: 'without it (restarts every calico-node pod)', hazard: stop-io}
   seen: "Couldn't autodetect an IPv4 address. If auto-detecting, choose a different autodetection method."
   source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
 - id: multus-could-not-autodetect-ipv6-address
   says: 'Couldn''t autodetect an IPv6 address'
   means: Calico is set to use IPv6 on this node and finds no interface with an IPv6 address that matches its rule
-  cure: 'Give the node an IPv6 address, or set nodeAddressAutodetectionV6 in Installation default (IP6_AUTODETECTION_METHOD of DaemonSet calico-node) to a rule that fits all nodes. Without IPv6 in the cluster set IP6 to none there.'
+  cure: Give the node an IPv6 address that matches nodeAddressAutodetectionV6 in Installation default (IP6_AUTODETECTION_METHOD of DaemonSet calico-node).
+  risky:
+    interrupts: the rule applies to all nodes, and one that picks a wrong address or none cuts off their pods, so check it against every node first
+    advice: Or set a rule there that fits all nodes. Without IPv6 in the cluster set IP6 to none.
   look: ['Node status.addresses']
   run:
-  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'with the Tigera operator, to set nodeAddressAutodetectionV6'}
-  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6_AUTODETECTION_METHOD=<rule>', if: 'without it (restarts every calico-node pod)'}
-  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6=none', if: 'or there, if the cluster has no IPv6'}
+  - {disrupts: 'kubectl edit installations.operator.tigera.io default', if: 'with the Tigera operator, to set nodeAddressAutodetectionV6', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6_AUTODETECTION_METHOD=<rule>', if: 'without it (restarts every calico-node pod)', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system set env daemonset/calico-node -c calico-node IP6=none', if: 'or there, if the cluster has no IPv6', hazard: stop-io}
   - {reads: 'ip -6 -br addr', on: '{node}'}
   seen: '[WARNING][8] startup/startup.go: Couldn''t autodetect an IPv6 address. If auto-detecting, choose a different autodetection method.'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/startup.go
@@ -241,11 +265,14 @@ messages:
 - id: multus-failed-get-ipv6-addresses-host-side
   says: 'failed to get IPv6 addresses for host side of the'
   means: Calico gives the pod an IPv6 address, and IPv6 is disabled in the kernel of this node
-  cure: 'Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node and remove ipv6.disable=1 from its kernel command line. Or set assign_ipv6 to false in the CNI configuration of Calico, or remove the IPv6 pool from Installation default.'
+  cure: Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node and remove ipv6.disable=1 from its kernel command line.
+  risky:
+    interrupts: pods on all nodes lose IPv6, so check first that neither Ceph nor any Service uses it
+    advice: If the cluster needs no IPv6, set assign_ipv6 to false in the CNI configuration of Calico, or remove the IPv6 pool from Installation default.
   run:
   - {changes: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0', on: '{node}', if: 'to switch IPv6 on, until the next boot'}
-  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'or, to remove the IPv6 pool with the Tigera operator'}
-  - {changes: 'kubectl -n kube-system edit configmap calico-config', if: 'or, to set assign_ipv6 to false without it'}
+  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'or, if nothing in the cluster uses IPv6, to remove the IPv6 pool with the Tigera operator', hazard: stop-io}
+  - {changes: 'kubectl -n kube-system edit configmap calico-config', if: 'or, if nothing uses IPv6, to set assign_ipv6 to false without it', hazard: stop-io}
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'plugin type="calico" failed (add): failed to get IPv6 addresses for host side of the veth pair'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/dataplane/linux/dataplane_linux.go
@@ -286,7 +313,7 @@ messages:
   cure: Read the first error in the previous log of this calico-node pod. After an upgrade apply the whole manifest, since ClusterRole calico-node needs new permissions. If nothing is reported, raise the CPU request of calico-node.
   look: ['Object spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'if only the image was upgraded, without the Tigera operator'}
+  - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'if only the image was upgraded, without the Tigera operator', hazard: stop-io}
   seen: 'Liveness probe failed: calico/node is not ready: Felix is not live: liveness probe reporting 503'
   source: https://github.com/projectcalico/calico/issues/4605
 - id: multus-felix-not-ready
@@ -295,7 +322,7 @@ messages:
   cure: 'Ignore it in the first minute. If it persists, read the first error in the log of this calico-node pod: forbidden or "not find the requested resource" means that only the image was upgraded, so apply the whole manifest; timeout means kube-proxy or port 5473 of Typha.'
   look: ['Object spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'if only the image was upgraded, without the Tigera operator'}
+  - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'if only the image was upgraded, without the Tigera operator', hazard: stop-io}
   seen: 'Readiness probe failed: calico/node is not ready: felix is not ready: readiness probe reporting 503'
   source: https://github.com/projectcalico/calico/issues/4605
 - id: multus-flush-hostipupdates
@@ -392,7 +419,7 @@ messages:
   means: the method Calico uses to detect the address of a node is {method}, which it does not know
   cure: 'Set IP_AUTODETECTION_METHOD of DaemonSet calico-node to first-found, kubernetes-internal-ip, interface=..., skip-interface=..., cidr=... or can-reach=....'
   run:
-  - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node IP_AUTODETECTION_METHOD=<rule>', if: 'with a rule that fits all nodes (restarts every calico-node pod)'}
+  - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node IP_AUTODETECTION_METHOD=<rule>', if: 'with a rule that fits all nodes (restarts every calico-node pod)', hazard: stop-io}
   seen: '[ERROR][8] startup/autodetection_methods.go: Invalid IP autodetection method: eth0'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/node/pkg/lifecycle/startup/autodetection/autodetection_methods.go
 - id: multus-invalid-node-selector-version
@@ -407,7 +434,7 @@ messages:
 - id: multus-kernel-userspace-incompatible-settype
   says: 'Kernel and userspace incompatible: settype'
   means: the ipset binary in the network plugin image (Calico, Kube-OVN, kube-router) is older than the kernel of this node
-  cure: Upgrade Kube-OVN (1.12.5 or later) or Calico (3.27.4 or later). If it persists, reboot this node, which clears the sets that a newer program created.
+  cure: Upgrade Kube-OVN (1.12.5 or later) or Calico (3.27.4 or later). If it persists, drain and reboot this node, which clears the sets that a newer program created.
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'ipset v7.11: Kernel and userspace incompatible: settype hash:ip with revision 6 not supported by userspace.'
   source: https://github.com/projectcalico/calico/issues/8372
@@ -417,7 +444,7 @@ messages:
   means: this node has {count} Calico address blocks, as many as the limit allows, and all are full
   cure: 'Run "calicoctl ipam check --show-problem-ips" first: addresses of pods that are gone fill blocks, too. Then raise maxBlocksPerHost in IPAMConfig default (20 if it is not set).'
   run:
-  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked'}
+  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
   - {changes: 'kubectl edit ipamconfigs.crd.projectcalico.org default', if: 'if the blocks are really full, to raise maxBlocksPerHost'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'Assigned 0 out of 1 requested IPv4 addresses; Need to allocate an IPAM block but could not - limit of 20 blocks reached for this node'
@@ -434,7 +461,7 @@ messages:
   says: 'Max retries hit - excessive concurrent IPAM requests'
   restart_cures: true
   means: so many pods request an address from Calico at once that this request lost the race every time
-  cure: 'Wait: the kubelet retries, and it clears when the burst is over. If it persists, run "calicoctl ipam check", and use a smaller blockSize (/26) so that nodes do not share blocks.'
+  cure: 'Wait: the kubelet retries, and it clears when the burst is over. If it persists, run "calicoctl ipam check", and add an IPPool with smaller blocks (/26) so that nodes do not share blocks.'
   seen: 'plugin type="calico" failed (add): Max retries hit - excessive concurrent IPAM requests'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-no-configured-calico-pools-node
@@ -452,7 +479,7 @@ messages:
   means: all addresses of the Calico pool {pool} are allocated
   cure: Run "calicoctl ipam check --show-problem-ips", and free the addresses that it reports as leaked. If they are all in use, create another IPPool; pods allocate from every enabled pool that matches their node.
   run:
-  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked'}
+  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
   - {changes: 'calicoctl apply -f <file with another pool>', if: 'if all are in use'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'Assigned 0 out of 1 requested IPv4 addresses; No IPs available in pools: [192.168.0.0/24]'
@@ -481,18 +508,21 @@ messages:
 - id: multus-no-more-free-affine-blocks-strict-affinity
   says: 'No more free affine blocks and strict affinity enabled'
   means: the address blocks that Calico assigned to this node are full, and it may not borrow from other nodes
-  cure: Add an IPPool or widen the existing one, or set strictAffinity in IPAMConfig default to false. Free leaked addresses with calicoctl ipam check and calicoctl ipam release.
+  cure: Add an IPPool, or set strictAffinity in IPAMConfig default to false. Free leaked addresses with calicoctl ipam check and calicoctl ipam release.
   run:
   - {changes: 'calicoctl apply -f <file with the new pool>', if: 'to add a pool'}
   - {changes: 'kubectl patch ipamconfigs.crd.projectcalico.org default --type merge -p ''{"spec":{"strictAffinity":false}}''', if: 'or, to let nodes borrow addresses (not with Windows nodes)'}
-  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked'}
+  - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'failed to request IPv4 addresses: Assigned 0 out of 1 requested IPv4 addresses; No more free affine blocks and strict affinity enabled'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-no-podcidr-node
   says: 'no podCidr for node'
   means: this node has no pod range, which Calico and Canal need when host-local assigns the addresses
-  cure: Start kube-controller-manager with --allocate-node-cidrs=true and the right --cluster-cidr. If its range is exhausted, choose a larger one or a smaller range per node. Waiting pods start automatically.
+  cure: Start kube-controller-manager with --allocate-node-cidrs=true and the right --cluster-cidr. If its range is exhausted, remove nodes that are gone. Waiting pods start automatically.
+  risky:
+    interrupts: kube-controller-manager does not start if the range of an existing node is outside the new range, and the network plugin must use the same one
+    advice: If that is not enough, enlarge --cluster-cidr of kube-controller-manager so that it includes the old range.
   look: ['Node spec.podCIDRs']
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}
@@ -553,7 +583,7 @@ messages:
   cure: Upgrade Calico to 3.27 or later, or disable IPv6 in felix (ipv6Support false in FelixConfiguration default) if no pod has an IPv6 address.
   look: ['Object spec.containers.*.image']
   run:
-  - {changes: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"ipv6Support":false}}''', if: 'only if no pod has an IPv6 address'}
+  - {changes: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"ipv6Support":false}}''', if: 'only if no pod has an IPv6 address', hazard: stop-io}
   seen: 'github.com/projectcalico/calico/felix/dataplane/linux.(*bpfRouteManager).recalculateRoutesForDirtyCIDRs(0xc000a4e000)'
   source: https://github.com/projectcalico/calico/commit/f2188250676f75ca29a90de0459b31a3beec9e7b
 - id: multus-resource-does-not-exist-clusterinformation-default
@@ -571,9 +601,12 @@ messages:
   says: 'failed to set interface {iface} to UP state: address already in use'
   lasts: true
   means: another tunnel on this node already uses the UDP port of {iface}, usually one that a previous network (Cilium, Calico or an older Flannel) left behind
-  cure: List the tunnels on the node with "ip -d link show type vxlan" and delete the one of the network that no longer runs ("ip link delete NAME"), or reboot the node. If both networks are to stay, give one of them another port (Port in net-conf.json of Flannel).
+  cure: List the tunnels on the node with "ip -d link show type vxlan", and find out which network each belongs to. If one is left over, drain the node and reboot it.
+  risky:
+    interrupts: deleting a tunnel that is in use cuts off the pods of the node, and nodes with different ports cannot reach each other
+    advice: Instead of a reboot, delete the leftover tunnel ("ip link delete NAME"). If both networks are to stay, give one of them another port on all nodes (Port in net-conf.json of Flannel).
   run:
-  - {disrupts: 'ip link delete <interface>', on: '{node}', if: 'for the tunnel of the network that no longer runs'}
+  - {disrupts: 'ip link delete <interface>', on: '{node}', if: 'for the tunnel of the network that no longer runs', hazard: stop-io}
   - {reads: 'ip -d link show type vxlan', on: '{node}'}
   seen: 'Error registering network: failed to set interface flannel.1 to UP state: address already in use'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/vxlan/device.go
@@ -581,11 +614,14 @@ messages:
   says: 'there are incompatible nft rules in the table'
   lasts: true
   means: Calico uses iptables, but kube-proxy or another program writes nftables rules into the same table of this node
-  cure: 'Use the same backend for both: with kube-proxy in mode nftables set spec.calicoNetwork.linuxDataplane of Installation default to Nftables (Calico 3.29 or later; without operator nftablesMode: Enabled in FelixConfiguration). Otherwise set kube-proxy back to iptables and reboot the node.'
+  cure: 'Find what writes the nftables rules: check the mode in ConfigMap kube-proxy. Calico and kube-proxy must use the same backend.'
+  risky:
+    interrupts: switching the dataplane restarts every calico-node pod and can break open connections, including those of Ceph, so do it in a maintenance window
+    advice: 'With kube-proxy in mode nftables set spec.calicoNetwork.linuxDataplane of Installation default to Nftables (Calico 3.29 or later; without operator nftablesMode: Enabled in FelixConfiguration). Or set kube-proxy back to iptables, then drain and reboot the node.'
   run:
-  - {changes: 'kubectl patch installations.operator.tigera.io default --type merge -p ''{"spec":{"calicoNetwork":{"linuxDataplane":"Nftables"}}}''', if: 'with kube-proxy in mode nftables and the Tigera operator (restarts every calico-node pod)'}
-  - {changes: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"nftablesMode":"Enabled"}}''', if: 'with that mode, without the operator'}
-  - {changes: 'kubectl -n kube-system edit configmap kube-proxy', if: 'or, to set kube-proxy back to iptables before the node is rebooted'}
+  - {disrupts: 'kubectl patch installations.operator.tigera.io default --type merge -p ''{"spec":{"calicoNetwork":{"linuxDataplane":"Nftables"}}}''', if: 'with kube-proxy in mode nftables and the Tigera operator (restarts every calico-node pod)', hazard: stop-io}
+  - {disrupts: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"nftablesMode":"Enabled"}}''', if: 'with that mode, without the operator', hazard: stop-io}
+  - {changes: 'kubectl -n kube-system edit configmap kube-proxy', if: 'or, to set kube-proxy back to iptables before the node is rebooted', hazard: stop-io}
   seen: 'felix/table.go 857: iptables-save failed because there are incompatible nft rules in the table.  Remove the nft rules to continue. ipVersion=0x4 table="filter"'
   source: https://github.com/projectcalico/calico/issues/8025
 - id: multus-timed-out-waiting-endpoint-status-file
@@ -603,7 +639,7 @@ messages:
   cure: 'Read the end of the line: a timeout means that kube-proxy does not work on this node; not found means that Service calico-typha is missing, so apply the whole manifest again.'
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
-  - {changes: 'kubectl apply -f <calico manifest that was installed>', if: 'if Service calico-typha is missing, without the Tigera operator'}
+  - {disrupts: 'kubectl apply -f <calico manifest that was installed>', if: 'if Service calico-typha is missing, without the Tigera operator', hazard: stop-io}
   seen: 'status-reporter/startsyncerclient.go 49: Typha discovery enabled but discovery failed. error=Get "https://172.20.0.1:443/api/v1/namespaces/calico-system/endpoints/calico-typha": dial tcp 172.20.0.1:443: connect: connection timed out'
   source: https://github.com/projectcalico/calico/issues/10538
 - id: multus-unable-connect-birdv4-socket
@@ -632,7 +668,7 @@ messages:
   cure: 'Apply the whole manifest of the running release, not only its image: it has ServiceAccount calico-cni-plugin and permission to create serviceaccounts/token.'
   look: ['Object spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version'}
+  - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version', hazard: stop-io}
   seen: 'Unable to create token for CNI kubeconfig error=serviceaccounts "calico-node" is forbidden: User "system:serviceaccount:kube-system:calico-node" cannot create resource "serviceaccounts/token" in API group "" in the namespace "kube-system"'
   source: https://github.com/projectcalico/calico/issues/7584
 - id: multus-unable-create-token-cni-kubeconfig-error-post

@@ -3,10 +3,10 @@ messages:
   says: 'auto-direct-node-routes cannot be used with tunneling'
   lasts: true
   means: Cilium is configured to use tunnels and direct routes at once, which are mutually exclusive, so its agents do not start
-  cure: Set autoDirectNodeRoutes of the chart to false, or routingMode to native if all nodes are in one network without a router between them.
+  cure: Keep the routing mode that the cluster ran with, as a change cuts off pods. With tunnels set autoDirectNodeRoutes of the chart to false; with direct routes set routingMode to native.
   look: ['ConfigMap/cilium-config data.routing-mode']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set autoDirectNodeRoutes=false', if: 'to keep the tunnels'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set autoDirectNodeRoutes=false', if: 'if the cluster ran with tunnels, or is new'}
   seen: 'level=fatal msg="auto-direct-node-routes cannot be used with tunneling. Packets must be routed through the tunnel device."'
   source: https://github.com/cilium/cilium/blob/001f31feded2f1ffe2eae00d704417e967fed8b8/daemon/cmd/daemon_main.go
 - id: multus-both-k8sservicehostref-k8sservicehost-set
@@ -23,7 +23,10 @@ messages:
   in: ['cilium']
   lasts: true
   means: bpf.masquerade is on while kubeProxyReplacement is off; newer versions of Cilium refuse to start with that instead of using iptables
-  cure: 'Set bpf.masquerade to false in the values of the chart, which is the smaller change. Or set kubeProxyReplacement to true with k8sServiceHost and k8sServicePort, and remove kube-proxy only when all cilium pods are Ready.'
+  cure: Set bpf.masquerade to false in the values of the chart.
+  risky:
+    interrupts: replacing kube-proxy breaks open connections to Services, including those of the monitors, so do it in a maintenance window
+    advice: To keep bpf.masquerade, set kubeProxyReplacement to true with k8sServiceHost and k8sServicePort, and remove kube-proxy only when all cilium pods are Ready.
   look: ['ConfigMap/cilium-config data.enable-bpf-masquerade', 'ConfigMap/cilium-config data.kube-proxy-replacement']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set bpf.masquerade=false', if: 'as the smaller change'}
@@ -33,7 +36,10 @@ messages:
   says: 'Can''t find library for match `{match}'
   lasts: true
   means: the node has a firewall rule with match {match}, which the iptables of the pod network cannot read, and it fails on it
-  cure: 'Find the rules with "-m {match}" on the node and what writes them, write them another way, and restart the node or delete them by hand. Then restart the pod.'
+  cure: Find the rules with "-m {match}" on the node and what writes them, and write them another way. Then drain the node and reboot it.
+  risky:
+    interrupts: deleting a rule that admits traffic can cut the node off, so save the rules with iptables-save first
+    advice: Instead of a reboot, delete the old rules by hand and restart the pod.
   run:
   - {reads: 'iptables-save | grep -e ''-m {match}''', on: '{node}'}
   seen: 'failed to install iptables rules: unable to run ''iptables -t filter -S'' iptables command: exit status 1 stderr="Can''t find library for match `iface''\n"'
@@ -115,7 +121,7 @@ messages:
   cure: Upgrade the kernel of the node, or roll back to the last version of Cilium that ran. Upgrade no other node before that.
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'to go back (restarts every Cilium pod)'}
+  - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'to go back (restarts every Cilium pod)', hazard: downgrade}
   seen: 'level=fatal msg="kernel version: NOT OK: minimal supported kernel version is >=5.10.0; kernel version that is running is: 5.4.0"'
   source: https://docs.cilium.io/en/latest/operations/system_requirements/
 - id: multus-mkdir-sys-fs-bpf-cilium-devices-operation
@@ -130,17 +136,17 @@ messages:
   says: 'native routing cidr must be configured with option'
   lasts: true
   means: Cilium is set to send packets without a tunnel but is not told which range it reaches that way, so its agents do not start
-  cure: Set ipv4NativeRoutingCIDR of the chart to the pod range of the cluster, or set routingMode back to tunnel.
+  cure: Keep the routing mode that the cluster ran with, as a change cuts off pods. With native routing set ipv4NativeRoutingCIDR of the chart to the pod range of the cluster; with tunnels set routingMode back to tunnel.
   look: ['ConfigMap/cilium-config data.routing-mode']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ipv4NativeRoutingCIDR=<pod range>', if: 'with the pod range of the cluster'}
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set routingMode=tunnel', if: 'or, to go back to tunnels'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ipv4NativeRoutingCIDR=<pod range>', if: 'if the cluster uses native routing, with its pod range', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set routingMode=tunnel', if: 'or, if the cluster ran with tunnels before', hazard: stop-io}
   seen: 'level=fatal msg="Error while creating daemon" error="invalid daemon configuration: native routing cidr must be configured with option --ipv4-native-routing-cidr in combination with --enable-ipv4-masquerade --tunnel=disabled --ipam=cluster-pool --enable-ipv4=true" subsys=daemon'
   source: https://github.com/cilium/cilium/issues/28656
 - id: multus-nativeroutingcidr-must-set-when-routingmode-native
   says: 'NativeRoutingCIDR must be set when routingMode is native'
   means: Cilium is set to send packets without a tunnel, and the values of its chart do not specify which range is reached that way
-  cure: 'Set ipv4NativeRoutingCIDR (and ipv6NativeRoutingCIDR, if IPv6 is on) to the pod CIDR. Where routers have no routes to the pods, use routingMode: tunnel.'
+  cure: 'Keep the routing mode that the cluster ran with, as a change cuts off pods. With native routing set ipv4NativeRoutingCIDR (and ipv6NativeRoutingCIDR, if IPv6 is on) to the pod CIDR. With tunnels, or where routers have no routes to the pods, use routingMode: tunnel.'
   run:
   - {reads: 'helm -n kube-system get values cilium -o yaml > cilium-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <release> -f cilium-values.yaml', if: 'with the corrected file'}
@@ -151,10 +157,13 @@ messages:
   in: ['cilium']
   lasts: true
   means: 'bpf.datapathMode is netkit, but the kernel of this node is older than 6.7 or was built without CONFIG_NETKIT'
-  cure: 'Set bpf.datapathMode to veth in the values of the chart, or upgrade the kernel of all nodes first.'
+  cure: Upgrade the kernel of this node to 6.8 or later. If no node has run with netkit yet, set bpf.datapathMode back to veth in the values of the chart.
+  risky:
+    interrupts: Cilium cannot switch the datapath of running pods, so drain each node that uses netkit before its agent restarts
+    advice: Otherwise the whole cluster must be switched to veth, one node at a time.
   look: ['Node status.nodeInfo.kernelVersion', 'ConfigMap/cilium-config data.datapath-mode']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set bpf.datapathMode=veth', if: 'unless the kernels are upgraded first'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set bpf.datapathMode=veth', if: 'if no node runs pods with netkit', hazard: stop-io}
   seen: 'level=fatal msg="netkit devices need kernel 6.7.0 or newer and CONFIG_NETKIT"'
   source: https://docs.cilium.io/en/latest/operations/system_requirements/
 - id: multus-node-does-not-ipv6-address
@@ -164,7 +173,7 @@ messages:
   cure: 'Start the kubelet of the node with both addresses: --node-ip=IPV4,IPV6. If the cluster has no IPv6, set ipv6.enabled of Cilium to false.'
   look: ['Node/{node_name} status.addresses', 'ConfigMap/cilium-config data.enable-ipv6']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ipv6.enabled=false', if: 'if the cluster has no IPv6'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ipv6.enabled=false', if: 'if the cluster has no IPv6', hazard: stop-io}
   seen: 'level=error msg="unable to connect to get node spec from apiserver" error="node node-1 does not have an IPv6 address" subsys=daemon'
   source: https://github.com/cilium/cilium/issues/37817
 - id: multus-nsenter-failed-execute-cilium-mount-permission
@@ -187,7 +196,7 @@ messages:
 - id: multus-postipamfailure-range-full
   says: 'postIpamFailure {...}range is full'
   means: the addresses that Cilium has for pods of this node are exhausted
-  cure: 'Compare the number of pods on the node with its range (podCIDRs in CiliumNode). Widen ipam.operator.clusterPoolIPv4PodCIDRList or its mask size for new nodes, or move pods away. If few pods are running, restart the cilium pod of the node: it frees leaked addresses.'
+  cure: 'Compare the number of pods on the node with its range (podCIDRs in CiliumNode). If it is full, move pods to other nodes. If few pods are running, restart the cilium pod of the node: it frees leaked addresses. Never change the existing ranges in clusterPoolIPv4PodCIDRList, or the mask size.'
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=cilium --field-selector spec.nodeName={node}', if: 'if few pods run on the node'}
   seen: 'unable to allocate IP via local cilium agent: [POST /ipam][502] postIpamFailure range is full'
@@ -200,8 +209,8 @@ messages:
   cure: 'Roll back to the Cilium version that worked. Cilium 1.18 is built for kernel 5.10 or later: on RHEL 8 (4.18) it fails with bpf.masquerade, so stay with 1.17 there. Upgrade the kernel first, one node at a time, and Cilium after it.'
   look: ['Node status.nodeInfo.kernelVersion', 'DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'with Helm (restarts every Cilium pod)'}
-  - {disrupts: 'kubectl -n kube-system rollout undo daemonset cilium', if: 'without Helm, if the upgrade was the last change'}
+  - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'with Helm (restarts every Cilium pod)', hazard: downgrade}
+  - {disrupts: 'kubectl -n kube-system rollout undo daemonset cilium', if: 'without Helm, if the upgrade was the last change', hazard: downgrade}
   seen: 'Verifier error: program tail_nodeport_nat_egress_ipv4: load program: permission denied: 1074: (71) r1 = *(u8 *)(r2 +23): R2 invalid mem access ''inv'''
   source: https://github.com/cilium/cilium/issues/41996
 - id: multus-put-endpoint-idtoo-many-requests
@@ -249,7 +258,7 @@ messages:
   - 'ConfigMap/cilium-config data.cluster-pool-ipv4-cidr'
   - 'ConfigMap/cilium-config data.cluster-pool-ipv4-mask-size'
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ''ipam.operator.clusterPoolIPv4PodCIDRList={<present ranges>,<new range>}''', if: 'with mode cluster-pool, the present ranges first and unchanged'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ''ipam.operator.clusterPoolIPv4PodCIDRList={<present ranges>,<new range>}''', if: 'with mode cluster-pool, the present ranges first and unchanged', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment cilium-operator', if: 'after that'}
   seen: 'level=warning msg="Waiting for k8s node information" error="required IPv4 PodCIDR not available" subsys=daemon'
   source: https://github.com/canonical/k8s-snap/issues/1762
@@ -278,7 +287,7 @@ messages:
   look: ['ConfigMap/cilium-config data.routing-mode', 'ConfigMap/cilium-config data.tunnel']
   run:
   - {reads: 'helm -n kube-system get values cilium -o yaml > cilium-values.yaml'}
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <release> -f cilium-values.yaml', if: 'with the corrected file'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <release> -f cilium-values.yaml', if: 'with the corrected file', hazard: stop-io}
   seen: 'execution error at (cilium/templates/validate.yaml:41:5): tunnel was deprecated in v1.14 and has been removed in v1.15. For details please refer to https://docs.cilium.io/en/v1.15/operations/upgrade/#helm-options'
   source: https://github.com/cozystack/cozystack/blob/main/packages/system/cilium/charts/cilium/templates/validate.yaml
 - id: multus-unable-connect-cilium
@@ -301,10 +310,13 @@ messages:
 - id: multus-unable-determine-direct-routing-device
   says: 'unable to determine direct routing device'
   means: the Cilium agent cannot tell which interface of this node leads to the other nodes, since there are several or a bridge
-  cure: 'Specify the interface in the values of the Cilium chart: devices, and nodePort.directRoutingDevice. All nodes need a matching name; a pattern such as eth+ is allowed in devices. Then restart DaemonSet cilium.'
+  cure: Find the interface that leads to the other nodes, on every node. Cilium must be told its name, and one name or pattern must fit them all.
+  risky:
+    interrupts: the setting applies to all nodes, and one without a matching interface loses its Services, so check every node first
+    advice: Set devices and nodePort.directRoutingDevice in the values of the Cilium chart; a pattern such as eth+ is allowed in devices. Then restart DaemonSet cilium.
   look: ['ConfigMap/cilium-config data.devices', 'ConfigMap/cilium-config data.direct-routing-device']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set devices=<interface> --set nodePort.directRoutingDevice=<interface>', if: 'with the interface between the nodes'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set devices=<interface> --set nodePort.directRoutingDevice=<interface>', if: 'with the interface between the nodes, if it has that name on all of them', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset cilium', if: 'then, to restart every Cilium pod'}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'level=fatal msg="unable to run agent: failed to start: daemon creation failed: unable to determine direct routing device. Use --direct-routing-device to specify it" subsys=daemon'

@@ -14,8 +14,8 @@ messages:
   means: nothing approved the certificate request of this node, so Multus with per-node certificates cannot reach the API
   cure: 'Approve the pending certificate requests of multus ("kubectl certificate approve"), or set perNodeCertificate.enabled: false in ConfigMap multus-daemon-config; then restart the Multus pod.'
   run:
-  - {changes: 'kubectl certificate approve <request>', if: 'for each pending request that is from Multus'}
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to switch perNodeCertificate off'}
+  - {changes: 'kubectl certificate approve <request>', if: 'for each pending request that is from Multus', hazard: loosen-security}
+  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to switch perNodeCertificate off', hazard: loosen-security}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'certificate was not signed, last cert store err: <nil> err: timed out waiting for the condition'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/kubeconfig.go
@@ -110,7 +110,7 @@ messages:
   cure: 'Roll the image of the Multus DaemonSet back to v4.2.4-thick, in the container and in its init container. Before you try 4.3 again, check that daemon-config.json is valid and mounted: the daemon reads it before it can log.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl -n kube-system set image daemonset/kube-multus-ds kube-multus=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick install-multus-binary=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick', if: 'to go back (restarts every Multus pod)'}
+  - {disrupts: 'kubectl -n kube-system set image daemonset/kube-multus-ds kube-multus=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick install-multus-binary=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick', if: 'to go back (restarts every Multus pod)', hazard: downgrade}
   seen: Error exit code 1
   source: https://github.com/gavinmcfall/home-ops/pull/2424
 - id: multus-error-getting-node-name-pernodecertificate
@@ -339,7 +339,7 @@ messages:
   means: no service account token is mounted into the Multus pod, so it cannot write its kubeconfig
   cure: Set automountServiceAccountToken to true in the pod template of the Multus DaemonSet (or in the values of its chart); the pods restart automatically.
   run:
-  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}''', if: 'if no chart owns the DaemonSet (restarts every Multus pod)'}
+  - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}''', if: 'if no chart owns the DaemonSet (restarts every Multus pod)', hazard: loosen-security}
   seen: 'failed to create multus kubeconfig: file /var/run/secrets/kubernetes.io/serviceaccount/ca.crt not found: stat /var/run/secrets/kubernetes.io/serviceaccount/ca.crt: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-sock-connect-no-such-file-directory
