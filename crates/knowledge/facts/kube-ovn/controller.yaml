@@ -17,20 +17,23 @@ messages:
   cure: Set cni_conf.CNI_BIN_DIR (chart v1) or cni.binaryDirectory (chart v2) to the directory from which the container runtime of the nodes loads its plugins.
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.volumes.*.hostPath.path']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_BIN_DIR=<folder>', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.binaryDirectory=<folder>', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_BIN_DIR=<folder>', if: 'if all nodes use that directory, with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.binaryDirectory=<folder>', if: 'if all nodes use that directory, with chart v2'}
   seen: 'cp: cannot create regular file ''/opt/cni/bin/loopback'': Read-only file system'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/install-cni.sh
 - id: kube-ovn-database-validation-error
   says: 'database {db} validation error ({count}):'
   lasts: true
   means: this program is newer than the database {db} that it talks to, which lacks columns that it requests
-  cure: 'Finish the upgrade, so that both run the same version: for Open_vSwitch the pod of ovs-ovn on that node, which may wait to be deleted before it picks up the new image and then cuts the network of the node for a few seconds; for OVN_Northbound and OVN_Southbound ovn-central. kube-ovn-cni of 1.15.10 and 1.16.1 no longer requests the newest columns.'
+  cure: 'Finish the upgrade, so that both run the same version: ovn-central for OVN_Northbound and OVN_Southbound, ovs-ovn of that node for Open_vSwitch. kube-ovn-cni of 1.15.10 and 1.16.1 no longer requests the newest columns.'
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If the ovs-ovn pod keeps the old image, delete it.
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'for Open_vSwitch, if the pod has the old image (cuts the network of the node for some seconds)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'for Open_vSwitch, if the pod has the old image (cuts the network of the node for some seconds)', hazard: stop-io}
   seen: 'failed to connect to unix:/var/run/openvswitch/db.sock: database Open_vSwitch validation error (2): Mapper Error. Object type vswitch.Mirror contains field Filter (*string) ovs tag filter: Column does not exist in schema'
   source: https://github.com/kubeovn/kube-ovn/pull/6599
 - id: kube-ovn-exec-command-arping-i-net1-c-3
@@ -46,10 +49,13 @@ messages:
   says: 'external-gw-nic not configured in ovn-external-gw-config'
   lasts: true
   means: the external gateway is enabled, but ConfigMap ovn-external-gw-config does not name its network interface
-  cure: Set external-gw-nic in that ConfigMap to the interface that is dedicated to it on the gateway nodes, or set enable-external-gw to false.
+  cure: Check whether the gateway nodes have an interface that is dedicated to the external gateway. If the gateway is not needed, set enable-external-gw in that ConfigMap to false.
+  risky:
+    interrupts: the interface goes into a bridge and stops carrying the traffic of the node, so never name one that the node or Ceph uses
+    advice: Set external-gw-nic in that ConfigMap to the dedicated interface.
   look: ['ConfigMap/ovn-external-gw-config data']
   run:
-  - {changes: 'kubectl -n kube-system patch configmap ovn-external-gw-config --type merge -p ''{"data":{"external-gw-nic":"<card>"}}''', if: 'with the card that is only for the gateway'}
+  - {changes: 'kubectl -n kube-system patch configmap ovn-external-gw-config --type merge -p ''{"data":{"external-gw-nic":"<card>"}}''', if: 'with the card that is only for the gateway', hazard: stop-io}
   - {changes: 'kubectl -n kube-system patch configmap ovn-external-gw-config --type merge -p ''{"data":{"enable-external-gw":"false"}}''', if: 'or, to switch the gateway off'}
   seen: 'E0411 10:00:00.000000 1 gateway_linux.go:1690] external-gw-nic not configured in ovn-external-gw-config'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/yamls/ovn-external-gw-config.yaml
@@ -80,6 +86,9 @@ messages:
   lasts: true
   means: the settings of Kube-OVN name the cipher {suite}, which is no longer safe and is rejected
   cure: Remove it from TLS_CIPHER_SUITES (chart v1, install.sh) or tlsCipherSuites (chart v2).
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, change the setting in the workloads of Kube-OVN, or run install.sh again with it.
   run:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
@@ -89,10 +98,10 @@ messages:
   says: 'invalid network type: {type}'
   lasts: true
   means: '{type} is not a tunnel type that Kube-OVN supports'
-  cure: 'Set --network-type of DaemonSet kube-ovn-cni and Deployment kube-ovn-controller to the same one of geneve, vxlan, stt or vlan.'
+  cure: Set --network-type of DaemonSet kube-ovn-cni and Deployment kube-ovn-controller back to what the cluster ran with; in a new cluster to the same one of geneve, vxlan, stt or vlan.
   run:
-  - {disrupts: 'kubectl -n {object_ns} edit daemonset kube-ovn-cni', if: 'without a chart, to correct --network-type'}
-  - {disrupts: 'kubectl -n {object_ns} edit deployment kube-ovn-controller', if: 'and the same there'}
+  - {disrupts: 'kubectl -n {object_ns} edit daemonset kube-ovn-cni', if: 'without a chart, to correct --network-type', hazard: stop-io}
+  - {disrupts: 'kubectl -n {object_ns} edit deployment kube-ovn-controller', if: 'and the same there', hazard: stop-io}
   seen: '"failed to initialize config" err="invalid network type: Geneve"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.15.24/pkg/daemon/config.go
 - id: kube-ovn-ip-can-not-change
@@ -140,11 +149,14 @@ messages:
   releases: 'kube-ovn <1.16.2'
   lasts: true
   means: OVN has a router that Kube-OVN did not create and that leads to no logical switch, and this version of kube-ovn-controller exits because of it
-  cure: Start kube-ovn-controller with --enable-external-vpc=false if you use no such routers, or delete the leftover router; or upgrade to 1.15.13, 1.16.2 or later.
+  cure: Upgrade to 1.15.13, 1.16.2 or later. Until then list the routers, and find out who created the one that leads to no switch.
+  risky:
+    loses: with --enable-external-vpc=false the controller deletes every router and switch that is not its own, and a deleted router loses its routes and NAT rules; run "kubectl ko nb backup" first
+    advice: Delete the router if it is left over, or disable external VPCs if nothing else, such as OpenStack, uses this OVN.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_EXTERNAL_VPC=false', if: 'if you use no such routers, with chart v1'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-external-vpc=false'}
-  - {disrupts: 'kubectl ko nbctl lr-del <router>', if: 'or for a router that is left over and belongs to no VPC'}
+  - {destroys: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_EXTERNAL_VPC=false', if: 'if nothing else creates routers or switches in this OVN, with chart v1'}
+  - {destroys: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-external-vpc=false'}
+  - {destroys: 'kubectl ko nbctl lr-del <router>', if: 'or for a router that is left over and belongs to no VPC'}
   - {reads: 'kubectl ko nbctl lr-list'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).getNonKubeovnRouterStatus(0xc0006c5208)'
   source: https://github.com/kubeovn/kube-ovn/pull/6777
@@ -153,26 +165,32 @@ messages:
   releases: 'kube-ovn <1.15.14'
   lasts: true
   means: kube-ovn-controller runs with --enable-dns-name-resolver=true but --enable-anp=false, and exits when it finds a leftover DNSNameResolver
-  cure: Set both flags to the same value in Deployment kube-ovn-controller, or delete the DNSNameResolver objects that are left over.
+  cure: Set --enable-dns-name-resolver=false in Deployment kube-ovn-controller, or delete the DNSNameResolver objects that are left over.
   run:
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'to set both flags alike'}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'to set --enable-dns-name-resolver=false'}
   - {changes: 'kubectl delete dnsnameresolvers.kubeovn.io <name>', if: 'or for each object that is left over'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).handleAddOrUpdateDNSNameResolver(0xc0006c5208, {0xc0003f4460, 0x12})'
   source: https://github.com/kubeovn/kube-ovn/pull/6845
 - id: kube-ovn-still-being-used-nat-rules
   says: 'is still being used by NAT rules:'
   means: a floating IP cannot be deleted, because rules still use it
-  cure: Delete the rules that the message names (OvnFip, OvnSnatRule, OvnDnatRule); the address then is removed automatically.
+  cure: Check whether the rules that use the address (OvnFip, OvnSnatRule, OvnDnatRule, or their Iptables kinds) are still needed. It is removed automatically when none is left.
+  risky:
+    interrupts: connections through a deleted rule stop, so move what is needed to another address first
+    advice: Delete the rules that are no longer needed.
   run:
-  - {changes: 'kubectl delete <kind of the rule> <name>', if: 'for each rule that uses the address and is no longer needed'}
+  - {changes: 'kubectl delete <kind of the rule> <name>', if: 'for each rule that uses the address and is no longer needed', hazard: stop-io}
   seen: 'ovn eip eip-static is still being used by NAT rules: snat, waiting for them to be deleted'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/ovn_eip.go
 - id: kube-ovn-still-use-finalizer-will-not-removed
   says: 'is still in use, finalizer will not be removed'
   means: a floating IP is being deleted while rules still use it
-  cure: Delete the rules that name it (OvnFip, OvnSnatRule, OvnDnatRule, or their Iptables kinds); the address then is removed automatically.
+  cure: Check whether the rules that use the address (OvnFip, OvnSnatRule, OvnDnatRule, or their Iptables kinds) are still needed. It is removed automatically when none is left.
+  risky:
+    interrupts: connections through a deleted rule stop, so move what is needed to another address first
+    advice: Delete the rules that are no longer needed.
   run:
-  - {changes: 'kubectl delete <kind of the rule> <name>', if: 'for each rule that uses the address and is no longer needed'}
+  - {changes: 'kubectl delete <kind of the rule> <name>', if: 'for each rule that uses the address and is no longer needed', hazard: stop-io}
   seen: "ovn eip 'eip-static' is still in use, finalizer will not be removed"
   source: https://github.com/kubeovn/kube-ovn/issues/3919
 - id: kube-ovn-used-nat

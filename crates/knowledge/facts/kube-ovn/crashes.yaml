@@ -20,10 +20,13 @@ messages:
   says: 'is not ready (ovs-appctl failed)'
   restart_cures: true
   means: a process of Open vSwitch on this node has a PID file but does not answer, as after a crash
-  cure: Delete the ovs-ovn pod of this node; it starts the processes again. kube-ovn-cni continues automatically.
+  cure: Check the log of the ovs-ovn pod of this node, which may restart on its own. kube-ovn-cni continues when Open vSwitch answers.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If it persists, delete the ovs-ovn pod of this node.
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)', hazard: stop-io}
   seen: 'ovs-vswitchd is not ready (ovs-appctl failed)'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-cniserver.sh
 - id: kube-ovn-pkg-controller-create-orupdate-crd
@@ -43,8 +46,8 @@ messages:
   means: a pod was deleted after its namespace while ENABLE_ANP is on, and this version crashes on that
   cure: kube-ovn-controller restarts automatically. If nobody uses AdminNetworkPolicies, disable ENABLE_ANP; versions 1.16.0 and later do not crash.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=false', if: 'if nobody uses AdminNetworkPolicies, with chart v1'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-anp=false'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=false', if: 'if nobody uses AdminNetworkPolicies, with chart v1', hazard: loosen-security}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-anp=false', hazard: loosen-security}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).enqueueDeletePod(0xc000d2e000)'
   source: https://github.com/kubeovn/kube-ovn/pull/6131
 - id: kube-ovn-pkg-controller-get-pod-attachment

@@ -2,10 +2,13 @@ messages:
 - id: kube-ovn-advances-commit-index-but-last-log
   says: 'advances commit index to {commit} but last log index is'
   means: the database file of this ovn-central is damaged, as after a full disk or a power failure
-  cure: 'Make sure that the other two members agree (cluster/status). Kick the damaged server with cluster/kick on the leader, move its database file in /etc/origin/ovn aside (do not delete it) and delete its ovn-central pod: it copies the data from the others.'
+  cure: Save /etc/origin/ovn of all control-plane nodes. Check with "kubectl ko nb status" (and sb) that the other members are healthy and have a leader. If none is healthy, keep every old file and find your last backup.
+  risky:
+    loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
+    advice: 'If the others are healthy and have a leader, kick this member ("kubectl ko nb kick", or sb), move its database file in /etc/origin/ovn aside and delete its ovn-central pod: it copies the data from the others.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file', hazard: lower-redundancy}
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'after that'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
@@ -15,22 +18,28 @@ messages:
 - id: kube-ovn-already-encap-ip-type-cannot-duplicate
   says: 'already has encap ip ''{ip}'' and type ''{type}'', cannot duplicate on'
   means: 'an old entry of a node with address {ip} is still in the OVN database, so this node cannot register its tunnels'
-  cure: 'Restart Deployment kube-ovn-controller: it removes entries of nodes that no longer exist. If the entry stays, delete that chassis with ovn-sbctl chassis-del after checking that no running node has its id (annotation ovn.kubernetes.io/chassis).'
+  cure: 'Restart Deployment kube-ovn-controller: it removes entries of nodes that no longer exist.'
+  risky:
+    interrupts: deleting the chassis of a running node cuts off its pods until it registers again, so compare with the annotation ovn.kubernetes.io/chassis of every node
+    advice: If the entry stays and no running node has its id, delete that chassis with ovn-sbctl chassis-del.
   look: ['Node metadata.annotations.ovn\.kubernetes\.io/chassis']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
-  - {disrupts: 'kubectl ko sbctl chassis-del <chassis>', if: 'if the entry stays and no running node has its id'}
+  - {disrupts: 'kubectl ko sbctl chassis-del <chassis>', if: 'if the entry stays and no running node has its id', hazard: stop-io}
   - {reads: 'kubectl -n kube-system exec deploy/ovn-central -- ovn-sbctl --no-leader-only show'}
   seen: "chassis|WARN|'6c58cfeb' already has encap ip '10.0.0.21' and type 'geneve', cannot duplicate on '99f2a1c0'"
   source: https://github.com/ovn-org/ovn/blob/v26.03.2/controller/chassis.c
 - id: kube-ovn-attempts-truncate-log-entries-but-commit-index
   says: 'attempts to truncate log from {from} to {to} entries, but commit index is already'
   means: the database file of this ovn-central is damaged, as after a power failure of the control plane
-  cure: 'Wait for the start script: it saves the file and joins the other members again. If all members are damaged, save /etc/origin/ovn of all control-plane nodes and run kubectl ko nb restore.'
+  cure: 'Wait for the start script: it saves the file and joins the other members again. If all members are damaged, save /etc/origin/ovn of all control-plane nodes.'
+  risky:
+    loses: a restore keeps only the northbound file of the first node in NODE_IPS, drops the southbound database and restarts ovs-ovn on all nodes, which interrupts the pod network; save /etc/origin/ovn of all control-plane nodes first
+    advice: Only if all members are damaged, run kubectl ko nb restore.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'if all members are damaged, first on every control-plane node'}
-  - {destroys: 'kubectl ko nb restore', if: 'only if all members are damaged, with /etc/origin/ovn of each saved'}
+  - {destroys: 'kubectl ko nb restore', if: 'only if all members are damaged, with /etc/origin/ovn of each saved', hazard: stop-io}
   seen: 'ovsdb-tool: /etc/ovn/ovnnb_db.db: record 175 attempts to truncate log from 1873 to 1839 entries, but commit index is already 1872'
   source: https://github.com/kubeovn/kube-ovn/issues/3919
 - id: kube-ovn-cache-inconsistent-row-uuid
@@ -85,7 +94,7 @@ messages:
   says: 'cluster found; continue with clean bootstrap'
   lasts: true
   means: this ovn-central found neither its database file nor another member, and started with an empty database
-  cure: 'Restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile. If another member still has the old data, let this one join it instead.'
+  cure: 'Check first whether another member still has the old data, and if so let this one join it. Otherwise restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if no other member has the old data'}
@@ -111,7 +120,10 @@ messages:
   says: 'conflicting live cluster IDs {one} and {other} for'
   lasts: true
   means: 'the members of ovn-central have split into two clusters, {one} and {other}, and this one does not know which to join'
-  cure: Save /etc/origin/ovn of all control-plane nodes first. Check with cluster/status on every member which cluster has the majority and the ports of your pods. On the other side move the database file aside, then delete that pod, so that it joins.
+  cure: Save /etc/origin/ovn of all control-plane nodes first. Check with cluster/status on every member which cluster has the majority and the ports of your pods.
+  risky:
+    loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
+    advice: If one cluster has both, move the database file of each other member aside and delete its pod, so that it joins.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'first, on every control-plane node'}
@@ -125,19 +137,25 @@ messages:
   in: [kube-ovn-c]
   lasts: true
   means: the database of OVN or Open vSwitch is still at an older version than this program and lacks the table {table}
-  cure: 'Let ovn-central and ovs-ovn run the same version as the rest of Kube-OVN: check the images of their pods, and delete the pods that still have the old one, first those of ovn-central.'
+  cure: 'Let ovn-central and ovs-ovn run the same version as the rest of Kube-OVN: check the images of their pods, and first delete those of ovn-central that still have the old one, one at a time.'
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: Then delete the ovs-ovn pods that still have the old image.
   look:
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod <name>', if: 'first each pod of ovn-central with the old image, one at a time'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'then each such pod of ovs-ovn, one node at a time'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'then each such pod of ovs-ovn, one node at a time', hazard: stop-io}
   seen: 'failed to create vswitch client: database model contains a model for table Flow_Sample_Collector_Set that does not exist in schema'
   source: https://github.com/kubeovn/kube-ovn/pull/6614
 - id: kube-ovn-db-write-failed-no-space-left-device
   says: '{file}.db: write failed (No space left on device)'
   means: the disk with the OVN database is full on the node of the ovn-central leader, so no pod gets an address
-  cure: 'Free space on the file system of /etc/origin/ovn of that node, then delete its ovn-central pod, which does not recover on its own. If it does not start, its file is damaged: move it aside while the other members are healthy, and the pod copies it again.'
+  cure: Free space on the file system of /etc/origin/ovn of that node and leave the databases there, then delete its ovn-central pod, which does not recover on its own.
+  risky:
+    loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
+    advice: 'If the pod does not start, its file is damaged: move it aside while the other members are healthy, and the pod copies it again.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'once the disk has room'}
@@ -148,20 +166,26 @@ messages:
 - id: kube-ovn-details-inconsistent-data
   says: '"details":"inconsistent data"'
   means: the members of the OVN database have disagreed since a hard stop of the control plane
-  cure: Save /etc/origin/ovn of all control-plane nodes first. Then run kubectl ko nb restore (Kube-OVN plugin), which rebuilds the northbound database from one member. Running pods keep their network, as long as no ovs-ovn pod restarts meanwhile.
+  cure: 'Save /etc/origin/ovn of all control-plane nodes, and check the state of each member with "kubectl ko nb dbstatus". Do not restart ovs-ovn: running pods keep their network until then.'
+  risky:
+    loses: a restore keeps only the northbound file of the first node in NODE_IPS, drops the southbound database and restarts ovs-ovn on all nodes, which interrupts the pod network; save /etc/origin/ovn of all control-plane nodes first
+    advice: Let a single bad member rejoin while the others have a leader. Only if the majority is bad, run kubectl ko nb restore.
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'first, on every control-plane node'}
-  - {destroys: 'kubectl ko nb restore', if: 'once all are saved'}
+  - {destroys: 'kubectl ko nb restore', if: 'only if the majority of the members is bad, once all are saved', hazard: stop-io}
   - {changes: 'kubectl -n kube-system exec deploy/ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   seen: '{"details":"inconsistent data","error":"ovsdb error"}'
   source: https://github.com/kubeovn/kube-ovn/issues/3919
 - id: kube-ovn-detected-database-corruption-file-try-fix
   says: 'detected database corruption for file {file}, try to fix it'
   means: 'the database file {file} of this ovn-central is damaged, as after a power failure or a full disk; it repairs the file or takes a copy from the other members'
-  cure: Wait until the pod is Ready. If it fails again and the other members are healthy, kick this one out ("kubectl ko nb status" shows its ID, "kubectl ko nb kick" removes it; sb for the southbound database), move the file aside on the node and delete the pod. Never do that on the last healthy member.
+  cure: Wait until the pod is Ready. If it fails again, check with "kubectl ko nb status" (sb for the southbound database) that the other members are healthy.
+  risky:
+    loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
+    advice: 'If the others are healthy and have a leader, kick this member ("kubectl ko nb kick", or sb), move its database file in /etc/origin/ovn aside and delete its ovn-central pod: it copies the data from the others.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file', hazard: lower-redundancy}
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'after that'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
@@ -183,11 +207,14 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: a node is missing from the southbound database of OVN, or is listed there twice, so kube-ovn-controller does not finish its network
-  cure: Look for the node in the list. If it is missing, delete its ovs-ovn pod, which registers it. If it is listed twice, delete the entry with the wrong address with kubectl ko sbctl chassis-del first.
+  cure: Look for the node in the list of chassis (kubectl ko sbctl show), and compare with its address and its annotation ovn.kubernetes.io/chassis.
+  risky:
+    interrupts: a restart of ovs-ovn, or deleting the chassis in use, cuts off the pods of the node for a moment, so do one node at a time
+    advice: If the node is missing, delete its ovs-ovn pod, which registers it. If it is listed twice, delete the entry with the wrong address with kubectl ko sbctl chassis-del first.
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl ko sbctl chassis-del <chassis>', if: 'if the node stands there twice, for the entry with the wrong address'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'if it is missing (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl ko sbctl chassis-del <chassis>', if: 'if the node stands there twice, for the entry with the wrong address', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'if it is missing (its pods lose their network for a moment)', hazard: stop-io}
   - {reads: 'kubectl ko sbctl show'}
   seen: 'error syncing node "node-3": exhausting all attempts, requeuing'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/node.go
@@ -225,10 +252,13 @@ messages:
   in: [ovn-central]
   lasts: true
   means: 'the database file {file} of this ovn-central is damaged so badly that it no longer says which member it is'
-  cure: 'If the other members are healthy, kick this one out ("kubectl ko nb kick", or sb), move {file} aside on the node (below /etc/origin/ovn) and delete the pod: it rejoins. If no member is healthy, restore a backup first and keep every old file.'
+  cure: Save /etc/origin/ovn of all control-plane nodes. Check with "kubectl ko nb status" (and sb) that the other members are healthy and have a leader. If none is healthy, keep every old file and find your last backup.
+  risky:
+    loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
+    advice: 'If the others are healthy and have a leader, kick this member ("kubectl ko nb kick", or sb), move its database file in /etc/origin/ovn aside and delete its ovn-central pod: it copies the data from the others.'
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'only if it does not recover and the other members are healthy, with nb or sb matching the file', hazard: lower-redundancy}
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: '{node}', if: 'after that'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
@@ -249,7 +279,10 @@ messages:
   in: ['ovn-central']
   weak: true
   means: 'the OVN database on control-plane node {address} does not answer'
-  cure: Bring the ovn-central pod on {address} to Ready, and open TCP ports 6641 to 6644 between the control-plane nodes. If that node is gone for good, remove it from the list of control-plane nodes of Kube-OVN.
+  cure: Bring the ovn-central pod on {address} to Ready, and open TCP ports 6641 to 6644 between the control-plane nodes.
+  risky:
+    interrupts: a change of the members can cost the databases their quorum and restarts ovs-ovn on all nodes, so run "kubectl ko nb backup" first and change one node at a time
+    advice: If that node is gone for good, kick it from both databases, then remove it from the list of control-plane nodes of Kube-OVN.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {reads: 'for port in 6641 6642 6643 6644; do nc -zv -w 3 {address} $port; done', on: '{node}'}
@@ -259,9 +292,12 @@ messages:
   says: 'failed to rejoin {db} cluster {cluster_id} with server ID'
   lasts: true
   means: 'this ovn-central lost its database file and could not be set up as a member of {db} again'
-  cure: Check the line above for the error from ovsdb-tool. Kick the old server with the address of this node ("kubectl ko nb kick", or sb), and delete the pod.
+  cure: Check the line above for the error from ovsdb-tool, and whether "kubectl ko nb status" (or sb) lists an old server with the address of this node.
+  risky:
+    interrupts: kicking a healthy member can cost the databases their quorum, so check the ID twice, and that the others have a leader
+    advice: Kick the old server ("kubectl ko nb kick", or sb), and delete the pod.
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'for the old server at the address of this node, in {db}'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'for the old server at the address of this node, in {db}', hazard: lower-redundancy}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
@@ -272,20 +308,26 @@ messages:
   in: [ovn-central]
   lasts: true
   means: the members of ovn-central are named by services ({service}), and the DNS that this pod queries does not resolve them yet
-  cure: Check that the cluster DNS runs without Kube-OVN, on the host network or on another plugin, since pods of Kube-OVN have no network before ovn-central runs. Otherwise put the addresses of the control-plane nodes into NODE_IPS again (MASTER_NODES of chart v1, masterNodes of chart v2).
+  cure: Check that the cluster DNS runs without Kube-OVN, on the host network or on another plugin, since pods of Kube-OVN have no network before ovn-central runs.
+  risky:
+    interrupts: the change restarts ovn-central and ovs-ovn on all nodes, so save /etc/origin/ovn first, and name the same nodes as before
+    advice: Otherwise put the addresses of the control-plane nodes into NODE_IPS again (MASTER_NODES of chart v1, masterNodes of chart v2).
   look: ['Pods kube-system k8s-app=kube-dns']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<addresses joined by \,>''', if: 'to go back to addresses, with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<addresses>}''', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<addresses joined by \,>''', if: 'to go back to addresses, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<addresses>}''', if: 'with chart v2', hazard: stop-io}
   seen: ERROR! failed to resolve Kubernetes service address ovn-central-0.kube-system.svc to a FQDN
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/start-db.sh
 - id: kube-ovn-found-another-leader
   says: 'found another {db} leader at {address} for'
   means: 'two ovn-central pods both claim to lead the {db} database, so this one restarts'
-  cure: 'Let it restart once. If it recurs, compare cluster/status of all ovn-central pods: a member with a different Cluster ID was started empty. Move its database file in /etc/origin/ovn aside and delete its pod.'
+  cure: 'Let it restart once. If it recurs, compare cluster/status of all ovn-central pods: a member with a different Cluster ID was started empty. Check which side has the ports of your pods.'
+  risky:
+    loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
+    advice: On the empty member move the database file in /etc/origin/ovn aside and delete its pod.
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: 'a node of ovn-central', if: 'if it comes back, only on the node of the member with another Cluster ID'}
+  - {destroys: 'mv --backup=numbered /etc/origin/ovn/<database file> ~/', on: 'a node of ovn-central', if: 'if it comes back, only on the node of the member that was started empty, once all are saved'}
   - {disrupts: 'kubectl -n kube-system delete pod <ovn-central pod of that node>', if: 'after that'}
   - {reads: 'for pod in $(kubectl -n kube-system get pod -l app=ovn-central -o name); do echo $pod; kubectl -n kube-system exec $pod -c ovn-central -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound; done'}
   seen: 'found another ovn-nb leader at 10.0.0.12 for 3 consecutive observations, exiting process to restart'
@@ -293,12 +335,15 @@ messages:
 - id: kube-ovn-host-ip-not-env-node-ips
   says: 'host ip {ip} not in env NODE_IPS'
   means: 'ovn-central runs on node {ip}, which is not in its list of control-plane nodes'
-  cure: 'Add the address to MASTER_NODES (chart v1), masterNodes (chart v2) or run install.sh again after labelling the nodes kube-ovn/role=master; replicas must equal the number of addresses. Change one node at a time, so that the databases keep their majority.'
+  cure: 'Compare NODE_IPS of ovn-central with the nodes that have the label kube-ovn/role=master, and decide whether this node is meant to be a member. Do not run install.sh again: it deletes every pod that is not on the host network.'
+  risky:
+    interrupts: a change of the members can cost the databases their quorum and restarts ovs-ovn on all nodes, so run "kubectl ko nb backup" first and change one node at a time
+    advice: If the node is meant to be a member, add its address to MASTER_NODES (chart v1) or masterNodes (chart v2); without Helm to NODE_IPS of ovn-central and OVN_DB_IPS of kube-ovn-controller and ovs-ovn. Replicas must equal the number of addresses.
   look: ['Deployment/ovn-central spec.replicas']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<present addresses joined by \,>\,{ip}''', if: 'with chart v1, one node more at a time'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<present addresses>,{ip}}''', if: 'with chart v2'}
-  - {changes: 'kubectl label node {node} kube-ovn/role=master --overwrite', if: 'before install.sh is run again'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<present addresses joined by \,>\,{ip}''', if: 'with chart v1, one node more at a time', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<present addresses>,{ip}}''', if: 'with chart v2', hazard: stop-io}
+  - {changes: 'kubectl label node {node} kube-ovn/role=master --overwrite', if: 'without Helm, if this node is meant to be a member'}
   seen: 'ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-illegal-instruction-core-dumped
@@ -306,7 +351,7 @@ messages:
   in: [ovn-central, ovs-ovn, kube-ovn]
   lasts: true
   means: 'the processor of this node, or the CPU type of its virtual machine, is older than the image of Kube-OVN is built for (SSE 4.2 and popcnt)'
-  cure: For a virtual machine set its CPU type to host (host-passthrough) and restart it. For an old processor use the image with the suffix -amd64-legacy, which exists since Kube-OVN 1.13; older versions have -no-avx512 for processors that lack only AVX-512.
+  cure: For a virtual machine set its CPU type to host (host-passthrough), then drain and restart it. For an old processor use the image with the suffix -amd64-legacy, which exists since Kube-OVN 1.13; older versions have -no-avx512 for processors that lack only AVX-512.
   look: ['Object spec.containers.*.image']
   run:
   - {reads: 'grep -owE ''sse4_2|popcnt|avx512f'' /proc/cpuinfo | sort -u', on: '{node}'}
@@ -315,20 +360,26 @@ messages:
 - id: kube-ovn-mismatch-northd-version
   says: 'mismatch with northd version'
   means: ovn-controller on this node and ovn-northd run different versions; the node changes nothing in its flows until they match
-  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node at a time, and wait each time until Ceph is healthy again.'
+  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image.'
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: With update strategy OnDelete delete the old ovs-ovn pods, and wait each time until Ceph is healthy again.
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if the pod of this node has the old image, one node at a time and with Ceph healthy'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if the pod of this node has the old image, one node at a time and with Ceph healthy', hazard: stop-io}
   seen: 'main|WARN|controller version - 24.03.1-20.33.0-72.6 mismatch with northd version - 25.03.1-20.41.0-79.2'
   source: https://github.com/ovn-org/ovn/blob/v26.03.2/controller/ovn-controller.c
 - id: kube-ovn-misrouted-message-addressed-but-we-re
   says: 'misrouted message (addressed to {old} but we''re {new})'
   means: 'the databases of ovn-central still list server {old}, which was rebuilt and now is {new}'
-  cure: 'List the members with cluster/status and remove the old entry with cluster/kick on the leader. If no leader exists, save /etc/origin/ovn of all control-plane nodes before you change a database file.'
+  cure: List the members with cluster/status. If no leader exists, save /etc/origin/ovn of all control-plane nodes before you change a database file.
+  risky:
+    interrupts: kicking a healthy member can cost the databases their quorum, so check the ID twice, and that the others have a leader
+    advice: Remove the old entry with cluster/kick on the leader.
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick {old}', if: 'in the database that lists {old}'}
+  - {disrupts: 'kubectl ko <nb or sb> kick {old}', if: 'in the database that lists {old}', hazard: lower-redundancy}
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: "syntax error: Parsing raft vote_request RPC failed: misrouted message (addressed to e85f but we're 5b4b)"
@@ -336,7 +387,10 @@ messages:
 - id: kube-ovn-missing-while-raft-header-file-exists
   says: 'is missing, while raft header file {file} exists'
   means: this ovn-central lost its database and rebuilds it from {file}; if that file is stale or empty, it fails repeatedly
-  cure: 'If the pod does not become Ready while the other members are healthy, move {file} (on the host in /etc/origin/ovn) aside and delete the pod: it rejoins. Versions 1.15.21 and those after 1.16.2 do this automatically.'
+  cure: Wait until the pod is Ready; if it fails, check that the other members are healthy. Versions 1.15.21 and those after 1.16.2 recover automatically.
+  risky:
+    loses: without a healthy member this one starts with an empty database, so save /etc/origin/ovn of all control-plane nodes first
+    advice: 'If the other members are healthy, move {file} (on the host in /etc/origin/ovn) aside and delete the pod: it rejoins.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {destroys: 'mv --backup=numbered /etc/origin/ovn/$(basename {file}) ~/', on: '{node}', if: 'if the pod does not get Ready while the other members are healthy'}
@@ -349,10 +403,13 @@ messages:
   - '{iface} network not ready after {count} ping, gw'
   restart_cures: true
   means: 'the gateway does not answer yet, because ovn-controller on this node has not finished or has no connection to the OVN database'
-  cure: After a reboot wait up to 200 attempts. Then check that Service ovn-sb has an endpoint and that the ovs-ovn pod of this node is Ready; delete that pod if only this node is affected.
+  cure: After a reboot wait up to 200 attempts. Then check that Service ovn-sb has an endpoint and that the ovs-ovn pod of this node is Ready.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If only this node is affected, delete its ovs-ovn pod.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it lasts and only this node is hit (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it lasts and only this node is hit (its pods lose their network for a moment)', hazard: stop-io}
   seen:
   - 'ovn0 network not ready after 42 ping to gateway 100.64.0.1 '
   - '100.64.0.5 network not ready after 9 ping, gw 100.64.0.1'
@@ -374,10 +431,13 @@ messages:
   - 'no chassis found for hostname "{node_name}"'
   - 'no chassis found for hostname: {node_name}'
   means: node {node_name} is not registered in the southbound database of OVN, so its pods cannot reach any other node
-  cure: Check that the ovs-ovn pod of {node_name} is Ready and reaches Service ovn-sb (TCP port 6642); delete that pod if only this node is affected. It registers the node when it starts.
+  cure: Check that the ovs-ovn pod of {node_name} is Ready and reaches Service ovn-sb (TCP port 6642). It registers the node when it starts.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If only this node is affected, delete its ovs-ovn pod.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node_name}', if: 'if only this node is hit'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node_name}', if: 'if only this node is hit', hazard: stop-io}
   seen:
   - 'no chassis found for hostname "worker-3"'
   - 'no chassis found for hostname: worker-3'
@@ -402,7 +462,7 @@ messages:
   means: the NAT rule to be deleted is gone from the OVN database already, and this version then never finishes the deletion
   cure: Upgrade to 1.15.15 or later. Until then make sure that the OvnFip, OvnDnatRule or OvnSnatRule has a deletionTimestamp, and remove the finalizer from that one object; its OvnEip is freed after it.
   run:
-  - {changes: 'kubectl patch <kind of the rule> <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only for the one rule that has a deletionTimestamp'}
+  - {changes: 'kubectl patch <kind of the rule> <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only for the one rule that has a deletionTimestamp', hazard: irreversible}
   seen: 'failed to delete fip eip-static, not found logical router ovn-cluster nat ''type dnat_and_snat external ip 10.91.64.5 logical ip 172.16.128.134'''
   source: https://github.com/kubeovn/kube-ovn/issues/3919
 - id: kube-ovn-not-found-logical-switch
@@ -475,10 +535,13 @@ messages:
   says: 'ovn db file {file} exists for more than 120s'
   lasts: true
   means: this ovn-central tried for two minutes to join the database cluster without success, and now starts over
-  cure: If this repeats, check that the control-plane nodes reach each other on ports 6643 and 6644. Then check whether "kubectl ko nb status" (and sb) still lists an old server at the address of this node, and kick that one.
+  cure: If this repeats, check that the control-plane nodes reach each other on ports 6643 and 6644. Then check whether "kubectl ko nb status" (and sb) still lists an old server at the address of this node.
+  risky:
+    interrupts: kicking a healthy member can cost the databases their quorum, so check the ID twice, and that the others have a leader
+    advice: If an old server is listed, kick that one.
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'if an old server stands at the address of this node'}
+  - {disrupts: 'kubectl ko <nb or sb> kick <server id>', if: 'if an old server stands at the address of this node', hazard: lower-redundancy}
   - {reads: 'kubectl ko nb status'}
   - {reads: 'kubectl ko sb status'}
   seen: ovn db file /etc/ovn/ovnnb_db.db exists for more than 120s, remove it.
@@ -547,10 +610,13 @@ messages:
   - 'port {...} not exist in sb-bindings'
   restart_cures: true
   means: ports of pods on this node are not bound in the OVN database, so these pods have no network
-  cure: Delete the ovs-ovn pod of this node if only this node is affected, so that it connects to ovn-sb (port 6642) again; if all are, fix ovn-central.
+  cure: Check that the ovs-ovn pod of this node reaches ovn-sb (port 6642). If all nodes are affected, fix ovn-central.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If only this node is affected, delete its ovs-ovn pod.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)', hazard: stop-io}
   seen:
   - '2 ports not exist in ovn-sb-bindings: web-0.default, web-1.default'
   - '2 port [db-0.shop web-1.shop] not exist in sb-bindings'
@@ -562,9 +628,12 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: the same routing policy appears three times or more in the OVN database, and kube-ovn-controller fails to clean that up
-  cure: Find the policy that is listed more than once and delete it with its priority and match; kube-ovn-controller recreates it when it starts. Traffic between nodes and pods may pause until then.
+  cure: Find the policy that is listed more than once, and note its priority, match and action.
+  risky:
+    interrupts: traffic between nodes and pods may stop until kube-ovn-controller has recreated the policy, so restart it right afterwards
+    advice: Delete the policy with its priority and match.
   run:
-  - {changes: 'kubectl ko nbctl lr-policy-del ovn-cluster <priority> ''<match>''', if: 'for the policy that is listed more than once (traffic may pause)'}
+  - {disrupts: 'kubectl ko nbctl lr-policy-del ovn-cluster <priority> ''<match>''', if: 'for the policy that is listed more than once (traffic may pause)', hazard: stop-io}
   - {reads: 'kubectl ko nbctl lr-policy-list ovn-cluster'}
   seen: '"failed to sync node routes" err="transact failed: constraint violation: set contains duplicate"'
   source: https://github.com/kubeovn/kube-ovn/pull/6849
@@ -574,10 +643,13 @@ messages:
   weak: true
   lasts: true
   means: 'a script of the image needs the variable {variable}, which the manifest of this pod does not set: they are from different versions'
-  cure: 'Bring manifest and image to the same version: apply the chart or install.sh that belongs to the image, or set global.images.kubeovn.tag to the version of the chart.'
+  cure: 'Bring manifest and image to the same version: finish the upgrade, with the chart or the image (global.images.kubeovn.tag) of the newer of the two.'
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, apply the install.sh of that version.
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, if the chart is older than the image', hazard: downgrade}
   seen: '/kube-ovn/start-controller.sh: line 7: KUBE_OVN_PORT: unbound variable'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-controller.sh
 - id: kube-ovn-starting-election-timeout
@@ -596,10 +668,13 @@ messages:
 - id: kube-ovn-stuck-joining-state
   says: 'stuck in joining state'
   means: this member of ovn-central never joined the database cluster, since the members it contacts are gone or do not know it
-  cure: 'Check that the other ovn-central pods are Ready and that ports 6643 and 6644 are open between the control-plane nodes. Remove members that no longer exist with cluster/kick on the leader, then delete this pod.'
+  cure: Check that the other ovn-central pods are Ready and that ports 6643 and 6644 are open between the control-plane nodes.
+  risky:
+    interrupts: kicking a healthy member can cost the databases their quorum, so check the ID twice, and that the others have a leader
+    advice: Remove members that no longer exist with cluster/kick on the leader, then delete this pod.
   run:
-  - {disrupts: 'kubectl ko nb kick <server id>', if: 'for a member that no longer exists'}
-  - {disrupts: 'kubectl ko sb kick <server id>', if: 'and, with its id in the southbound database'}
+  - {disrupts: 'kubectl ko nb kick <server id>', if: 'for a member that no longer exists', hazard: lower-redundancy}
+  - {disrupts: 'kubectl ko sb kick <server id>', if: 'and, with its id in the southbound database', hazard: lower-redundancy}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'then, while the others have a leader'}
   seen: 'sb health check failed: stuck in joining state'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/ovn-healthcheck.sh
@@ -615,7 +690,10 @@ messages:
 - id: kube-ovn-wrong-cluster-expected
   says: 'wrong cluster {theirs} (expected {ours})'
   means: 'a member of ovn-central was started with an empty database and formed a cluster of its own ({theirs})'
-  cure: Determine with cluster/status on every ovn-central pod which cluster has the majority and the ports of your pods. On the isolated member move the database file in /etc/origin/ovn aside and delete its pod, so that it joins the others.
+  cure: Save /etc/origin/ovn of all control-plane nodes first. Check with cluster/status on every member which cluster has the majority and the ports of your pods.
+  risky:
+    loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
+    advice: If one cluster has both, move the database file of each other member aside and delete its pod, so that it joins.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {changes: 'cp -a /etc/origin/ovn ~/ovn-$(date +%s)', on: 'a node of ovn-central', if: 'first, on every control-plane node'}

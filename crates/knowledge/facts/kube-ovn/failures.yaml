@@ -15,16 +15,22 @@ failures:
   step: ovn-database
   says: ['not in env NODE_IPS']
   means: runs on a node that NODE_IPS does not list
-  cure: add the address of the node to NODE_IPS of ovn-central, by its chart or install.sh
+  cure: compare NODE_IPS of ovn-central with the nodes that it may run on, and decide whether this one is meant to be a member
+  risky:
+    interrupts: a change of the members can cost the databases their quorum and restarts ovs-ovn on all nodes, so run "kubectl ko nb backup" first and change one node at a time
+    advice: if the node is meant to be a member, add its address to NODE_IPS, by the chart or in the Deployment, not by running install.sh again
   run:
-  - {changes: 'kubectl -n {object_ns} edit {object_kind}/{object}', if: 'unless a chart creates it'}
+  - {changes: 'kubectl -n {object_ns} edit {object_kind}/{object}', if: 'if the node is meant to be a member, unless a chart creates the Deployment', hazard: stop-io}
   seen: ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-ovn-database-inconsistent-data
   step: ovn-database
   says: ['inconsistent data']
   means: holds inconsistent data
-  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
+  risky:
+    loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
+    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -34,7 +40,10 @@ failures:
   step: ovn-database
   says: ['failed to fix database file']
   means: found its file corrupt and could not repair it
-  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
+  risky:
+    loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
+    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -44,7 +53,10 @@ failures:
   step: ovn-database
   says: ['attempts to truncate log from', 'detected database corruption for file', 'is corrupted, mv it away', 'is corrupted, archive it', 'failed to get server ID from db file']
   means: found its file corrupt
-  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
+  risky:
+    loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
+    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -54,7 +66,10 @@ failures:
   step: ovn-database
   says: ['stuck in joining state']
   means: is stuck while it joins the others
-  cure: check the state of each member; let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+  cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
+  risky:
+    loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
+    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}

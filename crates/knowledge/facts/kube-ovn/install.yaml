@@ -12,24 +12,30 @@ messages:
   says: 'error parsing actions "{...}": Syntax error at'
   lasts: true
   means: 'ovn-northd is newer than ovn-controller of this node, which does not understand its flows: the upgrade of Kube-OVN stopped halfway'
-  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node at a time, and wait each time until Ceph is healthy again.'
+  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image.'
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: With update strategy OnDelete delete the old ovs-ovn pods, and wait each time until Ceph is healthy again.
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if the pod of this node has the old image, one node at a time and with Ceph healthy'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if the pod of this node has the old image, one node at a time and with Ceph healthy', hazard: stop-io}
   seen: 'lflow|WARN|error parsing actions "reg1 = ct_nw_dst(); next;": Syntax error at `ct_nw_dst'' expecting field name.'
   source: 'https://github.com/kubeovn/kube-ovn/issues/4795'
 - id: kube-ovn-error-parsing-column-row-table
   says: 'error parsing column {column} in row {row} in table {table}:'
   lasts: true
   means: 'the OVN database is newer than the program that reads it on this node: the upgrade of Kube-OVN stopped halfway'
-  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image. With update strategy OnDelete delete the old ovs-ovn pods one node at a time, and wait each time until Ceph is healthy again.'
+  cure: 'Finish the upgrade: all ovn-central and ovs-ovn pods must run the same image.'
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: With update strategy OnDelete delete the old ovs-ovn pods, and wait each time until Ceph is healthy again.
   look:
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.image'
   - 'Deployment/ovn-central spec.template.spec.containers.*.image'
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if the pod of this node has the old image, one node at a time and with Ceph healthy'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if the pod of this node has the old image, one node at a time and with Ceph healthy', hazard: stop-io}
   seen: 'ovsdb_idl|WARN|error parsing column type in row fb759a65-4917-47b5-bac6-b83c2b340123 in table DHCPv6_Options: constraint violation: domain is not one of the allowed values ([ipv6, mac, str])'
   source: 'https://github.com/kubeovn/kube-ovn/issues/4795'
 - id: kube-ovn-failed-create-veth-operation-not-supported
@@ -116,17 +122,23 @@ messages:
   says: 'read chassis file failed, open /etc/openvswitch/system-id.conf'
   lasts: true
   means: the file with the identity of the node (system-id.conf) is gone. With IPsec kube-ovn-cni deletes it, where the chart mounts one directory for its keys and for that file
-  cure: 'Delete the ovs-ovn pod of {node}: it recreates the file, and kube-ovn-cni starts. Before other nodes follow, give the keys of IPsec a directory of their own (OVN_IPSEC_KEY_DIR of the chart), or disable IPsec.'
+  cure: Check whether IPsec is on and keeps its keys in the directory of that file. ovs-ovn recreates the file when it starts.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: Delete the ovs-ovn pod of {node}. Before other nodes follow, give the keys of IPsec a directory of their own (OVN_IPSEC_KEY_DIR of the chart).
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OVN_IPSEC_KEY_DIR=/etc/origin/ovs_ipsec_keys', if: 'with chart v1, before other nodes follow'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OVN_IPSEC_KEY_DIR=/etc/origin/ovs_ipsec_keys', if: 'with chart v1, before other nodes follow', hazard: stop-io}
   seen: 'read chassis file failed, open /etc/openvswitch/system-id.conf: no such file or directory'
   source: https://github.com/kubeovn/kube-ovn/issues/5599
 - id: kube-ovn-refusing-switch-ovn-central-mode-place
   says: 'Refusing to switch OVN_CENTRAL_MODE in place'
   lasts: true
   means: 'the values of the chart would start ovn-central with an empty database, so the chart refuses'
-  cure: 'Set OVN_CENTRAL_MODE back to what it was. To change it, save the database first and follow the steps in the message.'
+  cure: Set OVN_CENTRAL_MODE back to what it was.
+  risky:
+    loses: the steps in the message uninstall Kube-OVN, which takes the pod network down and deletes its Subnets and addresses; save the database and all kubeovn.io objects first
+    advice: To change the mode, plan a downtime and follow the steps in the message.
   run:
   - {reads: 'helm -n kube-system get values kube-ovn --all | grep OVN_CENTRAL_MODE', if: 'to see the former OVN_CENTRAL_MODE'}
   - {changes: 'kubectl ko nb backup', if: 'before a change that is meant'}
@@ -148,10 +160,13 @@ messages:
   says: 'unknown flag: --'
   in: [kube-ovn, cni-server]
   means: the manifest or chart of Kube-OVN is from a different version than the image, which does not recognize this flag
-  cure: 'Bring manifest and image to the same version: apply the chart or install.sh that belongs to the image, or set global.images.kubeovn.tag to the version of the chart.'
+  cure: 'Bring manifest and image to the same version: finish the upgrade, with the chart or the image (global.images.kubeovn.tag) of the newer of the two.'
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, apply the install.sh of that version.
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, if the chart is older than the image', hazard: downgrade}
   seen: 'unknown flag: --ls-ct-skip-dst-lport-ips '
   source: https://github.com/kubeovn/kube-ovn/issues/3708
 - id: kube-ovn-user-system-serviceaccount-ovn-ovs-cannot-list
@@ -160,7 +175,7 @@ messages:
   means: ClusterRole system:ovn-ovs of Kube-OVN lacks the permission to list EndpointSlices, as in 1.14.0 to 1.14.2
   cure: 'Upgrade Kube-OVN to 1.14.3 or later with its whole manifest or chart. Until then add list on endpointslices of discovery.k8s.io to ClusterRole system:ovn-ovs.'
   run:
-  - {disrupts: 'kubectl patch clusterrole system:ovn-ovs --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["discovery.k8s.io"],"resources":["endpointslices"],"verbs":["list"]}}]''', if: 'until the upgrade'}
+  - {disrupts: 'kubectl patch clusterrole system:ovn-ovs --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["discovery.k8s.io"],"resources":["endpointslices"],"verbs":["list"]}}]''', if: 'until the upgrade', hazard: loosen-security}
   seen: 'endpointslices.discovery.k8s.io is forbidden: User "system:serviceaccount:kube-system:ovn-ovs" cannot list resource "endpointslices" in API group "discovery.k8s.io" in the namespace "kube-system"'
   source: https://github.com/kubeovn/kube-ovn/pull/5488
 - id: kube-ovn-yaml-parse-kube-ovn-v2-templates-controller

@@ -47,9 +47,12 @@ messages:
   says: 'two same-name chassises in one db is insane'
   lasts: true
   means: 'two clusters that OVN connects have the same name (az-name)'
-  cure: Give each cluster its own az-name in its ConfigMap ovn-ic-config. Then remove the old entry from the shared database with clean-ic-az-db.sh of Kube-OVN.
+  cure: Give each cluster its own az-name in its ConfigMap ovn-ic-config.
+  risky:
+    interrupts: clean-ic-az-db.sh deletes all gateways and routes of a name, also of a cluster that still has it, which cuts the traffic between the clusters
+    advice: If no cluster has the old name any more, remove its entry from the shared database with clean-ic-az-db.sh of Kube-OVN.
   look: ['ConfigMap/ovn-ic-config data.az-name']
   run:
-  - {changes: 'kubectl -n kube-system patch configmap ovn-ic-config --type merge -p ''{"data":{"az-name":"<name>"}}''', if: 'in one of the two clusters'}
+  - {changes: 'kubectl -n kube-system patch configmap ovn-ic-config --type merge -p ''{"data":{"az-name":"<name>"}}''', if: 'in the cluster that joined later', hazard: stop-io}
   seen: 'two same-name chassises in one db is insane'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovs/ovn-ic-sbctl.go

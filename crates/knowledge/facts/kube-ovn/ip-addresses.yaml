@@ -96,10 +96,13 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'the range of Subnet join was changed, and node {node_name} still has its old address there'
-  cure: Remove the old address from each such node with the first command, restart Deployment kube-ovn-controller, and then the kube-ovn-cni pods one node at a time. Pods cannot reach anything outside while their node has no new address.
+  cure: If the range of Subnet join was changed by mistake, set it back.
+  risky:
+    interrupts: pods reach nothing outside their network until every node has its new address, so plan a downtime
+    advice: Otherwise remove the old address from each such node with the first command, restart Deployment kube-ovn-controller, and then the kube-ovn-cni pods one node at a time.
   look: ['Subnet/join spec.cidrBlock']
   run:
-  - {changes: 'kubectl annotate node {node_name} ovn.kubernetes.io/allocated=false --overwrite', if: 'if the range was changed on purpose, when the pods of the node may be cut off for a while'}
+  - {changes: 'kubectl annotate node {node_name} ovn.kubernetes.io/allocated=false --overwrite', if: 'if the range was changed on purpose, when the pods of the node may be cut off for a while', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'after that'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node_name}', if: 'once the controller is Ready, one node after the other'}
   seen: 'failed to alloc static ip addrs for node node-3: AddressOutOfRange'
@@ -118,7 +121,10 @@ messages:
   says: 'iface {iface} has no ip address'
   in: ['kube-ovn-cni', 'cni-server']
   means: 'interface {iface}, which carries the tunnels of Kube-OVN, has no address on this node'
-  cure: 'Give {iface} its address (after a reboot often the bond or VLAN comes up too late), or name another interface in networking.IFACE (chart v1) or agent.interface (chart v2). Then delete the kube-ovn-cni pod of this node.'
+  cure: Give {iface} its address (after a reboot often the bond or VLAN comes up too late). Then delete the kube-ovn-cni pod of this node.
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: Or name another interface in networking.IFACE (chart v1) or agent.interface (chart v2).
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once the interface has its address'}
   - {reads: 'ip -br addr', on: '{node}'}
@@ -127,7 +133,10 @@ messages:
 - id: kube-ovn-iface-no-valid-ip-address
   says: 'iface {iface} has no valid IP address'
   means: 'interface {iface}, which carries the tunnels of Kube-OVN, has no address on this node'
-  cure: 'Give {iface} its address (after a reboot often the bond or VLAN comes up too late), or name another interface in networking.IFACE (chart v1) or agent.interface (chart v2). Then delete the kube-ovn-cni pod of this node.'
+  cure: Give {iface} its address (after a reboot often the bond or VLAN comes up too late). Then delete the kube-ovn-cni pod of this node.
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: Or name another interface in networking.IFACE (chart v1) or agent.interface (chart v2).
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once the interface has its address'}
   - {reads: 'ip -br addr', on: '{node}'}
@@ -194,7 +203,7 @@ messages:
   - 'node dns ip {ip} is not valid ip'
   lasts: true
   means: Kube-OVN was given {ip} as the address of the DNS cache on the nodes, which is not a valid address, and kube-ovn-controller exits
-  cure: 'Write plain addresses with commas into networking.NODE_LOCAL_DNS_IP (chart v1), networking.nodeLocalDnsIp (chart v2) or NODE_LOCAL_DNS_IP (install.sh), and apply it again.'
+  cure: Write plain addresses with commas into networking.NODE_LOCAL_DNS_IP (chart v1) or networking.nodeLocalDnsIp (chart v2), and apply it again. Without Helm correct --node-local-dns-ip of Deployment kube-ovn-controller.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.NODE_LOCAL_DNS_IP=<address>', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.nodeLocalDnsIp=<address>', if: 'with chart v2'}
@@ -292,7 +301,7 @@ messages:
   means: this version marks the IP object {ip_name} in a way that clusters with strict rules for owners, such as OpenShift, reject, so its Subnet is not finished
   cure: 'Upgrade to 1.14.34, 1.15.6 or later. Until then, add the verb update on subnets/finalizers of the API group kubeovn.io to ClusterRole system:ovn.'
   run:
-  - {disrupts: 'kubectl patch clusterrole system:ovn --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["kubeovn.io"],"resources":["subnets/finalizers"],"verbs":["update"]}}]''', if: 'until the upgrade'}
+  - {disrupts: 'kubectl patch clusterrole system:ovn --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["kubeovn.io"],"resources":["subnets/finalizers"],"verbs":["update"]}}]''', if: 'until the upgrade', hazard: loosen-security}
   seen: 'failed to create ip CR u2o-interconnection.ovn-cluster.storage: ips.kubeovn.io "u2o-interconnection.ovn-cluster.storage" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
   source: https://github.com/kubeovn/kube-ovn/pull/6435
 - id: kube-ovn-ips-kubeovn-forbidden-cannot-set-blockownerdeletion-before-1-15-6
@@ -302,7 +311,7 @@ messages:
   means: this version marks the IP object {ip_name} in a way that clusters with strict rules for owners, such as OpenShift, reject, so its Subnet is not finished
   cure: 'Upgrade to 1.14.34, 1.15.6 or later. Until then, add the verb update on subnets/finalizers of the API group kubeovn.io to ClusterRole system:ovn.'
   run:
-  - {disrupts: 'kubectl patch clusterrole system:ovn --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["kubeovn.io"],"resources":["subnets/finalizers"],"verbs":["update"]}}]''', if: 'until the upgrade'}
+  - {disrupts: 'kubectl patch clusterrole system:ovn --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["kubeovn.io"],"resources":["subnets/finalizers"],"verbs":["update"]}}]''', if: 'until the upgrade', hazard: loosen-security}
   seen: 'failed to create ip CR u2o-interconnection.ovn-cluster.storage: ips.kubeovn.io "u2o-interconnection.ovn-cluster.storage" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
   source: https://github.com/kubeovn/kube-ovn/pull/6435
 - id: kube-ovn-ipv6-addresses-preferred-state-interface-after
@@ -468,7 +477,10 @@ messages:
   says: 'node has no tunnel ip annotation'
   in: [kube-ovn-controller, PodNetworkUpdateFailed, Pod]
   means: the node of the pod has no address in the join network yet, so Kube-OVN cannot route the traffic of the pod over it
-  cure: 'Bring the kube-ovn-cni pod and kube-ovn-controller to Running; the controller then writes the annotation ovn.kubernetes.io/ip_address on the node. If the join Subnet is full, widen it.'
+  cure: Bring the kube-ovn-cni pod and kube-ovn-controller to Running; the controller then writes the annotation ovn.kubernetes.io/ip_address on the node. Check that Subnet join has free addresses.
+  risky:
+    interrupts: pods reach nothing outside their network until every node has its new address, so plan a downtime
+    advice: If all are in use, change the range of Subnet join as the documentation describes.
   look: ['Pods kube-system app=kube-ovn-controller', 'Subnet/join status.v4availableIPs']
   seen: 'stage=reconcileRouteSubnets error=node has no tunnel ip annotation'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go

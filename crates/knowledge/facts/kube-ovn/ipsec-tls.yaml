@@ -3,52 +3,64 @@ messages:
   says: 'alert certificate expired'
   in: [ovn, ovs, kube-ovn]
   means: the certificates of the OVN databases have expired, so no part of Kube-OVN can talk to them
-  cure: Renew Secret kube-ovn-tls with generate-ssl.sh for this version, then restart ovn-central, kube-ovn-controller and, one node at a time, ovs-ovn. Running pods keep their network as long as ovs-ovn is not restarted before ovn-central.
+  cure: 'Save Secret kube-ovn-tls, and create new certificates with generate-ssl.sh for this version. Do not restart ovs-ovn yet: running pods keep their network until then.'
+  risky:
+    interrupts: new certificates come from a new CA, so parts with the old ones lose the databases until they restart, and pods lose their network while ovs-ovn does; save any old Secret, and restart ovs-ovn last, one node at a time
+    advice: Write them into the Secret, then restart ovn-central, kube-ovn-controller and ovs-ovn.
   run:
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh creates'}
+  - {destroys: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'once the old Secret is saved, with the files that generate-ssl.sh creates'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'after that'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'once ovn-central is Ready'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'last, one node after the other'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName=<node>', if: 'last, one node after the other', hazard: stop-io}
   seen: 'stream_ssl|WARN|SSL_accept: error:14094415:SSL routines:ssl3_read_bytes:sslv3 alert certificate expired'
   source: https://github.com/canonical/hotsos/issues/428
 - id: kube-ovn-failed-load-client-certificates
   says: 'failed to load client certificates from {path}'
   in: [ovn, ovs, kube-ovn]
   means: 'SSL is enabled for Kube-OVN, and its certificates are missing: the Secret kube-ovn-tls does not exist or is empty'
-  cure: 'Create the Secret kube-ovn-tls in kube-system: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Or set ENABLE_SSL to false for all parts of Kube-OVN. Then restart the pods of ovn-central.'
+  cure: Restore Secret kube-ovn-tls in kube-system from a backup, or from /var/run/tls of a Kube-OVN pod that still has the files. All pods of Kube-OVN must have the same value of ENABLE_SSL.
+  risky:
+    interrupts: new certificates come from a new CA, so parts with the old ones lose the databases until they restart, and pods lose their network while ovs-ovn does; save any old Secret, and restart ovs-ovn last, one node at a time
+    advice: 'Otherwise create new ones: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Then restart ovn-central, kube-ovn-controller and ovs-ovn.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh creates'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the old files, or else those that generate-ssl.sh creates', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'then'}
   seen: 'stream_ssl|ERR|failed to load client certificates from /var/run/tls/cacert: error:80000002:system library::No such file or directory'
   source: https://github.com/harvester/harvester/issues/9997
 - id: kube-ovn-ovs-system-id-not-set-empty
   says: 'ovs system-id is not set or is empty'
   means: Open vSwitch of this node has no identity, since its database was recreated or its pod has not finished starting
-  cure: Delete the pod of ovs-ovn on that node, which sets it at startup, then that of kube-ovn-cni. The network of the node is cut for a few seconds.
+  cure: 'Wait until the ovs-ovn pod of that node has started: it sets the identity.'
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If it persists, delete that pod, then that of kube-ovn-cni.
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once ovs-ovn is Ready'}
   seen: 'ovs system-id is not set or is empty'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ipsec.go
 - id: kube-ovn-secret-kube-ovn-tls-not-found
   says: 'secret "kube-ovn-tls" not found'
   means: SSL is enabled for Kube-OVN, but the secret with its certificates does not exist
-  cure: 'Install or upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true: it creates the secret. With plain manifests run generate-ssl.sh for this version first. All pods of Kube-OVN must have the same value of ENABLE_SSL.'
+  cure: Restore Secret kube-ovn-tls in kube-system from a backup, or from /var/run/tls of a Kube-OVN pod that still has the files. All pods of Kube-OVN must have the same value of ENABLE_SSL.
+  risky:
+    interrupts: new certificates come from a new CA, so parts with the old ones lose the databases until they restart, and pods lose their network while ovs-ovn does; save any old Secret, and restart ovs-ovn last, one node at a time
+    advice: 'Otherwise create new ones: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Then restart ovn-central, kube-ovn-controller and ovs-ovn.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh creates'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the old files, or else those that generate-ssl.sh creates', hazard: stop-io}
   seen: 'MountVolume.SetUp failed for volume "kube-ovn-tls" : secret "kube-ovn-tls" not found'
   source: https://github.com/harvester/harvester/issues/9997
 - id: kube-ovn-tls-file-missing-empty
   says: 'kube-ovn TLS file {file} is missing or empty'
   means: 'the databases of OVN are set to use TLS, and {file} is not in the pod: the secret kube-ovn-tls lacks that key'
-  cure: 'Complete the secret kube-ovn-tls (cacert, cert, key), then restart the pod.'
+  cure: Complete the secret kube-ovn-tls (cacert, cert, key) with the files of this cluster, not with new ones, then restart the pod.
   run:
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'with the files that generate-ssl.sh created for this cluster'}
+  - {destroys: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem --dry-run=client -o yaml | kubectl apply -f -', if: 'once the old Secret is saved, with the files that generate-ssl.sh created for this cluster'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'kube-ovn TLS file /var/run/tls/cert is missing or empty'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/kube-ovn-tls-reload.sh
@@ -74,6 +86,9 @@ messages:
   lasts: true
   means: the settings of Kube-OVN name the cipher {suite}, which it does not recognize by this name
   cure: Write the Go cipher names into TLS_CIPHER_SUITES (chart v1, install.sh) or tlsCipherSuites (chart v2), such as TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, or leave it empty.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, change the setting in the workloads of Kube-OVN, or run install.sh again with it.
   run:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
@@ -84,6 +99,9 @@ messages:
   lasts: true
   means: the settings of Kube-OVN name the TLS version {version}, which it does not support
   cure: 'Set TLS_MIN_VERSION and TLS_MAX_VERSION (chart v1, install.sh) or tlsMinVersion and tlsMaxVersion (chart v2) to TLS12 or TLS13, or leave them empty.'
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, change the setting in the workloads of Kube-OVN, or run install.sh again with it.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION=TLS12 --set networking.TLS_MAX_VERSION=TLS13', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.tlsMinVersion=TLS12 --set networking.tlsMaxVersion=TLS13', if: 'with chart v2'}

@@ -15,7 +15,7 @@ messages:
   means: kube-ovn-cni of this version is not allowed to read ConfigMap ovn-external-gw-config, so gateway nodes get no bridge to the external network
   cure: Upgrade Kube-OVN to 1.12.12 or later with its whole manifest or chart. Until then add get, list and watch on configmaps to ClusterRole system:kube-ovn-cni; the bridge is then created automatically.
   run:
-  - {disrupts: 'kubectl patch clusterrole system:kube-ovn-cni --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["configmaps"],"verbs":["get","list","watch"]}}]''', if: 'until the upgrade'}
+  - {disrupts: 'kubectl patch clusterrole system:kube-ovn-cni --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["configmaps"],"verbs":["get","list","watch"]}}]''', if: 'until the upgrade', hazard: loosen-security}
   seen: 'failed to get ovn-external-gw-config, configmaps "ovn-external-gw-config" is forbidden: User "system:serviceaccount:kube-system:kube-ovn-cni" cannot get resource "configmaps" in API group "" in the namespace "kube-system"'
   source: https://github.com/kubeovn/kube-ovn/pull/3902
 - id: kube-ovn-create-configure-external-bridge-br-nic
@@ -24,12 +24,15 @@ messages:
   releases: 'kube-ovn <1.16'
   lasts: true
   means: the NIC {nic} was renamed to br-{pn} by a first attempt (exchangeLinkName), which this version cannot resume, or this node never had it
-  cure: Check with ip link on the node. If the NIC is called br-{pn} now, take it down, give it the name {nic} again and bring it up (at the console, if the node is reached over it), then delete the kube-ovn-cni pod there. If there never was one, name the right NIC in customInterfaces or the node in excludeNodes. Versions from 1.16.0 resume automatically.
+  cure: Check with ip link on the node whether the NIC is called br-{pn} now. If there never was one, name the right NIC in customInterfaces or the node in excludeNodes. Versions from 1.16.0 resume automatically.
+  risky:
+    interrupts: the node is cut off if it is reached over that interface, so work at its console
+    advice: If the NIC is called br-{pn}, take it down, give it the name {nic} again and bring it up, then delete the kube-ovn-cni pod there.
   look: ['ProviderNetwork/{pn} spec.defaultInterface']
   run:
-  - {disrupts: 'ip link set br-{pn} down && ip link set br-{pn} name {nic} && ip link set {nic} up', on: '{node}', if: 'if the card is called br-{pn} now, at the console'}
+  - {disrupts: 'ip link set br-{pn} down && ip link set br-{pn} name {nic} && ip link set {nic} up', on: '{node}', if: 'if the card is called br-{pn} now, at the console', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
-  - {changes: 'kubectl edit provider-networks.kubeovn.io {pn}', if: 'if the node never had that card'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io {pn}', if: 'if the node never had that card', hazard: stop-io}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'failed to create and configure external bridge br-storage: nic eth1 does not exist'
   source: https://github.com/kubeovn/kube-ovn/pull/6374
@@ -69,8 +72,8 @@ messages:
   means: kube-ovn-cni cannot write its configuration into the CNI directory on this node, so the node stays NotReady; the reason follows err=
   cure: 'Read-only or missing directory: set the directory that the container runtime uses (cni_conf.CNI_CONF_DIR in chart v1, cni.configDirectory in chart v2), for example on k3s. Full disk: free up space on the node. Then delete the kube-ovn-cni pod there.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_CONF_DIR=<folder>', if: 'if the directory is wrong, with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.configDirectory=<folder>', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_CONF_DIR=<folder>', if: 'if the directory is wrong on all nodes, with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.configDirectory=<folder>', if: 'if the directory is wrong on all nodes, with chart v2'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'if the disk was full, once it has room'}
   - {reads: 'df -h /etc/cni/net.d', on: '{node}'}
   seen: '"failed to mv cni config file" err="open /etc/cni/net.d/01-kube-ovn.conflist: read-only file system"'
@@ -124,9 +127,12 @@ messages:
   says: 'failed to set name of link {nic} to {target}: file exists'
   lasts: true
   means: Kube-OVN is set to rename the NIC {nic} to {target} (exchangeLinkName), but this node already has an interface of that name
-  cure: 'Check on the node with ip -d link what created {target}, and remove it there if nothing uses it. Have a second way into the node: {nic} may be down now. Then delete the kube-ovn-cni pod of the node.'
+  cure: 'Check on the node with ip -d link what created {target}, and whether anything uses it. Have a second way into the node: {nic} may be down now.'
+  risky:
+    interrupts: the node is cut off if it is reached over that interface, so work at its console
+    advice: If nothing uses {target}, remove it, then delete the kube-ovn-cni pod of the node.
   run:
-  - {disrupts: 'ip link delete {target}', on: '{node}', if: 'if nothing uses {target}, with a second way into the node'}
+  - {disrupts: 'ip link delete {target}', on: '{node}', if: 'if nothing uses {target}, with a second way into the node', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'ip -d link show {target}', on: '{node}'}
   seen: 'failed to set name of link eth1 to br-storage: file exists'
@@ -134,7 +140,7 @@ messages:
 - id: kube-ovn-geneve-requires-ipv6
   says: 'geneve requires ipv6'
   means: IPv6 is disabled in the kernel of this node, and its old kernel cannot create Geneve tunnels without it
-  cure: 'Remove ipv6.disable=1 from the kernel command line of the node and reboot it, or upgrade the kernel.'
+  cure: Remove ipv6.disable=1 from the kernel command line of the node, or upgrade the kernel. Then drain and reboot the node.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
@@ -154,17 +160,17 @@ messages:
 - id: kube-ovn-invalid-interface-regex
   says: 'Invalid interface regex {regex}'
   means: the setting for the network interface of the nodes (iface), {regex}, is not a valid pattern
-  cure: Correct IFACE in install.sh or the chart value for the interface. It takes names or regular expressions, separated by commas, for example eth.*,bond0; a lone asterisk is not valid.
+  cure: Correct the chart value for the interface, or --iface of DaemonSet kube-ovn-cni, so that it matches the interfaces that carried the tunnels so far. It takes names or regular expressions, separated by commas, for example eth.*,bond0; a lone asterisk is not valid.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''networking.IFACE=<pattern>''', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''agent.interface=<pattern>''', if: 'with chart v2'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-cni', if: 'without Helm, to correct --iface'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''networking.IFACE=<pattern>''', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''agent.interface=<pattern>''', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-cni', if: 'without Helm, to correct --iface', hazard: stop-io}
   seen: 'Invalid interface regex *eth0'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-kernel-version-3-10-0-862-nat
   says: 'kernel version 3.10.0-862 has a nat related bug'
   means: the kernel of this node has a known bug in NAT, and Kube-OVN refuses to start on it
-  cure: 'Upgrade the kernel of the node to 3.10.0-898 or later and reboot it.'
+  cure: Upgrade the kernel of the node to 3.10.0-898 or later, then drain and reboot it.
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'kernel version 3.10.0-862 has a nat related bug that will affect ovs function, please update to a version greater than 3.10.0-898'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-ovs.sh
@@ -172,20 +178,26 @@ messages:
   says: 'mkdir /etc/origin: read-only file system'
   lasts: true
   means: the node has a read-only /etc, as on Talos, and Kube-OVN wants to keep its files in /etc/origin
-  cure: 'Set the directories for OVS, OVN and the IPsec keys in the chart values to places below /var, such as /var/lib/openvswitch, /var/lib/ovn and /var/lib/ovs_ipsec_keys.'
+  cure: Check whether Kube-OVN runs on other nodes already. If not, set the directories for OVS, OVN and the IPsec keys in the chart values to places below /var, such as /var/lib/openvswitch, /var/lib/ovn and /var/lib/ovs_ipsec_keys.
+  risky:
+    loses: in a running cluster the directories change on all nodes, so ovn-central and Open vSwitch start with empty databases; run "kubectl ko nb backup" first
+    advice: In a running cluster plan a downtime, and copy the old directories to the new places on every node before the change.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OPENVSWITCH_DIR=/var/lib/openvswitch --set OVN_DIR=/var/lib/ovn --set OVN_IPSEC_KEY_DIR=/var/lib/ovs_ipsec_keys', if: 'with chart v1'}
+  - {destroys: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OPENVSWITCH_DIR=/var/lib/openvswitch --set OVN_DIR=/var/lib/ovn --set OVN_IPSEC_KEY_DIR=/var/lib/ovs_ipsec_keys', if: 'with chart v1, if Kube-OVN runs on no node yet'}
   seen: 'Error: failed to generate container "1a2b" spec: failed to generate spec: failed to mkdir "/etc/origin/ovs_ipsec_keys": mkdir /etc/origin: read-only file system'
   source: https://github.com/kubeovn/kube-ovn/pull/7041
 - id: kube-ovn-network-interface-not-exist
   says: 'network interface {iface} not exist'
   in: [kube-ovn-cni, cni-server]
   means: 'the node has no interface {iface}, which Kube-OVN is told to use for its tunnels'
-  cure: 'Correct the name in networking.IFACE (chart v1), agent.interface (chart v2) or IFACE in install.sh; a comma-separated list and regular expressions are allowed. For one node with another name set annotation ovn.kubernetes.io/tunnel_interface on it.'
+  cure: If only this node has another name for the interface, set annotation ovn.kubernetes.io/tunnel_interface on it.
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: If the name is wrong everywhere, correct networking.IFACE (chart v1), agent.interface (chart v2) or --iface of DaemonSet kube-ovn-cni; a comma-separated list and regular expressions are allowed.
   run:
   - {changes: 'kubectl annotate node {node} ovn.kubernetes.io/tunnel_interface=<interface> --overwrite', if: 'if only this node has another name'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.IFACE=<interface>', if: 'for all nodes, with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set agent.interface=<interface>', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.IFACE=<interface>', if: 'for all nodes, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set agent.interface=<interface>', if: 'with chart v2', hazard: stop-io}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'network interface eth1 not exist'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
@@ -199,11 +211,14 @@ messages:
 - id: kube-ovn-ofproto-address-family-not-supported-protocol
   says: 'to ofproto (Address family not supported by protocol)'
   means: the kernel of this node cannot create the tunnel to other nodes, since module geneve (or vxlan) or IPv6 is missing
-  cure: 'Load module geneve on the node and keep it in /etc/modules-load.d; remove ipv6.disable=1 from the kernel command line. Then delete the ovs-ovn pod of this node.'
+  cure: Load module geneve on the node and keep it in /etc/modules-load.d; remove ipv6.disable=1 from the kernel command line.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: Then delete the ovs-ovn pod of this node.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe geneve && echo geneve >> /etc/modules-load.d/ovs.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'then, if IPv6 is not disabled and ovn-central is healthy'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'then, if IPv6 is not disabled and ovn-central is healthy', hazard: stop-io}
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'bridge|WARN|could not add network device ovn-faced1-0 to ofproto (Address family not supported by protocol)'
   source: https://github.com/kubeovn/kube-ovn/pull/647
@@ -211,10 +226,13 @@ messages:
   says: 'ping check to gateway ip {gateway} failed'
   restart_cures: true
   means: this node cannot reach {gateway}, the gateway of the join network, so Kube-OVN marks it NetworkUnavailable
-  cure: Delete the ovs-ovn pod of this node if only this node is affected. If all are, bring back endpoints for Services ovn-nb, ovn-sb and ovn-northd. The condition clears automatically.
+  cure: Check that Services ovn-nb, ovn-sb and ovn-northd have endpoints, and that this node reaches port 6642. If all nodes are affected, bring ovn-central back.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If only this node is affected, delete its ovs-ovn pod.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)', hazard: stop-io}
   seen: 'NetworkUnavailable True JoinSubnetGatewayUnreachable ping check to gateway ip 100.64.0.1 failed'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-writing-opt-cni-bin-no-space-left

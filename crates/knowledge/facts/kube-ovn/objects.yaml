@@ -3,17 +3,23 @@ objects:
   object: Secret kube-ovn-tls
   made_by: the chart when SSL is switched on, or generate-ssl.sh of the release
   needed_by: ovn-central, ovs-ovn, kube-ovn-controller, kube-ovn-monitor and kube-ovn-pinger when ENABLE_SSL is true
-  cure: Upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh; the waiting pods then start automatically.
+  cure: Restore Secret kube-ovn-tls in kube-system from a backup, or from /var/run/tls of a Kube-OVN pod that still has the files. All pods of Kube-OVN must have the same value of ENABLE_SSL.
+  risky:
+    interrupts: new certificates come from a new CA, so parts with the old ones lose the databases until they restart, and pods lose their network while ovs-ovn does; save any old Secret, and restart ovs-ovn last, one node at a time
+    advice: 'Otherwise create new ones: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Then restart ovn-central, kube-ovn-controller and ovs-ovn.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'with chart v2'}
-  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the files that generate-ssl.sh creates'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
+  - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the old files, or else those that generate-ssl.sh creates', hazard: stop-io}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-tls-secret.yaml
 - id: kube-ovn-object-service-ovn-nb
   object: Service ovn-nb
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller; its one endpoint is the ovn-central pod that leads the northbound database
   cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/nb-svc.yaml
@@ -22,6 +28,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: ovn-controller in ovs-ovn on every node, and kube-ovn-controller
   cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/sb-svc.yaml
@@ -30,6 +39,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: the leader check of ovn-central
   cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/northd-svc.yaml
@@ -38,6 +50,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller and, in older releases, all pods of Kube-OVN
   cure: Reapply the chart or manifest for this version.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
@@ -46,6 +61,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: ovn-central and ovs-ovn
   cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
@@ -54,6 +72,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: DaemonSet kube-ovn-cni
   cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
@@ -62,6 +83,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: kube-ovn-monitor and kube-ovn-pinger
   cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
@@ -70,6 +94,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, for all kinds of the group kubeovn.io
   cure: Apply the whole chart or manifest for this version; new versions need new permissions.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
@@ -78,6 +105,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: ovn-central, to label its leader, and ovs-ovn
   cure: Apply the whole chart or manifest for this version. Without it no ovn-central pod gets its leader label, and Services ovn-nb and ovn-sb stay empty.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
@@ -86,6 +116,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-cni
   cure: Apply the whole chart or manifest for this version.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
@@ -94,6 +127,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-monitor and kube-ovn-pinger
   cure: Apply the whole chart or manifest for this version.
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
@@ -102,6 +138,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, for the image of VPC NAT gateways
   cure: 'Apply the chart or manifest again, or create it with the key image.'
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
   - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-config --from-literal=image=docker.io/kubeovn/vpc-nat-gateway:<release>', if: 'without it, with the version of Kube-OVN'}
@@ -111,6 +150,9 @@ objects:
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, to switch VPC NAT gateways on
   cure: 'Apply the chart or manifest again, or create it with enable-vpc-nat-gw "true".'
+  risky:
+    interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
+    advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
   - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-gw-config --from-literal=enable-vpc-nat-gw=true', if: 'without it'}

@@ -10,21 +10,27 @@ messages:
 - id: kube-ovn-another-ovs-vswitchd-process-running-disabling
   says: 'another ovs-vswitchd process is running, disabling this process'
   means: a second Open vSwitch runs on this node, usually the service openvswitch-switch of the operating system
-  cure: Stop and disable the service openvswitch-switch (Debian, Ubuntu) or openvswitch (Red Hat) on the node, then delete its ovs-ovn pod. On Proxmox or OpenStack hosts do not run Kube-OVN alongside the Open vSwitch of the host.
+  cure: Check with "ovs-vsctl show" on the node what uses the Open vSwitch of the host. On Proxmox or OpenStack hosts do not run Kube-OVN alongside it.
+  risky:
+    interrupts: the node or its virtual machines lose their network if it runs over the Open vSwitch of the host, so move that first and have a console
+    advice: If nothing uses it, stop and disable the service openvswitch-switch (Debian, Ubuntu) or openvswitch (Red Hat), then delete the ovs-ovn pod of the node.
   run:
-  - {disrupts: 'systemctl disable --now openvswitch-switch', on: '{node}', if: 'on Debian and Ubuntu, if nothing else on the host needs it'}
-  - {disrupts: 'systemctl disable --now openvswitch', on: '{node}', if: 'on Red Hat, likewise'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'then'}
+  - {disrupts: 'systemctl disable --now openvswitch-switch', on: '{node}', if: 'on Debian and Ubuntu, if nothing else on the host needs it', hazard: stop-io}
+  - {disrupts: 'systemctl disable --now openvswitch', on: '{node}', if: 'on Red Hat, likewise', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'then', hazard: stop-io}
   seen: 'bridge|ERR|another ovs-vswitchd process is running, disabling this process (pid 4711) until it goes away'
   source: https://github.com/openvswitch/ovs/blob/v3.7.1/vswitchd/bridge.c
 - id: kube-ovn-br-int-mgmt-connection-no-such-file
   says: 'br-int.mgmt: connection failed (No such file or directory)'
   restart_cures: true
   means: bridge br-int does not exist on this node yet, because ovs-vswitchd has not finished starting
-  cure: Wait two minutes after a start of ovs-ovn. If it persists, delete the ovs-ovn pod of this node, and only this one; its pods have no network until the bridge is there.
+  cure: Wait two minutes after a start of ovs-ovn. Then read the log of its pod on this node.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If it persists, delete the ovs-ovn pod of this node.
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it persists after two minutes, and ovn-central is healthy'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it persists after two minutes, and ovn-central is healthy', hazard: stop-io}
   seen: 'rconn|WARN|unix:/var/run/openvswitch/br-int.mgmt: connection failed (No such file or directory)'
   source: https://github.com/kubeovn/kube-ovn/issues/4219
 - id: kube-ovn-cannot-lock-file-because-already-locked
@@ -39,17 +45,20 @@ messages:
   says: 'Changing chassis for lport {port} from {old} to {new}'
   weak: true
   means: port {port} moves between nodes; if that repeats endlessly, two nodes claim it, usually because Open vSwitch of one still has the interface of a pod that is gone
-  cure: 'Ignore isolated lines: a pod or virtual machine moved. If they repeat, look in the ovs-ovn pod of the node where the pod does not run: "ovs-vsctl find interface external_ids:iface-id={port}" names the interface, and "ovs-vsctl del-port" with that name removes it.'
+  cure: 'Ignore isolated lines: a pod or virtual machine moved. If they repeat, look in the ovs-ovn pod of the node where the pod does not run: "ovs-vsctl find interface external_ids:iface-id={port}" names the interface.'
+  risky:
+    interrupts: on the wrong node, or during a live migration, this cuts off the running pod, so check where it runs first
+    advice: Remove that interface with "ovs-vsctl del-port".
   run:
   - {reads: 'kubectl ko vsctl <node> --columns=name find interface external_ids:iface-id={port}', if: 'if the lines repeat, with the node where the pod does not run'}
-  - {disrupts: 'kubectl ko vsctl <node> del-port br-int <interface>', if: 'then, with that node and that name'}
+  - {disrupts: 'kubectl ko vsctl <node> del-port br-int <interface>', if: 'then, with that node and that name', hazard: stop-io}
   seen: 'binding|INFO|Changing chassis for lport web-0.default from 6c58cfeb to 99f2a1c0.'
   source: 'https://docs.rackspacecloud.com/ovn-alert-claim-storm'
 - id: kube-ovn-clustered-database-server-stale-data
   says: 'clustered database server has stale data'
   restart_cures: true
   means: ovn-controller of this node has seen newer data than the database now holds, since the database was restored or rebuilt
-  cure: 'Wait for the probe of the ovs-ovn pod: it resets ovn-controller automatically. If the line persists, run sb-cluster-state-reset in that pod, or delete the pod.'
+  cure: 'Wait for the probe of the ovs-ovn pod: it resets ovn-controller automatically. If the line persists, run sb-cluster-state-reset in that pod.'
   run:
   - {changes: 'kubectl -n kube-system exec $(kubectl -n kube-system get pod -l app=ovs --field-selector spec.nodeName={node} -o name) -c openvswitch -- ovn-appctl -t ovn-controller sb-cluster-state-reset', if: 'if the line stays'}
   seen: 'ovsdb_cs|WARN|tcp:10.0.0.11:6642: clustered database server has stale data; trying another server'
@@ -67,21 +76,27 @@ messages:
 - id: kube-ovn-datapath-reached-dynamic-limit-flows
   says: 'datapath reached the dynamic limit of {flows} flows'
   means: Open vSwitch on this node is too slow to keep its flows up to date and lowers their number, so connections get slow
-  cure: Raise the CPU limit of ovs-ovn (2 by default; 1 up to 1.12.4) through its chart value, and look for a pod that opens a very large number of connections. The limit grows again automatically.
+  cure: Look for a pod that opens a very large number of connections, and check whether ovs-ovn reaches its CPU limit (2 by default; 1 up to 1.12.4). The limit of flows grows again automatically.
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: Raise the CPU limit of ovs-ovn through its chart value.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise', hazard: stop-io}
   seen: 'ofproto_dpif_upcall(handler1)|WARN|upcall: datapath reached the dynamic limit of 8000 flows.'
   source: https://github.com/kubeovn/kube-ovn/issues/3519
 - id: kube-ovn-db-sock-database-connection-failed
   says: 'db.sock: database connection failed'
   restart_cures: true
   means: ovsdb-server is not running on this node
-  cure: 'Bring the ovs-ovn pod of this node to Ready. If it claims to be Running, delete it once; its pods lose their network for a moment, so do one node at a time.'
+  cure: Bring the ovs-ovn pod of this node to Ready.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If the pod claims to be Running, delete it once.
   look: ['Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it claims to be Running and ovn-central is healthy, one node at a time'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it claims to be Running and ovn-central is healthy, one node at a time', hazard: stop-io}
   seen: 'ovs-vsctl: unix:/var/run/openvswitch/db.sock: database connection failed (No such file or directory)'
   source: https://github.com/openvswitch/ovs/blob/v3.7.1/utilities/ovs-vsctl.c
 - id: kube-ovn-dial-unix-run-openvswitch-kube-ovn-daemon
@@ -108,33 +123,42 @@ messages:
   says: 'failed to ping ovn0 gateway'
   restart_cures: true
   means: this node cannot reach the gateway of the join network, so its ovn-controller has not programmed Open vSwitch
-  cure: 'Delete the ovs-ovn pod of this node if only this node is affected. If all are, bring ovn-central back: Services ovn-nb, ovn-sb and ovn-northd must have endpoints, and port 6642 must be open.'
+  cure: Check that Services ovn-nb, ovn-sb and ovn-northd have endpoints, and that this node reaches port 6642. If all nodes are affected, bring ovn-central back.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If only this node is affected, delete its ovs-ovn pod.
   look: ['Pods kube-system app=ovn-central', 'Pods kube-system app=ovs']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if only this node is hit (its pods lose their network for a moment)', hazard: stop-io}
   seen: 'failed to ping ovn0 gateway 100.64.0.1'
   source: https://github.com/kubeovn/kube-ovn/issues/1591
 - id: kube-ovn-module-openvswitch-not-found
   says: 'Module openvswitch not found'
   means: the kernel of this node has no module openvswitch
-  cure: Install the package that provides it (linux-modules-extra on Ubuntu cloud kernels, kernel-modules on Red Hat). Where containers may not load modules (Talos), load it in the machine configuration and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
+  cure: Install the package that provides it (linux-modules-extra on Ubuntu cloud kernels, kernel-modules on Red Hat). Where containers may not load modules (Talos), load it in the machine configuration.
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: On Talos also set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
   look: ['Node status.nodeInfo.osImage', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
   - {changes: 'dnf install kernel-modules-$(uname -r)', on: '{node}', if: 'on Red Hat'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'on Talos, with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'on Talos, with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'on Talos, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'on Talos, with chart v2', hazard: stop-io}
   seen: 'modinfo: ERROR: Module openvswitch not found.'
   source: https://github.com/kubeovn/kube-ovn/issues/4286
 - id: kube-ovn-ms-waiting-main-quiesce
   says: 'ms waiting for main to quiesce'
   weak: true
   means: the main thread of ovs-vswitchd is not making progress, usually for lack of CPU
-  cure: Raise the CPU limit of ovs-ovn (2 by default; 1 before 1.12.5) through its chart value. It restarts on all nodes, one at a time.
+  cure: Check whether the node is overloaded, or ovs-ovn reaches its CPU limit (2 by default; 1 before 1.12.5).
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: Raise the CPU limit of ovs-ovn through its chart value.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise', hazard: stop-io}
   seen: 'ovs_rcu(urcu8)|WARN|blocked 16000 ms waiting for main to quiesce'
   source: https://github.com/kubeovn/kube-ovn/pull/3530
 - id: kube-ovn-need-specify-encap-type-ip
@@ -148,13 +172,16 @@ messages:
   says: 'no response to inactivity probe after'
   weak: true
   means: the other side of this OVN connection did not answer in time, because it is overloaded or the network between the nodes is broken
-  cure: Check which address the line names. For the databases (6641, 6642) give ovn-central more CPU; for br-int give it to ovs-ovn. In large clusters raise OVN_REMOTE_PROBE_INTERVAL (chart v1) or ovsOvn.ovnRemoteProbeInterval (chart v2).
+  cure: Check which address the line names, and the network to it. For the databases (6641, 6642) give ovn-central more CPU.
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: For br-int give ovs-ovn more CPU. In large clusters raise OVN_REMOTE_PROBE_INTERVAL (chart v1) or ovsOvn.ovnRemoteProbeInterval (chart v2).
   look:
   - 'Deployment/ovn-central spec.template.spec.containers.*.resources.limits'
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.OVN_REMOTE_PROBE_INTERVAL=<milliseconds>', if: 'in a large cluster, with chart v1 (restarts ovs-ovn on all nodes)'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.ovnRemoteProbeInterval=<milliseconds>', if: 'with chart v2, likewise'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.OVN_REMOTE_PROBE_INTERVAL=<milliseconds>', if: 'in a large cluster, with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.ovnRemoteProbeInterval=<milliseconds>', if: 'with chart v2, likewise', hazard: stop-io}
   seen: 'reconnect|ERR|tcp:10.0.0.11:6642: no response to inactivity probe after 10 seconds, disconnecting'
   source: https://github.com/openvswitch/ovs/blob/v3.7.1/lib/reconnect.c
 - id: kube-ovn-node-no-chassis-annotation-kube-ovn-cni
@@ -179,13 +206,16 @@ messages:
   says: 'OOMKilled'
   in: [ovs-ovn]
   means: the memory limit of ovs-ovn (1000Mi by default) is too small for the flows of this node; all pods there lose their network while it restarts
-  cure: 'Raise the limit: ovs-ovn.limits.memory (chart v1) or ovsOvn.resources (chart v2). The change restarts ovs-ovn on all nodes, one at a time; set noout in Ceph first. Upgrade versions before 1.12, whose memory grows with many IPv6 subnets.'
+  cure: 'ovs-ovn needs a higher memory limit: choose a time at which it may restart on all nodes. Versions before 1.12 also need an upgrade, as their memory grows with many IPv6 subnets.'
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: Raise ovs-ovn.limits.memory (chart v1) or ovsOvn.resources (chart v2).
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set noout', if: 'right before the change, which restarts ovs-ovn on all nodes'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.memory=<more>', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.memory=<more>', if: 'with chart v2'}
-  - {disrupts: 'kubectl -n kube-system set resources daemonset ovs-ovn -c openvswitch --limits=memory=<more>', if: 'without Helm'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.memory=<more>', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.memory=<more>', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset ovs-ovn -c openvswitch --limits=memory=<more>', if: 'without Helm', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noout', if: 'once all pods of ovs-ovn are Ready'}
   seen: 'container openvswitch: last state Terminated, reason OOMKilled, exit code 137'
   source: https://github.com/kubeovn/kube-ovn/issues/5007
@@ -194,20 +224,26 @@ messages:
   in: [kube-ovn-cni]
   lasts: true
   means: Open vSwitch on this node is still at an older version than kube-ovn-cni and lacks the column {column}
-  cure: Upgrade Kube-OVN to 1.15.10, 1.16.1 or later, which do not need that column. Or delete the pod ovs-ovn of the node, so that the new version of Open vSwitch starts; the pods of the node lose their network for a moment.
+  cure: Upgrade Kube-OVN to 1.15.10, 1.16.1 or later, which do not need that column.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: Or delete the ovs-ovn pod of the node, so that the new version of Open vSwitch starts.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)', hazard: stop-io}
   seen: 'failed to create vswitch client: Mapper Error. Object type vswitch.Mirror contains field Filter (string) ov tag filter: Column does not exist in schema'
   source: https://github.com/kubeovn/kube-ovn/pull/6614
 - id: kube-ovn-ovs-interface-not-ready-after
   says: 'ovs interface {iface} is not ready after'
   restart_cures: true
   means: 'Open vSwitch has not picked up interface {iface} of the pod in time: ovs-vswitchd of this node is stuck or overloaded'
-  cure: Delete the ovs-ovn pod of this node, one node at a time, since pods there lose their network for a moment. If it was throttled or OOMKilled, raise its limits (2 CPU, 1000Mi by default).
+  cure: Check whether the ovs-ovn pod of this node is throttled or was OOMKilled (2 CPU, 1000Mi by default). Waiting pods are retried automatically.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If it persists, delete that pod. If its limits are too low, raise them, which restarts it on all nodes.
   look: ['Pods kube-system app=ovs', 'DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)', hazard: stop-io}
   seen: 'configure nic eth0 for pod web-0/default failed: ovs interface 3c731bf65ac7_h is not ready after 30s'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-ovs-vswitchd-operation-not-permitted
@@ -216,18 +252,21 @@ messages:
   cure: Upgrade Kube-OVN to 1.13.11, 1.14.0 or later, which no longer request it, and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'after the upgrade, with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'after the upgrade, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'with chart v2', hazard: stop-io}
   seen: '/usr/share/openvswitch/scripts/ovs-ctl: 1: ovs-vswitchd: Operation not permitted'
   source: https://github.com/kubeovn/kube-ovn/pull/4365
 - id: kube-ovn-ovsdb-server-pid-tmp-create-permission-denied
   says: 'ovsdb-server.pid.tmp: create failed (Permission denied)'
   restart_cures: true
   means: Open vSwitch runs as a non-root user since 1.13 and cannot write to /run/openvswitch of this node
-  cure: Delete the ovs-ovn pod once, so that its init container sets the owner of the directories. If a service of the host (openvswitch-switch) sets it back, stop and disable that service.
+  cure: Delete the failing ovs-ovn pod once, so that its init container sets the owner of the directories.
+  risky:
+    interrupts: the node or its virtual machines lose their network if it runs over the Open vSwitch of the host, so move that first and have a console
+    advice: If a service of the host (openvswitch-switch) sets the owner back, stop and disable that service.
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)'}
-  - {disrupts: 'systemctl disable --now openvswitch-switch', on: '{node}', if: 'if a service of the host sets the owner back, and nothing else needs it'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)', hazard: stop-io}
+  - {disrupts: 'systemctl disable --now openvswitch-switch', on: '{node}', if: 'if a service of the host sets the owner back, and nothing else needs it', hazard: stop-io}
   - {reads: 'ls -ld /run/openvswitch', on: '{node}'}
   seen: 'ovsdb-server: /var/run/openvswitch/ovsdb-server.pid.tmp: create failed (Permission denied)'
   source: https://github.com/kubeovn/kube-ovn/issues/4778
@@ -235,10 +274,13 @@ messages:
   says: 'Unreasonably long {ms}ms poll interval'
   weak: true
   means: this OVN or Open vSwitch process was busy or starved for {ms} ms and did nothing else meanwhile
-  cure: Ignore isolated lines of a second or two. If they are long or many, raise the CPU limit of the pod (ovs-ovn 2, ovn-central 3 by default) and look for a disk that is slow or a node that is overloaded.
+  cure: Ignore isolated lines of a second or two. If they are long or many, look for a disk that is slow or a node that is overloaded. If ovn-central logs them, raise its CPU limit (3 by default).
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: If ovs-ovn logs the lines, raise its CPU limit (2 by default).
   look: ['Object spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'if ovs-ovn logs it often, with chart v1 (restarts it on all nodes)'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'if ovs-ovn logs it often, with chart v1 (restarts it on all nodes)', hazard: stop-io}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if ovn-central does'}
   seen: 'timeval|WARN|Unreasonably long 16306ms poll interval (6568ms user, 258ms system)'
   source: https://github.com/kubeovn/kube-ovn/pull/3530

@@ -30,21 +30,24 @@ messages:
   says: 'check system cidr failed, cidr {one} is conflict with cidr {other}'
   lasts: true
   means: 'the ranges {one} and {other} that Kube-OVN is told to use for pods, nodes and services overlap, so kube-ovn-controller does not start'
-  cure: 'Give --default-cidr, --node-switch-cidr and --service-cluster-ip-range of Deployment kube-ovn-controller non-overlapping ranges, through the values of the chart or install.sh. On a running cluster restore the values from before the change: the range of existing pods must not move.'
+  cure: 'On a running cluster restore the values from before the change: the range of existing pods must not move. In a new one give --default-cidr, --node-switch-cidr and --service-cluster-ip-range of Deployment kube-ovn-controller non-overlapping ranges, through the values of the chart if there is one.'
   look: ['Subnet/ovn-default spec.cidrBlock', 'Subnet/join spec.cidrBlock']
   run:
-  - {disrupts: 'helm -n kube-system rollback kube-ovn <revision before the change>', if: 'on a running cluster with Helm, to go back'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm'}
+  - {disrupts: 'helm -n kube-system rollback kube-ovn <revision before the change>', if: 'on a running cluster with Helm, if that revision has the same version', hazard: downgrade}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm', hazard: stop-io}
   seen: '"failed to parse config" err="check system cidr failed, cidr 10.16.0.0/16 is conflict with cidr 10.16.0.0/12"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/config.go
 - id: kube-ovn-driver-device-not-vfio-pci
   says: 'driver of device {device} is not ''vfio-pci'''
   lasts: true
   means: the pod requests a virtual function with DPDK, but {device} on this node is bound to its network driver
-  cure: 'Bind the functions of this resource to vfio-pci: deviceType: vfio-pci in the SriovNetworkNodePolicy, or driverctl on the node. If the pod wants an ordinary interface, let it request a resource whose functions keep their network driver.'
+  cure: If the pod wants an ordinary interface, let it request a resource whose functions keep their network driver. For DPDK it needs a resource of its own, with functions bound to vfio-pci.
+  risky:
+    interrupts: 'the change applies to all virtual functions of the policy or NIC: nodes are drained, and pods that need them as they are now lose their network, so check who uses them'
+    advice: 'Bind the functions of that resource: deviceType: vfio-pci in the SriovNetworkNodePolicy, or driverctl on the node.'
   run:
-  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"vfio-pci"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)'}
-  - {changes: 'driverctl set-override {device} vfio-pci', on: '{node}', if: 'without it'}
+  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"vfio-pci"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)', hazard: stop-io}
+  - {disrupts: 'driverctl set-override {device} vfio-pci', on: '{node}', if: 'without it, if no pod uses the function', hazard: stop-io}
   seen: 'configure nic net1 for pod default/dpdk failed: driver of device 0000:af:00.2 is not ''vfio-pci'''
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-duplicate-ipv4-address-found-logical-switch-port
@@ -60,7 +63,7 @@ messages:
   says: 'environment variable POD_IPS is not set, cannot bind to local ip'
   lasts: true
   means: this Kube-OVN pod is set to listen on the address of its pod only, but its manifest does not tell it that address
-  cure: Apply the whole manifest or chart for this version, which sets the variable POD_IPS. Or set func.ENABLE_BIND_LOCAL_IP (chart v1) or ENABLE_BIND_LOCAL_IP (install.sh) to false.
+  cure: Apply the whole manifest or chart for this version, which sets the variable POD_IPS. Or set func.ENABLE_BIND_LOCAL_IP (chart v1), or the variable ENABLE_BIND_LOCAL_IP of the pod, to false.
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
@@ -103,9 +106,12 @@ messages:
   says: 'failed to get one netdevice interface per {pci}'
   lasts: true
   means: 'the virtual function {pci} for this pod has no network interface on the node: it is bound to vfio-pci, or an older pod still holds it'
-  cure: 'Bind it to its network driver (mlx5_core), with deviceType: netdevice in the policy of the SR-IOV operator. If an older pod on the node is stuck in Terminating, remove that one first.'
+  cure: Check which driver holds it. If an older pod on the node is stuck in Terminating, fix that one first.
+  risky:
+    interrupts: 'the change applies to all virtual functions of the policy or NIC: nodes are drained, and pods that need them as they are now lose their network, so check who uses them'
+    advice: 'If the function is bound to vfio-pci, bind it to its network driver (mlx5_core), with deviceType: netdevice in the policy of the SR-IOV operator.'
   run:
-  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"netdevice"}}''', if: 'if it is bound to vfio-pci (the operator drains the nodes of the policy)'}
+  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"deviceType":"netdevice"}}''', if: 'if it is bound to vfio-pci (the operator drains the nodes of the policy)', hazard: stop-io}
   - {reads: 'lspci -k -s {pci}', on: '{node}'}
   seen: 'configure nic eth0 for pod web-0/default failed: failed to get one netdevice interface per 0000:3b:02.1'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
@@ -144,7 +150,7 @@ messages:
   - 'Node status.nodeInfo.containerRuntimeVersion'
   - 'DaemonSet/kube-ovn-cni spec.template.spec.containers.*.securityContext'
   run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-cni', if: 'until the upgrade, to set privileged for cni-server (restarts every kube-ovn-cni pod)'}
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-cni', if: 'until the upgrade, to set privileged for cni-server (restarts every kube-ovn-cni pod)', hazard: loosen-security}
   seen: 'configure nic eth0 for pod web-0/default failed: failed to open netns "/proc/385533/ns/net": failed to Statfs "/proc/385533/ns/net": permission denied'
   source: https://github.com/kubeovn/kube-ovn/issues/4405
 - id: kube-ovn-gateway-check-canceled
@@ -248,10 +254,13 @@ messages:
   says: 'no packets received from gateway'
   in: [rook, csi, pod]
   means: the pod has its interface, but its gateway does not answer, so flows on this node or the path to the physical gateway are missing
-  cure: 'Overlay subnet: restart the ovs-ovn pod of this node if its ovn-controller is not connected to ovn-sb. Underlay subnet: check VLAN and cabling of the provider interface. If the Subnet has acls or the pod a SecurityGroup, they must let the pod reach its gateway: exempt the address of the gateway from the drop rules. If the gateway never answers pings, set disableGatewayCheck to true in the Subnet.'
+  cure: 'Overlay subnet: check that ovn-controller of this node is connected to ovn-sb. Underlay subnet: check VLAN and cabling of the provider interface. If the Subnet has acls or the pod a SecurityGroup, they must let the pod reach its gateway: exempt the address of the gateway from the drop rules. If the gateway never answers pings, set disableGatewayCheck to true in the Subnet.'
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If ovn-controller is not connected, delete the ovs-ovn pod of this node.
   look: ['Pods kube-system app=ovs', 'Subnet/{subnet} spec.acls']
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'in an overlay subnet, if ovn-controller is not connected and ovn-central is healthy'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'in an overlay subnet, if ovn-controller is not connected and ovn-central is healthy', hazard: stop-io}
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if acls shut out the gateway'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway never answers pings'}
   - {reads: 'kubectl -n kube-system exec $(kubectl -n kube-system get pod -l app=ovs --field-selector spec.nodeName={node} -o name) -c openvswitch -- ovn-appctl -t ovn-controller connection-status'}
@@ -291,10 +300,13 @@ messages:
   says: the PF device was not found in the device list
   lasts: true
   means: the pod gets a virtual function for hardware offload, and its NIC on this node is not in switchdev mode
-  cure: 'Put the NIC into that mode on the node ("devlink dev eswitch set pci/ADDRESS mode switchdev") and check that it persists after a reboot; the SR-IOV operator does it with eSwitchMode: switchdev. Without offload use the plugin sriov instead of kube-ovn.'
+  cure: Without hardware offload use the plugin sriov instead of kube-ovn. With it, check what else the NIC carries.
+  risky:
+    interrupts: changing the mode resets the NIC and its virtual functions, so drain the node first and have a console
+    advice: 'Put the NIC into that mode on the node ("devlink dev eswitch set pci/ADDRESS mode switchdev") and check that it persists after a reboot; the SR-IOV operator does it with eSwitchMode: switchdev.'
   run:
-  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"eSwitchMode":"switchdev"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)'}
-  - {changes: 'devlink dev eswitch set pci/<address> mode switchdev', on: '{node}', if: 'without it, while the card carries no traffic'}
+  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"eSwitchMode":"switchdev"}}''', if: 'with the SR-IOV operator (it drains the nodes of the policy)', hazard: stop-io}
+  - {disrupts: 'devlink dev eswitch set pci/<address> mode switchdev', on: '{node}', if: 'without it, while the card carries no traffic', hazard: stop-io}
   seen: 'configure nic eth0 for pod web-0/default failed: the PF device was not found in the device list, [enp59s0f0]'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-pod-network-release-failed
@@ -346,7 +358,7 @@ messages:
   means: kube-ovn-cni of this version does not see the processes of the node (hostPID is off), and the container runtime names the network of the pod by its process
   cure: 'Set hostPID: true in the pod template of DaemonSet kube-ovn-cni; waiting pods recover automatically. Versions from 1.14.23 set it.'
   run:
-  - {disrupts: 'kubectl -n kube-system patch daemonset kube-ovn-cni --type merge -p ''{"spec":{"template":{"spec":{"hostPID":true}}}}''', if: 'until the upgrade (restarts every kube-ovn-cni pod)'}
+  - {disrupts: 'kubectl -n kube-system patch daemonset kube-ovn-cni --type merge -p ''{"spec":{"template":{"spec":{"hostPID":true}}}}''', if: 'until the upgrade (restarts every kube-ovn-cni pod)', hazard: loosen-security}
   seen: 'failed to open netns "/proc/31415/ns/net": failed to Statfs "/proc/31415/ns/net": no such file or directory'
   source: https://github.com/kubeovn/kube-ovn/pull/6087
 - id: kube-ovn-timed-out-dialing-apiserver

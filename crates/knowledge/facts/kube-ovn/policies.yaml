@@ -54,10 +54,13 @@ messages:
   says: 'DNS name resolver is enabled but ANP support is disabled'
   lasts: true
   means: policies by domain names need AdminNetworkPolicy, which is disabled
-  cure: Set func.ENABLE_ANP (chart v1) or ENABLE_ANP (install.sh) to true, or disable ENABLE_DNS_NAME_RESOLVER.
+  cure: Disable ENABLE_DNS_NAME_RESOLVER (--enable-dns-name-resolver of kube-ovn-controller), unless you need policies by domain names.
+  risky:
+    interrupts: policies that had no effect so far start to drop traffic, that of Ceph too, so read all of them first
+    advice: For policies by domain names, set func.ENABLE_ANP (chart v1) or --enable-anp to true.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=true', if: 'with chart v1'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --enable-anp or --enable-dns-name-resolver'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=true', if: 'if all AdminNetworkPolicies may take effect, with chart v1', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --enable-anp or --enable-dns-name-resolver', hazard: stop-io}
   seen: 'DNS name resolver is enabled but ANP support is disabled, DNSNameResolver resources will not take effect'
   source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/controller/controller.go
 - id: kube-ovn-dnsnameresolver-disabled-but-domain-names-specified
@@ -75,10 +78,13 @@ messages:
 - id: kube-ovn-enable-lb-svc-requires
   says: '--enable-lb-svc requires --enable-lb'
   means: services of type LoadBalancer are enabled (enable-lb-svc), but the load balancer of Kube-OVN itself is off, so they get no address
-  cure: Start kube-ovn-controller with --enable-lb=true (ENABLE_LB in install.sh), or drop --enable-lb-svc.
+  cure: Drop --enable-lb-svc of kube-ovn-controller, unless Services are meant to get their addresses from Kube-OVN.
+  risky:
+    interrupts: OVN then takes over the traffic of pods to all Services, which can break open connections, so choose a quiet time
+    advice: If Services need addresses from Kube-OVN, start kube-ovn-controller with --enable-lb=true.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_LB=true', if: 'with chart v1'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct the two flags'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_LB=true', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct the two flags', hazard: stop-io}
   seen: '--enable-lb-svc requires --enable-lb, the loadbalancer service feature will not work'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/config.go
 - id: kube-ovn-gateway-check-canceled-after
@@ -166,7 +172,7 @@ messages:
   means: a rule of {parent} appears twice in OVN ({direction}, priority {priority}), as after an upgrade, and this version then no longer updates its rules
   cure: 'Upgrade to 1.13.15, 1.14.5 or later, which tolerate that. To proceed immediately, list the rules of {parent} and delete the duplicate with kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
   run:
-  - {changes: 'kubectl ko nbctl acl-del {parent} {direction} {priority} ''<match>''', if: 'with the match of the double rule in full'}
+  - {changes: 'kubectl ko nbctl acl-del {parent} {direction} {priority} ''<match>''', if: 'with the match of the double rule in full', hazard: loosen-security}
   - {reads: 'kubectl ko nbctl acl-list {parent}'}
   seen: 'new allow ingress acl for web.default: get parent web.default acl: more than one acl with same ''parent web.default direction to-lport priority 2001 match ip4.src == 10.16.0.1'''
   source: https://github.com/kubeovn/kube-ovn/pull/5552
@@ -179,7 +185,7 @@ messages:
   means: a rule of {parent} appears twice in OVN ({direction}, priority {priority}), as after an upgrade, and this version then no longer updates its rules
   cure: 'Upgrade to 1.13.15, 1.14.5 or later, which tolerate that. To proceed immediately, list the rules of {parent} and delete the duplicate with kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
   run:
-  - {changes: 'kubectl ko nbctl acl-del {parent} {direction} {priority} ''<match>''', if: 'with the match of the double rule in full'}
+  - {changes: 'kubectl ko nbctl acl-del {parent} {direction} {priority} ''<match>''', if: 'with the match of the double rule in full', hazard: loosen-security}
   - {reads: 'kubectl ko nbctl acl-list {parent}'}
   seen: 'new allow ingress acl for web.default: get parent web.default acl: more than one acl with same ''parent web.default direction to-lport priority 2001 match ip4.src == 10.16.0.1'''
   source: https://github.com/kubeovn/kube-ovn/pull/5552
@@ -200,7 +206,7 @@ messages:
   cure: Recreate the policy under a name that begins with a letter, or upgrade to 1.12.5 or later.
   run:
   - {changes: 'kubectl -n <namespace> apply -f <file>', if: 'with the policy under a name that begins with a letter'}
-  - {changes: 'kubectl -n <namespace> delete networkpolicy <old name>', if: 'after that'}
+  - {changes: 'kubectl -n <namespace> delete networkpolicy <old name>', if: 'after that', hazard: loosen-security}
   seen: 'lflow|WARN|error parsing match "outport == @3tier.default && ip": `@'' must be followed by a valid identifier.'
   source: https://github.com/kubeovn/kube-ovn/pull/3551
 - id: kube-ovn-named-port-endport-not-supported
@@ -218,7 +224,7 @@ messages:
   means: 'the annotation ovn.kubernetes.io/network_policy_for of NetworkPolicy {policy} names no network that Kube-OVN understands, so the policy protects nothing'
   cure: Write ovn for the first network of the pods, or NAMESPACE/NAME of a NetworkAttachmentDefinition, with commas between several. Without the annotation the policy applies to all networks.
   run:
-  - {changes: 'kubectl -n <namespace> annotate networkpolicy <name> ovn.kubernetes.io/network_policy_for=ovn --overwrite', if: 'with namespace and name of {policy}, for the first network of the pods'}
+  - {changes: 'kubectl -n <namespace> annotate networkpolicy <name> ovn.kubernetes.io/network_policy_for=ovn --overwrite', if: 'with namespace and name of {policy}, for the first network of the pods', hazard: stop-io}
   seen: 'network_policy_for annotation has no valid entries; policy default/web selects no pods'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/network_policy.go
 - id: kube-ovn-no-named-port-name-found
@@ -252,9 +258,12 @@ messages:
   releases: 'kube-ovn <1.15.14'
   lasts: true
   means: a static route without a policy, created by hand or by another program, exists in OVN, and this version of kube-ovn-controller exits because of it
-  cure: List the routes, delete the one that Kube-OVN did not create and add it again with --policy=dst-ip if it is needed; or upgrade to 1.15.14 or later.
+  cure: Upgrade to 1.15.14 or later. Until then find the route that Kube-OVN did not create, and give it a policy with "kubectl ko nbctl set logical_router_static_route UUID policy=dst-ip".
+  risky:
+    interrupts: traffic over the route stops until it is added again, so note its prefix and next hop first
+    advice: Or delete the route, and add it again with --policy=dst-ip if it is needed.
   run:
-  - {disrupts: 'kubectl ko nbctl lr-route-del ovn-cluster <prefix> <next hop>', if: 'for the route that Kube-OVN did not create'}
+  - {disrupts: 'kubectl ko nbctl lr-route-del ovn-cluster <prefix> <next hop>', if: 'for the route that Kube-OVN did not create', hazard: stop-io}
   - {changes: 'kubectl ko nbctl --policy=dst-ip lr-route-add ovn-cluster <prefix> <next hop>', if: 'if it is needed'}
   - {reads: 'kubectl ko nbctl lr-route-list ovn-cluster'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).gcStaticRoute(0xc0006c5208)'

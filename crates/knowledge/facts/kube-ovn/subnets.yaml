@@ -45,10 +45,13 @@ messages:
 - id: kube-ovn-conflicts-apiserver-svc-ip
   says: 'conflicts with k8s apiserver svc ip'
   means: the range of the Subnet contains the address of the Kubernetes API service
-  cure: Choose another cidrBlock for the Subnet that does not overlap the service range of the cluster.
+  cure: If no pod uses the Subnet, choose another cidrBlock that does not overlap the service range of the cluster. If its range was just changed, set it back.
+  risky:
+    interrupts: after a change of its range the pods of a Subnet have no network until they are recreated, so plan a downtime, with Ceph in noout
+    advice: If pods use it, change the range and recreate them.
   look: ['Service/default/kubernetes spec.clusterIP', 'Subnet/{subnet} spec.cidrBlock']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no pod has an address of the Subnet', hazard: stop-io}
   seen: 'subnet storage cidr 10.96.0.0/16 conflicts with k8s apiserver svc ip 10.96.0.1'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-failed-alloc-random-ip-addrs-node-noavailableaddress
@@ -56,7 +59,10 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'Subnet join, which gives every node an address, is full, so node {node_name} gets no pod network'
-  cure: Delete Nodes that no longer exist, which frees their addresses. If all are in use, change the range of Subnet join as the documentation describes; that interrupts all pods for a while.
+  cure: Delete Nodes that no longer exist, which frees their addresses.
+  risky:
+    interrupts: pods reach nothing outside their network until every node has its new address, so plan a downtime
+    advice: If all are in use, change the range of Subnet join as the documentation describes.
   look: ['Subnet/join spec.cidrBlock']
   run:
   - {disrupts: 'kubectl delete node <name>', if: 'only for a machine that no longer exists'}
@@ -70,7 +76,7 @@ messages:
   look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
   run:
   - {changes: 'kubectl edit node {node}', if: 'to add {network} to the annotation'}
-  - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"nodeNetwork":null}}''', if: 'or, to send the Subnet over the usual tunnels'}
+  - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"nodeNetwork":null}}''', if: 'or, to send the Subnet over the usual tunnels', hazard: stop-io}
   seen: 'failed to get encap IP for node network storage: network storage not found in node networks'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: kube-ovn-failed-get-net-attach-def
@@ -131,10 +137,13 @@ messages:
   says: 'internal IP address of node {node_name} is in CIDR of subnet {subnet},'
   lasts: true
   means: the address of node {node_name} is in the range of Subnet {subnet}, so traffic to the node is misrouted
-  cure: 'Give Subnet {subnet} a range that no node uses. For ovn-default all pods have to be recreated: plan it with Ceph in noout, and follow the procedure for changing the default subnet.'
+  cure: If node {node_name} is new, give it an address outside the range. If no pod uses Subnet {subnet} and it is neither ovn-default nor join, give it a range that no node, service or join network uses.
+  risky:
+    interrupts: after a change of its range the pods of a Subnet have no network until they are recreated, so plan a downtime, with Ceph in noout
+    advice: Otherwise follow the documented procedure for changing a subnet. For ovn-default also change POD_CIDR and POD_GATEWAY (chart v1) or networking.pods.cidr (chart v2).
   look: ['Node/{node_name} status.addresses', 'Subnet/{subnet} spec.cidrBlock']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no pod uses the Subnet and it is neither ovn-default nor join'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no pod uses the Subnet and it is neither ovn-default nor join', hazard: stop-io}
   seen: 'internal IP address of node worker-1 is in CIDR of subnet ovn-default, this may result in network issues'
   source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/node.go'
 - id: kube-ovn-invalid-external-egress-gateway-configuration
@@ -184,7 +193,7 @@ messages:
   in: [kube-ovn-cni]
   lasts: true
   means: a Subnet has an empty or invalid cidrBlock, and kube-ovn-cni exits because of it on every node
-  cure: Find the Subnet whose cidrBlock is empty or not a valid range, and delete or correct it; the agents then restart automatically. Kube-OVN 1.12.29, 1.13.0 and later skip such a Subnet.
+  cure: Find the Subnet whose cidrBlock is empty or not a valid range, and correct it, or delete it if no pod uses it; the agents then restart automatically. Kube-OVN 1.12.29, 1.13.0 and later skip such a Subnet.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet whose cidrBlock is empty or invalid'}
   seen:
@@ -208,7 +217,7 @@ messages:
   says: '''$'' must be followed by a valid identifier'
   lasts: true
   means: a Kube-OVN subnet has a name that begins with a digit, and OVN cannot use such names in its rules
-  cure: Recreate the subnet with a name that begins with a letter, and move the pods over.
+  cure: Create another Subnet with a name that begins with a letter and a range of its own, and move the pods over, Ceph daemons one at a time. Keep the old one until no pod uses it.
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with a Subnet whose name begins with a letter'}
   seen: 'lflow|WARN|error parsing match "ip4.src == $10.1.1.vm.backup.node1_ip4": ''$'' must be followed by a valid identifier'
@@ -271,10 +280,13 @@ messages:
   releases: 'kube-ovn <1.13.3'
   lasts: true
   means: network policies are disabled in Kube-OVN, and this version then exits whenever the gateway of a Subnet changes
-  cure: 'Upgrade Kube-OVN to 1.12.31, 1.13.3 or later. Until then set gateway in every Subnet, or --enable-np=true in Deployment kube-ovn-controller.'
+  cure: Upgrade Kube-OVN to 1.12.31, 1.13.3 or later. Until then set gateway in every Subnet that has none.
+  risky:
+    interrupts: policies that had no effect so far start to drop traffic, that of Ceph too, so read all of them first
+    advice: Or set --enable-np=true in Deployment kube-ovn-controller.
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"gateway":"<address>"}}''', if: 'until the upgrade, for each Subnet without a gateway'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or, to set --enable-np=true, which puts all NetworkPolicies in force'}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or, to set --enable-np=true, which puts all NetworkPolicies in force', hazard: stop-io}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).enqueueUpdateSubnet(0xc0006c5208, {0x1a6e9e0, 0xc0003f4460}, {0x1a6e9e0, 0xc0003f5000})'
   source: https://github.com/kubeovn/kube-ovn/pull/4848
 - id: kube-ovn-pkg-controller-reconcile-namespaces
@@ -293,7 +305,7 @@ messages:
   releases: 'kube-ovn <1.12.19'
   lasts: true
   means: this version of kube-ovn-controller exits at each start because of a Subnet that is not ready
-  cure: Upgrade Kube-OVN to 1.12.19 or later. Until then correct or delete the Subnet that has no v4availableIPs in its status.
+  cure: Upgrade Kube-OVN to 1.12.19 or later. Until then correct the Subnet that has no v4availableIPs in its status, or delete it if no pod uses it.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'until the upgrade, for the Subnet that is not ready'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).syncSubnetCR(0xc0006c5208)'
@@ -316,7 +328,7 @@ messages:
   cure: Set spec.provider of the Subnet to {provider}. The value is NAME.NAMESPACE.ovn where kube-ovn creates the interface, and NAME.NAMESPACE without .ovn where it only gives addresses (macvlan, ipvlan).
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"provider":"{provider}"}}''', if: 'for the Subnet that is meant for this network'}
+  - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"provider":"{provider}"}}''', if: 'for the Subnet that is meant for this network, if no pod uses it under another provider', hazard: stop-io}
   seen:
   - 'request ip return 400 provider public.rook-ceph.ovn is not bound to any subnet '
   - 'provider storage-net.default.ovn not bind to any subnet'
@@ -360,10 +372,13 @@ messages:
 - id: kube-ovn-subnet-cidr-conflict
   says: 'subnet {subnet} cidr {cidr} is conflict with subnet'
   means: 'the range of Subnet {subnet} overlaps with that of another Subnet of the same VPC'
-  cure: Give Subnet {subnet} a range of its own, or put it into another VPC. Until then it stays without status Ready and allocates no addresses.
+  cure: Of the two Subnets, give the one that no pod uses a range of its own, or put it into another VPC. Until then {subnet} stays without status Ready and allocates no addresses.
+  risky:
+    interrupts: after a change of its range the pods of a Subnet have no network until they are recreated, so plan a downtime, with Ceph in noout
+    advice: If pods use both, change the range of one and recreate its pods.
   look: ['Subnet/{subnet} spec.vpc']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no pod has an address of the Subnet', hazard: stop-io}
   seen: 'subnet storage cidr 10.16.8.0/24 is conflict with subnet ovn-default cidr 10.16.0.0/16'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
 - id: kube-ovn-subnet-cidr-conflict-before-1-16
@@ -381,10 +396,13 @@ messages:
 - id: kube-ovn-subnet-cidr-conflict-node-address
   says: 'subnet {subnet} cidr {cidr} conflict with node {node_name} address'
   means: 'the range {cidr} of Subnet {subnet} contains the address of node {node_name}'
-  cure: 'Choose a range that no node, service or join network uses. For ovn-default change POD_CIDR and POD_GATEWAY (chart v1) or networking.pods.cidr (chart v2) and follow the procedure for changing the default subnet: all pods have to be recreated, so plan it with Ceph in noout.'
+  cure: If node {node_name} is new, give it an address outside the range. If no pod uses Subnet {subnet} and it is neither ovn-default nor join, give it a range that no node, service or join network uses.
+  risky:
+    interrupts: after a change of its range the pods of a Subnet have no network until they are recreated, so plan a downtime, with Ceph in noout
+    advice: Otherwise follow the documented procedure for changing a subnet. For ovn-default also change POD_CIDR and POD_GATEWAY (chart v1) or networking.pods.cidr (chart v2).
   look: ['Node/{node_name} status.addresses', 'Subnet/{subnet} spec.cidrBlock']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no pod uses the Subnet and it is neither ovn-default nor join'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no pod uses the Subnet and it is neither ovn-default nor join', hazard: stop-io}
   seen: 'subnet ovn-default cidr 10.1.0.0/16 conflict with node v2-master address 10.1.0.17'
   source: https://github.com/kubeovn/kube-ovn/issues/2874
 - id: kube-ovn-subnet-configured-32-128-netmask
@@ -478,11 +496,14 @@ messages:
   - 'wait default and join subnet ready, error'
   - 'wait default/join subnet ready error'
   means: the default or the join subnet is not valid, so kube-ovn-controller does not start its work
-  cure: 'Correct the range of Subnet ovn-default or join, whose conditions name the conflict: usually with nodes, services or another subnet. The controller then starts automatically.'
+  cure: 'Read the conditions of Subnets ovn-default and join, which name the conflict: usually with nodes, services or another subnet. On a running cluster remove the conflict on the other side, or roll back the last change. The controller then starts automatically.'
+  risky:
+    interrupts: after a change of its range the pods of a Subnet have no network until they are recreated, so plan a downtime, with Ceph in noout
+    advice: Otherwise correct the range of that Subnet.
   look: ['Subnet/ovn-default status.conditions.*.message', 'Subnet/join status.conditions.*.message']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io ovn-default', if: 'if the conflict is that of the default subnet, and no pod has an address of it yet'}
-  - {changes: 'kubectl edit subnets.kubeovn.io join', if: 'if it is that of join'}
+  - {changes: 'kubectl edit subnets.kubeovn.io ovn-default', if: 'if the conflict is that of the default subnet, and no pod has an address of it yet', hazard: stop-io}
+  - {changes: 'kubectl edit subnets.kubeovn.io join', if: 'if it is that of join, and no node has an address of it yet', hazard: stop-io}
   seen:
   - 'wait default and join subnet ready, error: timed out waiting for the condition'
   - 'wait default/join subnet ready error: timed out waiting for the condition'

@@ -3,9 +3,12 @@ messages:
   says: 'base interface {iface} does not exist'
   lasts: true
   means: Kube-OVN is set to create a VLAN interface on {iface}, but this node has no such NIC
-  cure: Name the NIC of this node with the VLAN ID (CARD.NUMBER) under customInterfaces of the ProviderNetwork, or list the node under excludeNodes if it does not participate.
+  cure: List the node in excludeNodes of the ProviderNetwork if it does not participate. Otherwise find out which of its NICs leads to that network, and what else it carries.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Name that NIC with the VLAN ID (CARD.NUMBER) in customInterfaces of the ProviderNetwork.
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes', hazard: stop-io}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'Failed to initialize provider network: node=worker-1 interface=bond0.20 error=base interface bond0 does not exist'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
@@ -25,9 +28,12 @@ messages:
   says: 'could not add network device {interface} to ofproto (Device or resource busy)'
   lasts: true
   means: 'interface {interface} of this node already belongs to a Linux bridge, a bond or a macvlan network, so Open vSwitch cannot take it'
-  cure: 'Name the bridge or bond itself as interface of the ProviderNetwork, not its member. If Multus creates macvlan interfaces on {interface}, use another one for them or for Kube-OVN: one interface cannot serve both.'
+  cure: 'Check on the node what holds {interface}. If Multus creates macvlan interfaces on it, Kube-OVN needs another one: one interface cannot serve both.'
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Name the bridge or bond itself, or another interface, in the ProviderNetwork.
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name the bridge, the bond or another interface'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name the bridge, the bond or another interface', hazard: stop-io}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'bridge|WARN|could not add network device bond0 to ofproto (Device or resource busy)'
   source: https://github.com/harvester/harvester/issues/10154
@@ -35,9 +41,12 @@ messages:
   says: 'failed to create and configure external bridge {bridge}: nic {nic} does not exist'
   lasts: true
   means: this node has no NIC {nic}, which the ProviderNetwork names
-  cure: Name the NIC that this node has in customInterfaces of the ProviderNetwork, or list the node in excludeNodes if it does not participate.
+  cure: List the node in excludeNodes of the ProviderNetwork if it does not participate. Otherwise find out which of its NICs leads to that network, and what else it carries.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Name the right interface for this node in customInterfaces of the ProviderNetwork.
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes', hazard: stop-io}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'failed to create and configure external bridge br-storage: nic eth1 does not exist'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs.go
@@ -45,7 +54,7 @@ messages:
   says: the default vlan id is not between 1-4095
   lasts: true
   means: Kube-OVN is installed in VLAN mode with a VLAN ID that does not exist
-  cure: Set VLAN_ID in install.sh or networking.vlan.VLAN_ID in the values of the chart to the number of the physical network (0 if it has no tag), and apply it again.
+  cure: Set networking.vlan.VLAN_ID in the values of the chart to the number of the physical network (0 if it has no tag), and apply it again. Without Helm correct --default-vlan-id of Deployment kube-ovn-controller.
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set-string networking.vlan.VLAN_ID=<number>', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --default-vlan-id'}
@@ -58,11 +67,14 @@ messages:
   releases: 'kube-ovn <1.16.0'
   lasts: true
   means: this version mistakes the bridge of ProviderNetwork external for a leftover of an external gateway and deletes it, so the node can lose the address that was on it
-  cure: 'Upgrade Kube-OVN to 1.16.0 or later. Until then give the network another name: create a ProviderNetwork that is not called external and let the Vlan name it in spec.provider. If the node has lost its address, set it on the interface again and restart the kube-ovn-cni pod of the node.'
+  cure: Upgrade Kube-OVN to 1.16.0 or later. If the node has lost its address, set it on the interface again and restart the kube-ovn-cni pod of the node.
+  risky:
+    interrupts: pods in these Vlans, and nodes whose address is on the interface, lose their network during the move, so plan a downtime and have a console
+    advice: 'Until the upgrade give the network another name: create a ProviderNetwork that is not called external and let the Vlan name it in spec.provider.'
   look: ['ProviderNetwork/external spec.defaultInterface']
   run:
-  - {changes: 'kubectl apply -f <file>', if: 'with a ProviderNetwork of another name'}
-  - {changes: 'kubectl patch vlans.kubeovn.io <vlan> --type merge -p ''{"spec":{"provider":"<name>"}}''', if: 'then for each of its Vlans'}
+  - {changes: 'kubectl apply -f <file>', if: 'with a ProviderNetwork of another name', hazard: stop-io}
+  - {changes: 'kubectl patch vlans.kubeovn.io <vlan> --type merge -p ''{"spec":{"provider":"<name>"}}''', if: 'then for each of its Vlans', hazard: stop-io}
   - {changes: 'ip addr add <address>/<length> dev <interface>', on: '{node}', if: 'if the node has lost its address'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'and after that'}
   seen: 'I0304 10:12:41.220000 4120 gateway_linux.go:1551] delete external bridge br-external'
@@ -72,19 +84,22 @@ messages:
   weak: true
   lasts: true
   means: the ProviderNetwork is set to take over the VLAN interface {iface}, which this node does not have
-  cure: Create {iface} on the node in its own network configuration, so that it is there after each reboot, and delete the kube-ovn-cni pod of the node. Or remove it from vlanInterfaces of the ProviderNetwork.
+  cure: Create {iface} on the node in its own network configuration, so that it is there after each reboot, and delete the kube-ovn-cni pod of the node. If no node has it, remove it from vlanInterfaces of the ProviderNetwork.
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once the node has {iface}'}
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'or, to take it out of vlanInterfaces'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'or, if no node has it, to take it out of vlanInterfaces', hazard: stop-io}
   seen: 'Explicitly specified VLAN interface bond0.30 does not exist, skipping'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/controller.go
 - id: kube-ovn-failed-add-nic-external-bridge
   says: 'failed to add nic {nic} to external bridge'
   means: 'interface {nic} of this node cannot be put into the bridge of the provider network'
-  cure: Name an interface that exists on this node in customInterfaces of the ProviderNetwork; {nic} must not be a member of a bond or bridge. Or list the node under excludeNodes. Never use an interface that carries the Ceph network without a second way into the node.
+  cure: Check that {nic} exists on this node and is no member of a bond or bridge. List the node under excludeNodes of the ProviderNetwork if it does not participate.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Name the right interface for this node in customInterfaces of the ProviderNetwork.
   run:
-  - {changes: 'ip link set {nic} nomaster', on: '{node}', if: 'if {nic} is a port of a bridge or bond by mistake, and carries no traffic'}
-  - {changes: 'kubectl edit provider-networks.kubeovn.io', if: 'to name another interface or exclude the node'}
+  - {disrupts: 'ip link set {nic} nomaster', on: '{node}', if: 'if {nic} is a port of a bridge or bond by mistake, and carries no traffic', hazard: stop-io}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io', if: 'to name another interface or exclude the node', hazard: stop-io}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'failed to add nic eth1 to external bridge br-provider1: failed to get nic by name eth1: Link not found'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/init.go
@@ -114,9 +129,12 @@ messages:
 - id: kube-ovn-initovsbridge-failed
   says: 'InitOVSBridgeFailed'
   means: Kube-OVN could not put the interface of a provider network into its bridge on a node
-  cure: Name the right interface of the node in customInterfaces of the ProviderNetwork, or list the node under excludeNodes; notReadyNodes names it.
+  cure: Find the node in notReadyNodes of the ProviderNetwork. List it under excludeNodes if it does not participate; otherwise find out which of its interfaces leads to that network.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Name the right interface for this node in customInterfaces of the ProviderNetwork.
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to correct customInterfaces or excludeNodes', hazard: stop-io}
   seen: 'Warning InitOVSBridgeFailed providernetwork/provider1'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/daemon/controller.go
 - id: kube-ovn-invalid-vlan-id
@@ -134,7 +152,7 @@ messages:
   means: the ProviderNetwork names the VLAN interface {iface}, from whose name Kube-OVN cannot read the VLAN ID
   cure: 'Give the VLAN interface on the nodes a name of the form CARD.NUMBER, such as bond0.20, and write that into vlanInterfaces or defaultInterface of the ProviderNetwork.'
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'once the interface has such a name on the nodes'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'once the interface has such a name on the nodes', hazard: stop-io}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'Failed to extract VLAN ID from interface storagevlan: invalid VLAN interface name format: storagevlan (expected format: interface.vlanid)'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/vlan_interfaces.go
@@ -152,20 +170,26 @@ messages:
   says: 'multiple interfaces match VLAN {id}:'
   lasts: true
   means: 'this node has several interfaces for VLAN {id}, and Kube-OVN cannot tell which one belongs to the provider network'
-  cure: Remove the extra VLAN interfaces from the node, or name the right one in defaultInterface or customInterfaces of the ProviderNetwork.
+  cure: Check on the node which of the VLAN interfaces belongs to the provider network, and what the others carry.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Name the right interface for this node in customInterfaces of the ProviderNetwork.
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name the right interface'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name the right interface', hazard: stop-io}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'multiple interfaces match VLAN 20: bond0.20, vlan20'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-network-gateway-not-ready-interface-after
   says: 'network {network} with gateway {gateway} is not ready for interface {iface} after'
   means: 'gateway {gateway} of the underlay network does not answer from this node'
-  cure: 'Correct the VLAN id in the Vlan object, the interface or the switch port (VMware: allow promiscuous mode and forged transmits), or gateway in the Subnet. Check whether acls of the Subnet or a SecurityGroup of the pod block the gateway. Set disableGatewayCheck: true only if the gateway cannot answer.'
+  cure: 'Check the interface and the switch port of this node (VMware: allow promiscuous mode and forged transmits), and whether acls of the Subnet or a SecurityGroup of the pod block the gateway. Set disableGatewayCheck: true only if the gateway cannot answer.'
+  risky:
+    interrupts: the Vlan, the ProviderNetwork and the Subnet apply to all nodes, so a change cuts off the pods that work now
+    advice: If it fails on every node, correct the VLAN id in the Vlan object, the interface in the ProviderNetwork or gateway in the Subnet.
   look: ['Subnet/{subnet} spec.vlan', 'Subnet/{subnet} spec.acls']
   run:
-  - {changes: 'kubectl edit vlans.kubeovn.io <name>', if: 'if the VLAN id is wrong'}
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if gateway or acls are wrong'}
+  - {changes: 'kubectl edit vlans.kubeovn.io <name>', if: 'if it fails on every node and the VLAN id is wrong', hazard: stop-io}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if gateway or acls are wrong', hazard: stop-io}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway cannot answer'}
   seen: 'configure nic failed network 10.91.237.1/24 with gateway 10.91.237.254 is not ready for interface eth0 after …'
   source: https://github.com/kubeovn/kube-ovn/issues/3908
@@ -173,19 +197,25 @@ messages:
   says: 'no host nic for vlan'
   lasts: true
   means: 'kube-ovn-controller runs with --network-type=vlan but is not told which interface of the nodes leads to the VLAN'
-  cure: 'Name that interface in --default-interface-name of Deployment kube-ovn-controller (VLAN_INTERFACE_NAME in install.sh, networking.vlan.VLAN_INTERFACE_NAME in the chart).'
+  cure: Find out which interface of the nodes leads to the VLAN, and what else it carries.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Name that interface in --default-interface-name of Deployment kube-ovn-controller (networking.vlan.VLAN_INTERFACE_NAME in the chart).
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.vlan.VLAN_INTERFACE_NAME=<interface>', if: 'with chart v1'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --default-interface-name'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.vlan.VLAN_INTERFACE_NAME=<interface>', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --default-interface-name', hazard: stop-io}
   seen: '"failed to parse config" err="no host nic for vlan"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.15.24/pkg/controller/config.go
 - id: kube-ovn-ovs-port-already-exists-but-not-owned
   says: 'OVS port {port} already exists but is not owned by'
   lasts: true
   means: the bridge of the provider network has a port {port} on this node that Kube-OVN did not create
-  cure: Remove {port} from the bridge if the service openvswitch of the operating system or another tool created it, and keep that tool away from the bridge. kube-ovn-cni retries automatically.
+  cure: Check on the node whether the service openvswitch of the operating system or another tool created {port}, and what it carries. Keep that tool away from the bridge.
+  risky:
+    interrupts: whatever runs over the port loses its network, possibly the node itself, so move its address first and have a console
+    advice: If it carries nothing that is needed, remove {port} from the bridge. kube-ovn-cni retries automatically.
   run:
-  - {disrupts: 'kubectl ko vsctl {node} del-port {port}', if: 'if another tool created it and it carries nothing that is needed'}
+  - {disrupts: 'kubectl ko vsctl {node} del-port {port}', if: 'if another tool created it and it carries nothing that is needed', hazard: stop-io}
   - {reads: 'kubectl ko vsctl {node} show'}
   seen: 'OVS port br-storage-vlan20 already exists but is not owned by kube-ovn'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/daemon/ovs_linux.go
@@ -193,9 +223,12 @@ messages:
   says: 'OVS port {port} records source VLAN interface {old}, refusing to replace it with {new}'
   lasts: true
   means: the ProviderNetwork names {new} for a VLAN now, but the address of {old} still is on its bridge
-  cure: Remove {new} from vlanInterfaces of the ProviderNetwork first. Kube-OVN then gives {old} its address back; check it on the node with ip addr. Then add {new}. Have a second way into the node while you do it.
+  cure: If the change was not meant, name {old} in vlanInterfaces of the ProviderNetwork again.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Otherwise remove {new} from vlanInterfaces first. Kube-OVN then gives {old} its address back; check it on the node with ip addr. Then add {new}.
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'with a second way into the node, to take {new} out and to add it again later'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'with a second way into the node, to take {new} out and to add it again later', hazard: stop-io}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'OVS port br-storage-vlan20 records source VLAN interface bond0.20, refusing to replace it with eth3.20'
   source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/daemon/ovs_linux.go
@@ -203,7 +236,7 @@ messages:
   says: 'provider {provider} new vlan {vlan} conflict with old vlan {old}'
   lasts: true
   means: 'Vlan {vlan} has the same id as Vlan {old} in ProviderNetwork {provider}'
-  cure: 'Delete Vlan {vlan} and name {old} in spec.vlan of its Subnets, or give it the id that the switch really uses. Subnets of {vlan} are not set up until then.'
+  cure: Give Vlan {vlan} the id that the switch really uses. Or name {old} in spec.vlan of its Subnets, and then delete it. Subnets of {vlan} are not set up until then.
   run:
   - {changes: 'kubectl edit vlans.kubeovn.io {vlan}', if: 'if the switch uses another id for it'}
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"vlan":"{old}"}}''', if: 'otherwise, for each of its Subnets'}
@@ -214,9 +247,12 @@ messages:
   says: 'refusing to remove OVS bridge {bridge}: VLAN-shaped port {port} has different vendor'
   lasts: true
   means: the ProviderNetwork cannot be removed from this node, as the bridge {bridge} has a port {port} that another tool created
-  cure: Check on the node whether {port} carries an address that is still needed, and move that first. Then remove the port with the command; Kube-OVN finishes automatically.
+  cure: Check on the node whether {port} carries an address that is still needed.
+  risky:
+    interrupts: whatever runs over the port loses its network, possibly the node itself, so move its address first and have a console
+    advice: Then remove the port with the command; Kube-OVN finishes automatically.
   run:
-  - {disrupts: 'kubectl ko vsctl {node} del-port {bridge} {port}', if: 'once {port} carries no address that is still needed'}
+  - {disrupts: 'kubectl ko vsctl {node} del-port {bridge} {port}', if: 'once {port} carries no address that is still needed', hazard: stop-io}
   - {reads: 'kubectl ko vsctl {node} list-ports {bridge}'}
   - {reads: 'ip addr show dev {port}', on: '{node}'}
   seen: 'refusing to remove OVS bridge br-storage: VLAN-shaped port br-storage-vlan20 has different vendor'
@@ -224,12 +260,15 @@ messages:
 - id: kube-ovn-resolve-mac-address-timeout
   says: 'resolve MAC address of {gateway} timeout'
   means: 'no machine in the underlay network answers for gateway {gateway} on this node'
-  cure: Correct the VLAN id in the Vlan object, the interface in the ProviderNetwork or the switch port; on VMware allow promiscuous mode, MAC changes and forged transmits. Correct gateway in the Subnet if no such machine exists.
+  cure: Check the interface and the switch port of this node; on VMware allow promiscuous mode, MAC changes and forged transmits.
+  risky:
+    interrupts: the Vlan, the ProviderNetwork and the Subnet apply to all nodes, so a change cuts off the pods that work now
+    advice: If it fails on every node, correct the VLAN id in the Vlan object, the interface in the ProviderNetwork or gateway in the Subnet.
   look: ['Subnet/{subnet} spec.vlan']
   run:
-  - {changes: 'kubectl edit vlans.kubeovn.io <name>', if: 'if the VLAN id is wrong'}
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'if the interface is wrong'}
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no such gateway exists'}
+  - {changes: 'kubectl edit vlans.kubeovn.io <name>', if: 'if it fails on every node and the VLAN id is wrong', hazard: stop-io}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'if the interface is wrong', hazard: stop-io}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if no such gateway exists', hazard: stop-io}
   seen: 'configure nic failed resolve MAC address of 192.168.72.1 timeout'
   source: https://github.com/kubeovn/kube-ovn/issues/2646
 - id: kube-ovn-subnet-invalid-conflict-vlan
@@ -246,9 +285,12 @@ messages:
   says: 'timed out waiting for OVS bridge {bridge} kernel interface'
   in: [kube-ovn-cni, cni-server, ProviderNetwork]
   means: the NIC of the provider network was just renamed (exchangeLinkName), and Open vSwitch still holds its old name, so bridge {bridge} does not appear
-  cure: 'Wait a few minutes, since Kube-OVN deletes the partly created bridge and tries again. If it persists, restart the ovs-ovn pod of this node at a quiet time: pods there lose their network for a few seconds.'
+  cure: Wait a few minutes, since Kube-OVN deletes the partly created bridge and tries again.
+  risky:
+    interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
+    advice: If it persists, delete the ovs-ovn pod of this node.
   run:
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it goes on after some minutes, at a quiet time'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if it goes on after some minutes, at a quiet time', hazard: stop-io}
   seen: 'failed to configure provider nic: timed out waiting for OVS bridge eth1 kernel interface'
   source: https://github.com/kubeovn/kube-ovn/pull/6374
 - id: kube-ovn-validate-vlan-subnet-get-not-found
@@ -268,18 +310,24 @@ messages:
   says: 'vlan interface {iface} has VLAN ID {id}, expected {wanted}'
   lasts: true
   means: 'the interface {iface} of this node carries VLAN {id}, but the Vlan object wants {wanted}'
-  cure: 'Correct the id in the Vlan object, or the VLAN interface on the node, so that both agree with the switch.'
+  cure: Check which VLAN the switch uses. If it is {wanted}, correct the VLAN interface on the node.
+  risky:
+    interrupts: the Vlan, the ProviderNetwork and the Subnet apply to all nodes, so a change cuts off the pods that work now
+    advice: If the switch uses {id} for all nodes, correct the id in the Vlan object.
   run:
-  - {changes: 'kubectl patch vlans.kubeovn.io <name> --type merge -p ''{"spec":{"id":{id}}}''', if: 'if the switch uses VLAN {id}'}
+  - {changes: 'kubectl patch vlans.kubeovn.io <name> --type merge -p ''{"spec":{"id":{id}}}''', if: 'if the switch uses VLAN {id} for all nodes', hazard: stop-io}
   - {reads: 'ip -d link show {iface}', on: '{node}'}
   seen: 'vlan interface bond0.20 has VLAN ID 20, expected 30'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-vlan-interface-uses-parent-does-not-match
   says: 'vlan interface {vlan} uses parent {parent}, which does not match default interface {iface}'
   means: the provider network is on {iface}, but the VLAN interface {vlan} of this node belongs to {parent}
-  cure: Name {parent} as the interface of this node in spec.customInterfaces of the ProviderNetwork, or create the VLAN interface on {iface}.
+  cure: Check which of {iface} and {parent} leads to the VLAN. If it is {iface}, create the VLAN interface on it.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Otherwise name {parent} as the interface of this node in spec.customInterfaces of the ProviderNetwork.
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name {parent} in customInterfaces'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to name {parent} in customInterfaces', hazard: stop-io}
   - {reads: 'ip -d link show {vlan}', on: '{node}'}
   seen: 'vlan interface eth1.100 uses parent eth1, which does not match default interface eth0'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
@@ -289,7 +337,7 @@ messages:
   means: the ProviderNetwork names two VLAN interfaces, {one} and {other}, for the same VLAN {id}, and is not set up on any such node
   cure: 'Leave only one of the two in vlanInterfaces of the ProviderNetwork: the one that is on its own NIC.'
   run:
-  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to leave one of the two in vlanInterfaces'}
+  - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to leave one of the two in vlanInterfaces', hazard: stop-io}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'vlan interfaces bond0.20 and eth3.20 use the same VLAN ID 20'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go

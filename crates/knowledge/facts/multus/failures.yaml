@@ -48,7 +48,10 @@ failures:
   says: ['Could not allocate IP in range']
   name: whereabouts-full
   means: the range of whereabouts has no free address
-  cure: free the allocations of pods that are gone, or widen the range
+  cure: free the allocations of pods that are gone, or raise range_end within the same block
+  risky:
+    interrupts: running pods and the routes of the nodes keep the old mask and may not reach the new addresses, so route those first
+    advice: if the whole block is in use, widen the range
   seen: 'error at storage engine: Could not allocate IP in range: ip: 192.168.20.10 / - 192.168.20.20 / range: 192.168.20.0/24 / excludeRanges: []'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-sandbox-host-local-full
@@ -64,7 +67,7 @@ failures:
   says: ['failed to lookup master {...}not found']
   name: master-missing
   means: the node lacks the interface that the NetworkAttachmentDefinition names as master
-  cure: give the node a link of that name, or correct master
+  cure: give the node a link of that name, or correct master if no node has that name
   seen: 'plugin type="ipvlan" failed (add): failed to lookup master "eth1": Link not found'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/424
 - id: multus-sandbox-plugin-missing
@@ -80,9 +83,9 @@ failures:
   says: ['device or resource busy']
   name: link-busy
   means: the interface is in a bridge, or has child interfaces of another type
-  cure: set master of the NetworkAttachmentDefinition to the bridge, or use one type, macvlan or ipvlan, for all networks of that interface
+  cure: set master of the NetworkAttachmentDefinition to the bridge if every node has it, or use one type, macvlan or ipvlan, for all networks of that interface
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the new master or type works on every node'}
   lacks: []
   seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
@@ -91,9 +94,12 @@ failures:
   says: [NoAvailableAddress]
   name: range-exhausted
   means: the Kube-OVN Subnet has no free address
-  cure: widen cidrBlock of the Subnet, or delete the IP objects of pods that no longer exist
+  cure: delete the IP objects of pods that are gone for good
+  risky:
+    interrupts: after a change of cidrBlock the pods of the Subnet may have no network until they are recreated, so plan a downtime
+    advice: if all addresses are in use, widen cidrBlock of the Subnet
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to widen cidrBlock'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to widen cidrBlock', hazard: stop-io}
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'only for a pod that no longer exists'}
   lacks: [Addresses]
   seen: E0217 13:16:00.1 1 pod.go:1659] NoAvailableAddress

@@ -3,7 +3,7 @@ messages:
   says: 'can''t initialize iptables table `{table}'': Table does not exist'
   lasts: true
   means: the kernel of this node has no module for the iptables table {table}, which the pod network needs
-  cure: Load ip_tables and iptable_{table} with modprobe, and write both into /etc/modules-load.d/cni.conf. If they are not found, reboot the node after a kernel update, or install the extra modules. Systems without these modules need a version of the network plugin that uses nftables.
+  cure: Load ip_tables and iptable_{table} with modprobe, and write both into /etc/modules-load.d/cni.conf. If they are not found, drain and reboot the node after a kernel update, or install the extra modules. Systems without these modules need a version of the network plugin that uses nftables.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe -a ip_tables iptable_{table} && printf ''%s\n'' ip_tables iptable_{table} >> /etc/modules-load.d/cni.conf', on: '{node}'}
@@ -14,7 +14,10 @@ messages:
   says: 'could not create wireguard interface'
   lasts: true
   means: the kernel of this node has no wireguard module, which Flannel is configured to use for its tunnels
-  cure: Load it with "modprobe wireguard" (kernel 5.6 or later has it, older systems need a package), permanently in /etc/modules-load.d. Otherwise use backend vxlan on all nodes.
+  cure: Load it with "modprobe wireguard" (kernel 5.6 or later has it, older systems need a package), permanently in /etc/modules-load.d.
+  risky:
+    interrupts: nodes with different backends do not reach each other, so pods lose their network until Flannel has restarted everywhere; plan a downtime
+    advice: Otherwise use backend vxlan on all nodes, which does not encrypt.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe wireguard && echo wireguard >> /etc/modules-load.d/cni.conf', on: '{node}'}
@@ -24,7 +27,7 @@ messages:
   says: 'env variables POD_NAME and POD_NAMESPACE must be set'
   in: ['kube-flannel', 'flannel']
   means: the DaemonSet of Flannel does not pass its pods their own names, by which they find their node
-  cure: 'Apply the manifest of the installed release again: it sets POD_NAME and POD_NAMESPACE by fieldRef.'
+  cure: 'Apply the manifest of the installed release again, with your own Network, Backend and arguments: it sets POD_NAME and POD_NAMESPACE by fieldRef.'
   look: ['Object spec.containers.*.image']
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
@@ -33,11 +36,11 @@ messages:
 - id: multus-error-fetching-backend-unknown-type
   says: 'Error fetching backend: unknown backend type: {type}'
   means: Backend in the configuration of Flannel is of type {type}, which this version does not have
-  cure: 'Set Type under Backend in net-conf.json of ConfigMap kube-flannel-cfg to vxlan (the usual one), host-gw or wireguard. Then restart the kube-flannel pods.'
+  cure: Set Type under Backend in net-conf.json of ConfigMap kube-flannel-cfg back to what the nodes ran with; in a new cluster to vxlan (the usual one), host-gw or wireguard. Then restart the kube-flannel pods.
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg'}
-  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod, which may interrupt the pod network'}
+  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'with the Type that the nodes ran with, if any did'}
+  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod, which may interrupt the pod network', hazard: stop-io}
   seen: 'main.go:376] Error fetching backend: unknown backend type: vlxan'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/manager.go
 - id: multus-error-parsing-subnet-config
@@ -59,7 +62,7 @@ messages:
   cure: Give container kube-flannel of DaemonSet kube-flannel-ds the capabilities NET_ADMIN and NET_RAW, as in the manifest of the release, and set the label pod-security.kubernetes.io/enforce=privileged on its namespace.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.securityContext']
   run:
-  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'}
+  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', hazard: loosen-security}
   - {changes: 'kubectl label namespace kube-flannel pod-security.kubernetes.io/enforce=privileged --overwrite', if: 'to allow privileged pods in its namespace'}
   seen: 'E0112 08:00:00.000000       1 main.go:335] Error registering network: operation not permitted'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/troubleshooting.md
@@ -78,7 +81,7 @@ messages:
   says: 'error retrieving pod spec for {...}forbidden'
   lasts: true
   means: ClusterRole flannel is missing or bound to a service account in a namespace other than Flannel's
-  cure: Apply the manifest of Flannel again, and check that its ClusterRoleBinding names the namespace in which DaemonSet kube-flannel-ds runs.
+  cure: Apply the manifest of Flannel again, with your own Network, Backend and arguments, and check that its ClusterRoleBinding names the namespace in which DaemonSet kube-flannel-ds runs.
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
   seen: 'Failed to create SubnetManager: error retrieving pod spec for ''kube-flannel/kube-flannel-ds-abc'': pods "kube-flannel-ds-abc" is forbidden: User "system:serviceaccount:kube-flannel:flannel" cannot get resource "pods" in API group "" in the namespace "kube-flannel"'
@@ -95,7 +98,10 @@ messages:
 - id: multus-error-retrieving-pod-spec-unauthorized
   says: 'error retrieving pod spec for ''{pod}'': Unauthorized'
   means: the API server rejects the service account token of Flannel on this node, since its signing key was rotated or differs between the API servers
-  cure: Delete the kube-flannel pod, so that it gets a new token. If that fails too, make sa.key and sa.pub (the flags --service-account-key-file) the same on all control-plane nodes and restart their API servers; check the clocks as well.
+  cure: Delete the kube-flannel pod, so that it gets a new token. If that fails too, compare the clocks and sa.pub (the flag --service-account-key-file) of all control-plane nodes.
+  risky:
+    interrupts: tokens that a replaced key signed stop working, so save the old keys and let the API servers accept their public keys too
+    advice: If the keys differ, make sa.key and sa.pub the same on all control-plane nodes, and restart their API servers one at a time.
   run:
   - {disrupts: 'kubectl delete pod -A -l app=flannel --field-selector spec.nodeName={node}'}
   - {reads: 'sha256sum /etc/kubernetes/pki/sa.pub && date -u', on: 'a control-plane node', if: 'if that fails too, with kubeadm, to compare on all control-plane nodes'}
@@ -122,10 +128,13 @@ messages:
   says: 'Failed to find any valid interface to use'
   in: [kube-flannel, flannel]
   means: Flannel finds no interface that matches its arguments --iface or --iface-regex on this node
-  cure: Correct --iface in the arguments of DaemonSet kube-flannel-ds, or remove it so that Flannel uses the interface of the default route; the node needs a default route then.
+  cure: 'Add another --iface with the name that this node uses to DaemonSet kube-flannel-ds, after the present ones: Flannel uses the first that exists.'
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: Or remove the arguments, so that Flannel uses the interface of the default route.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
-  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'}
+  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'to add an interface, and keep those of the other nodes', hazard: stop-io}
   - {reads: 'ip -br addr; ip route show default', on: '{node}'}
   seen: 'Failed to find any valid interface to use …'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/main.go
@@ -133,10 +142,13 @@ messages:
   says: 'failed to find IPv4 address for interface {iface}'
   in: ['kube-flannel', 'flannel']
   means: interface {iface}, which Flannel is set to use on this node, has no IPv4 address
-  cure: Give {iface} its address again in the network configuration of the node. If the address belongs to a bridge or bond above it, specify that one with --iface in DaemonSet kube-flannel-ds.
+  cure: Give {iface} its address again in the network configuration of the node, unless the address belongs to a bridge or bond above it.
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: If a bridge or bond has the address, specify that one with --iface in DaemonSet kube-flannel-ds.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
-  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if the address belongs to a bridge or bond, to name it by --iface'}
+  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if the address belongs to a bridge or bond, to name it by --iface', hazard: stop-io}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'Could not find valid interface matching eth1: failed to find IPv4 address for interface eth1'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/ipmatch/match.go
@@ -145,12 +157,15 @@ messages:
   in: ['kube-flannel', 'flannel']
   lasts: true
   means: 'flannel runs with EnableIPv6, but interface {iface} of this node has no global IPv6 address'
-  cure: 'Give {iface} an IPv6 address, or choose another interface with --iface. If pods need no IPv6, set EnableIPv6 to false in net-conf.json of ConfigMap kube-flannel-cfg, and restart flannel.'
+  cure: Give {iface} an IPv6 address.
+  risky:
+    interrupts: both changes apply to all nodes, and can cut connections between pods that work now; check the interfaces of every node, and that nothing uses IPv6
+    advice: Or choose another interface with --iface. If pods need no IPv6, set EnableIPv6 to false in net-conf.json of ConfigMap kube-flannel-cfg, and restart flannel.
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
-  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'to choose another interface with --iface'}
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'or, if pods need no IPv6'}
-  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'after that change, to restart every Flannel pod'}
+  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'to choose another interface with --iface', hazard: stop-io}
+  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'or, if pods need no IPv6', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'after that change, to restart every Flannel pod', hazard: stop-io}
   - {reads: 'ip -6 -br addr', on: '{node}'}
   seen: 'Failed to find any valid interface to use: failed to find IPv6 address for interface eth0'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/ipmatch/match.go
@@ -177,10 +192,13 @@ messages:
 - id: multus-find-interface-use-matches-interfaces-regexes
   says: 'Failed to find interface to use that matches the interfaces and/or regexes provided'
   means: 'Flannel finds no interface on this node that matches its arguments --iface, --iface-regex or --iface-can-reach'
-  cure: 'Add another --iface with the name that this node uses to DaemonSet kube-flannel-ds: Flannel uses the first that exists. Or remove the arguments, so that it uses the interface of the default route.'
+  cure: 'Add another --iface with the name that this node uses to DaemonSet kube-flannel-ds, after the present ones: Flannel uses the first that exists.'
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: Or remove the arguments, so that Flannel uses the interface of the default route.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
-  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'}
+  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'to add an interface, and keep those of the other nodes', hazard: stop-io}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'main.go:369] Failed to find interface to use that matches the interfaces and/or regexes provided'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/main.go
@@ -197,19 +215,25 @@ messages:
   says: 'failed to get default interface: unable to find default route'
   lasts: true
   means: 'this node has no default route, by which Flannel chooses its interface'
-  cure: 'Set the gateway in the network configuration of the node (netplan, NetworkManager). In a network without gateway add --iface with the interface between the nodes to DaemonSet kube-flannel-ds.'
+  cure: Set the gateway in the network configuration of the node (netplan, NetworkManager), if its network has one.
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: In a network without gateway add --iface with the interface between the nodes to DaemonSet kube-flannel-ds.
   run:
   - {changes: 'ip route add default via <gateway>', on: '{node}', if: 'if the network has a gateway, until the next boot'}
-  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if it has none, to add --iface'}
+  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if it has none, to add --iface', hazard: stop-io}
   seen: 'Failed to find any valid interface to use: failed to get default interface: unable to find default route'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/ipmatch/match.go
 - id: multus-incompatible-addresses-remove-additional-try-again
   says: 'has incompatible addresses. Remove additional addresses and try again'
   lasts: true
   means: the tunnel interface of Flannel on this node has a second address, left by a previous range or set by another tool, and this old version fails on it
-  cure: 'Delete the interface on the node ("ip link delete flannel.1") and then the Flannel pod there: it recreates it, and pods of the node are cut off for a few seconds. Flannel 0.14 and later remove the address automatically.'
+  cure: Upgrade Flannel to 0.14 or later, which removes the address automatically.
+  risky:
+    interrupts: the pods of the node are cut off until Flannel has recreated the interface, so do one node at a time
+    advice: Until then delete the interface on the node ("ip link delete flannel.1") and then the Flannel pod there.
   run:
-  - {disrupts: 'ip link delete flannel.1', on: '{node}', if: 'if the pods of the node may be cut off for some seconds'}
+  - {disrupts: 'ip link delete flannel.1', on: '{node}', if: 'if the pods of the node may be cut off for some seconds', hazard: stop-io}
   - {disrupts: 'kubectl delete pod -A -l app=flannel --field-selector spec.nodeName={node}', if: 'right after it'}
   seen: 'Error registering network: failed to configure interface flannel.1: failed to ensure address of interface flannel.1: link has incompatible addresses. Remove additional addresses and try again.'
   source: https://github.com/flannel-io/flannel/issues/1060
@@ -227,10 +251,13 @@ messages:
   says: 'missing {family} address on n.Spec.PodCIDRs'
   lasts: true
   means: Flannel is set to carry {family}, but this node has no pod range of that family
-  cure: Give kube-controller-manager both ranges in --cluster-cidr (IPv4,IPv6); existing nodes keep their old range and must rejoin. Otherwise set EnableIPv6 to false in net-conf.json of Flannel.
+  cure: If pods need no IPv6, set EnableIPv6 to false in net-conf.json of Flannel.
+  risky:
+    interrupts: a node that rejoins stops all its pods and loses its labels, so drain one at a time, when Ceph can spare it, and keep its name and /var/lib/rook
+    advice: Otherwise give kube-controller-manager both ranges in --cluster-cidr (IPv4,IPv6); existing nodes keep their old range and must rejoin.
   look: ['Node spec.podCIDRs', 'ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'if pods need no IPv6, to set EnableIPv6 to false'}
+  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'if pods need no IPv6, to set EnableIPv6 to false', hazard: stop-io}
   seen: 'Error registering network: failed to acquire lease: missing IPv6 address on n.Spec.PodCIDRs'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-no-ipv4-addresses-found-interface-retrying
@@ -256,7 +283,10 @@ messages:
 - id: multus-node-pod-cidr-not-assigned
   says: 'node "{node_name}" pod cidr not assigned'
   means: 'node {node_name} has no pod range, since kube-controller-manager does not hand them out or has none left'
-  cure: 'Start kube-controller-manager with --allocate-node-cidrs=true and --cluster-cidr equal to Network of Flannel (kubeadm: networking.podSubnet). If the range is exhausted, choose a larger one or a smaller range per node. Flannel then starts automatically.'
+  cure: 'Start kube-controller-manager with --allocate-node-cidrs=true and --cluster-cidr equal to Network of Flannel (kubeadm: networking.podSubnet). Flannel then starts automatically.'
+  risky:
+    interrupts: kube-controller-manager and Flannel do not start with a range that leaves out that of a node, so the new range must contain the old one
+    advice: If the range is exhausted, widen it in both places.
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}
@@ -284,7 +314,7 @@ messages:
   if: ['Node status.nodeInfo.kernelVersion has raspi']
   lasts: true
   means: Ubuntu keeps the vxlan module, with which Flannel connects the nodes, in an extra package on the Raspberry Pi
-  cure: 'Install linux-modules-extra-raspi on every such node and restart it.'
+  cure: Install linux-modules-extra-raspi on every such node. Then drain and reboot them one at a time, each when Ceph can spare it.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'apt-get install linux-modules-extra-raspi', on: '{node}'}
@@ -304,7 +334,7 @@ messages:
 - id: multus-timeout-contacting-kube-api-failed-patch-node
   says: 'timeout contacting kube-api, failed to patch node "{node_name}"'
   means: 'flannel could not write its address to Node {node_name}: the API server does not respond, or the ClusterRole flannel may not patch nodes/status'
-  cure: 'Read the error at the end of the line. For "forbidden", apply the manifest or chart of this flannel release again. Otherwise make the address of the Service kubernetes reachable from this node, which kube-proxy does.'
+  cure: Read the error at the end of the line. For "forbidden", apply the manifest or chart of this flannel release again, with your own settings. Otherwise make the address of the Service kubernetes reachable from this node, which kube-proxy does.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'for "forbidden", without a chart'}
@@ -313,21 +343,27 @@ messages:
 - id: multus-udp-backend-not-supported-architecture
   says: 'UDP backend is not supported on this architecture'
   means: Flannel is set to its old UDP backend, which exists only on amd64
-  cure: 'Set Type under Backend in net-conf.json of ConfigMap kube-flannel-cfg to vxlan, for all nodes at once, and restart the kube-flannel pods. The pod network is interrupted meanwhile.'
+  cure: Keep pods off this node until the backend of Flannel is changed, or use an amd64 node.
+  risky:
+    interrupts: nodes with different backends do not reach each other, so pods lose their network until Flannel has restarted everywhere; plan a downtime
+    advice: Set Type under Backend in net-conf.json of ConfigMap kube-flannel-cfg to vxlan, and restart the kube-flannel pods.
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg'}
-  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod, which may interrupt the pod network'}
+  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'if the pod network may be interrupted', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod, which may interrupt the pod network', hazard: stop-io}
   seen: 'Error fetching backend: UDP backend is not supported on this architecture'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/udp/udp.go
 - id: multus-v6-default-route-interface-must-same-v4
   says: 'v6 default route interface {other} must be the same with v4 default route interface {iface}'
   lasts: true
   means: 'the default routes for IPv4 and IPv6 leave this node over different interfaces ({iface} and {other}), and Flannel with both families can use only one'
-  cure: Specify the interface that has addresses of both families with --iface in DaemonSet kube-flannel-ds, or give the node both routes over the same interface.
+  cure: Give the node both default routes over the same interface, if that one reaches both gateways.
+  risky:
+    interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
+    advice: Or specify the interface that has addresses of both families with --iface in DaemonSet kube-flannel-ds.
   look: ['DaemonSet/kube-flannel/kube-flannel-ds spec.template.spec.containers.*.args']
   run:
-  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if one interface has addresses of both families, to name it by --iface'}
+  - {disrupts: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds', if: 'if one interface has addresses of both families, to name it by --iface', hazard: stop-io}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'Failed to find any valid interface to use: v6 default route interface eth1 must be the same with v4 default route interface eth0'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/ipmatch/match.go
@@ -335,10 +371,13 @@ messages:
   says: 'your PublicIP differs from interface IP'
   lasts: true
   means: Flannel is set to route without tunnels (host-gw), but this node has an external address that differs from that of its interface, as behind NAT
-  cure: Use Type vxlan or wireguard in net-conf.json of Flannel, or set --public-ip to the address of the interface if all nodes are in one network. Then restart the Flannel pods one node at a time.
+  cure: If all nodes are in one network, set --public-ip to the address of the interface and restart the Flannel pod of this node.
+  risky:
+    interrupts: nodes with different backends do not reach each other, so pods lose their network until Flannel has restarted everywhere; plan a downtime
+    advice: Otherwise use Type vxlan or wireguard in net-conf.json of Flannel, and restart the Flannel pods.
   look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'to change the Type of the backend'}
-  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, one node at a time'}
+  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'to change the Type of the backend', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, one node at a time', hazard: stop-io}
   seen: 'Error registering network: your PublicIP differs from interface IP, meaning that probably you''re on a NAT, which is not supported by host-gw backend'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/hostgw/hostgw.go

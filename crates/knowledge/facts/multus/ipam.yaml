@@ -41,10 +41,13 @@ messages:
 - id: multus-dhcp-option-subnet-mask-not-found-dhcpack
   says: 'DHCP option Subnet Mask not found in DHCPACK'
   means: the DHCP server of this network responds without a subnet mask, so the pod cannot use the address
-  cure: 'Let the DHCP server send option 1 (subnet mask) for this network, or use whereabouts instead of dhcp as ipam.'
+  cure: Let the DHCP server send option 1 (subnet mask) for this network.
+  risky:
+    interrupts: whereabouts does not know the addresses that running pods and other machines have, and hands them out again, so exclude those from its range
+    advice: Or change ipam of the NetworkAttachmentDefinition to whereabouts, whose addresses do not depend on leases.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to use whereabouts instead of dhcp'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to use whereabouts instead of dhcp', hazard: stop-io}
   seen: 'error adding container to network "storage": error calling DHCP.Allocate: DHCP option Subnet Mask not found in DHCPACK'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/dhcp/lease.go
 - id: multus-dhcp-sock-bind-address-already-use
@@ -80,21 +83,27 @@ messages:
 - id: multus-error-dialing-dhcp-daemon
   says: 'error dialing DHCP daemon'
   means: the NetworkAttachmentDefinition gets addresses through DHCP, but the DHCP daemon of the CNI plugins is not running on this node
-  cure: 'Run the daemon (/opt/cni/bin/dhcp daemon) on every node, as a DaemonSet or a systemd service, and remove a stale /run/cni/dhcp.sock. For Ceph change ipam to whereabouts: its addresses do not depend on leases.'
+  cure: Run the daemon (/opt/cni/bin/dhcp daemon) on every node, as a DaemonSet or a systemd service, and remove a stale /run/cni/dhcp.sock.
+  risky:
+    interrupts: whereabouts does not know the addresses that running pods and other machines have, and hands them out again, so exclude those from its range
+    advice: Or change ipam of the NetworkAttachmentDefinition to whereabouts, whose addresses do not depend on leases.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'rm -f /run/cni/dhcp.sock', on: '{node}', if: 'if a socket is left and no DHCP daemon runs, before you start one'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to change ipam to whereabouts'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to change ipam to whereabouts', hazard: stop-io}
   seen: 'error dialing DHCP daemon: dial unix /run/cni/dhcp.sock: connect: no such file or directory'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/dhcp/main.go
 - id: multus-failed-add-ip-addr-permission-denied
   says: 'failed to add IP addr {...}: permission denied'
   means: IPv6 is disabled in the kernel of this node (disable_ipv6=1), but the network gives the pod an IPv6 address
-  cure: Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node and remove ipv6.disable=1 from its kernel command line, or remove the IPv6 range from the network. Waiting pods are retried automatically.
+  cure: Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node and remove ipv6.disable=1 from its kernel command line. Waiting pods are retried automatically.
+  risky:
+    interrupts: new pods on all nodes get no IPv6 address in this network, so check that neither Ceph nor its clients use IPv6
+    advice: Or remove the IPv6 range from the network.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0', on: '{node}', if: 'to switch IPv6 on, until the next boot'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to take the IPv6 range out'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, if nothing uses IPv6, to remove the IPv6 range', hazard: stop-io}
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'failed to add IP addr {1 {{fd00:20::5 ffffffffffffffff0000000000000000}} fd00:20::1} to "net1": permission denied'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
@@ -132,11 +141,14 @@ messages:
   says: 'failed to enable IPv6 for interface "{iface}"'
   lasts: true
   means: the network gives {iface} an IPv6 address, but IPv6 is disabled on the node
-  cure: 'Remove the IPv6 range from the NetworkAttachmentDefinition or the pod network. Or enable IPv6: boot the node without ipv6.disable=1 and set net.ipv6.conf.all.disable_ipv6=0.'
+  cure: Set net.ipv6.conf.all.disable_ipv6=0 on the node. If its kernel command line has ipv6.disable=1, remove that, then drain and reboot the node.
+  risky:
+    interrupts: new pods on all nodes get no IPv6 address in this network, so check that neither Ceph nor its clients use IPv6
+    advice: Or remove the IPv6 range from the network.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0', on: '{node}', if: 'to switch IPv6 on, until the next boot'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to remove the IPv6 range'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, if nothing uses IPv6, to remove the IPv6 range', hazard: stop-io}
   - {reads: 'cat /proc/cmdline; sysctl net.ipv6.conf.all.disable_ipv6', on: '{node}'}
   seen: 'failed to enable IPv6 for interface "net1" (net/ipv6/conf/net1/disable_ipv6=): open /proc/sys/net/ipv6/conf/net1/disable_ipv6: no such file or directory'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
@@ -232,7 +244,10 @@ messages:
 - id: multus-no-ip-addresses-available-range-set
   says: 'no IP addresses available in range set'
   means: all addresses of the host-local range are marked as allocated on this node, often by files that an unclean reboot left behind
-  cure: 'On the node compare the files in /var/lib/cni/networks/<network> with the addresses of running pods, and delete only the files whose pod is gone. If all are in use, widen the range (Flannel and bridge: the pod CIDR of the node). For networks shared by nodes use whereabouts.'
+  cure: On the node compare the files in /var/lib/cni/networks/<network> with the addresses of running pods, and delete only the files whose pod is gone. If all are in use, move pods to other nodes.
+  risky:
+    interrupts: a node gets another pod CIDR only by rejoining, so drain it first; whereabouts hands out the addresses of running pods again unless they are excluded
+    advice: 'Or widen the range (Flannel and bridge: the pod CIDR of the node). For networks shared by nodes use whereabouts.'
   look: ['Node spec.podCIDRs']
   run:
   - {changes: 'rm /var/lib/cni/networks/<network>/<address>', on: '{node}', if: 'for each address that no pod of the node has'}
@@ -261,19 +276,25 @@ messages:
   says: 'no more tries'
   in: [dhcp, FailedCreatePodSandBox, rook]
   means: no DHCP server responded on the storage network
-  cure: Set ipam of the NetworkAttachmentDefinition to whereabouts, whose addresses do not depend on leases. To keep DHCP, correct VLAN and cabling of the master interface, and let the switch allow more than one MAC (port security, VMware promiscuous mode).
+  cure: Check the DHCP server, correct VLAN and cabling of the master interface, and let the switch allow more than one MAC (port security, VMware promiscuous mode).
+  risky:
+    interrupts: whereabouts does not know the addresses that running pods and other machines have, and hands them out again, so exclude those from its range
+    advice: Or change ipam of the NetworkAttachmentDefinition to whereabouts, whose addresses do not depend on leases.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to change ipam to whereabouts'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to change ipam to whereabouts', hazard: stop-io}
   seen: 'error calling DHCP.Allocate: no more tries'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/dhcp/lease.go
 - id: multus-plugin-type-ipvlan-add-ip-addr-address
   says: 'plugin type="ipvlan"{...}failed to add IP addr {...}: address already in use'
   means: 'another pod on this node already has the same address on the same master interface'
-  cure: 'Assign each address only once: use whereabouts with one range for all networks on this master, instead of host-local or static in several NetworkAttachmentDefinitions. Then delete the pod, so that it gets another address.'
+  cure: Give the NetworkAttachmentDefinitions on this master addresses that do not overlap. Then delete the pod, so that it gets another address.
+  risky:
+    interrupts: whereabouts does not know the addresses that running pods and other machines have, and hands them out again, so exclude those from its range
+    advice: Or use whereabouts with one range for all of them, instead of host-local or static.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', hazard: stop-io}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once no address is given out twice'}
   seen: 'plugin type="ipvlan" name="public-net" failed (add): failed to add IP addr {Interface:0xc000 Address:{IP:192.168.20.9 Mask:ffffff00} Gateway:<nil>} to "net1": address already in use'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go

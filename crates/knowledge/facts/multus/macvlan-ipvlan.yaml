@@ -49,10 +49,10 @@ messages:
 - id: multus-failed-create-ipvlan-device-resource-busy
   says: 'failed to create ipvlan: device or resource busy'
   means: the master interface is already in use as port of a bridge or bond, or as master of macvlan interfaces
-  cure: Set the bridge or bond itself as master in the NetworkAttachmentDefinition, and use either macvlan or ipvlan on one master, never both. The change applies to pods that are created afterwards.
+  cure: If every node has the bridge or bond, set it as master in the NetworkAttachmentDefinition instead of its member. Never use macvlan and ipvlan on the same master. The change applies to pods that are created afterwards.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if every node has the bridge or bond, to name it as master in spec.config'}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
@@ -81,10 +81,10 @@ messages:
 - id: multus-failed-create-macvlan-device-resource-busy
   says: 'failed to create macvlan: device or resource busy'
   means: the master interface is already used in another way, as port of a bridge or bond, or as master of ipvlan interfaces
-  cure: Set the bridge or bond itself as master in the NetworkAttachmentDefinition instead of its member, and never use macvlan and ipvlan on the same master. The change applies to pods that are created afterwards.
+  cure: If every node has the bridge or bond, set it as master in the NetworkAttachmentDefinition instead of its member. Never use macvlan and ipvlan on the same master. The change applies to pods that are created afterwards.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to name the bridge or bond as master in spec.config'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if every node has the bridge or bond, to name it as master in spec.config'}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: device or resource busy'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
@@ -144,11 +144,14 @@ messages:
 - id: multus-invalid-mtu-must-0-master
   says: 'invalid MTU {mtu}, must be [0, master MTU({most})]'
   means: the NetworkAttachmentDefinition requests MTU {mtu}, but the master interface of this node has only {most}
-  cure: 'Set the MTU of the master interface to {mtu} on this node and on the switch, as on the others, or lower mtu in spec.config to {most}. All nodes of the storage network need the same value.'
+  cure: Set the MTU of the master interface to {mtu} on this node and on the switch, as on the others. All nodes of the storage network need the same value.
+  risky:
+    interrupts: running pods keep the old MTU, and their large packets to new pods are dropped, which hangs Ceph until all are recreated; plan a downtime
+    advice: Or lower mtu in spec.config to {most}.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ip link set dev <master interface> mtu {mtu}', on: '{node}', if: 'if the switch and the other nodes carry {mtu}, until the next boot'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to lower mtu to {most} for all nodes'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to lower mtu to {most} for all nodes', hazard: stop-io}
   seen: 'plugin type="macvlan" failed (add): invalid MTU 9000, must be [0, master MTU(1500)]'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
 - id: multus-invalid-vlan-id-must-between
@@ -183,7 +186,7 @@ messages:
 - id: multus-plugin-type-macvlan-add-link-not-found
   says: 'plugin type="macvlan"{...}failed (add): Link not found'
   means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies
-  cure: Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried automatically.
+  cure: Give the storage interface the same name on every node. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
@@ -193,7 +196,7 @@ messages:
 - id: multus-plugin-type-vlan-add-link-not-found
   says: 'plugin type="vlan"{...}failed (add): Link not found'
   means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies for its VLAN
-  cure: Correct master in spec.config of the NetworkAttachmentDefinition to an interface of this node, or give the storage interface the same name on every node; waiting pods are retried automatically.
+  cure: Give the storage interface the same name on every node. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}

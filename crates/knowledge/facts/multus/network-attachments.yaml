@@ -144,7 +144,7 @@ messages:
   cure: Create the NetworkAttachmentDefinition in {pod_ns} and reference it there, or add the namespace of the network to the global namespaces of Multus (--global-namespaces, or globalNamespaces in daemon-config.json) and restart its pods.
   run:
   - {changes: 'kubectl -n {pod_ns} apply -f <file>', if: 'to create the network beside the pod'}
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to add its namespace to globalNamespaces of thick Multus'}
+  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to add its namespace to globalNamespaces of thick Multus', hazard: loosen-security}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'after that change, to restart every Multus pod'}
   seen: 'GetNetworkDelegates: namespace isolation enabled, annotation violates permission, pod is in namespace rook-ceph but refers to target namespace default'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go

@@ -110,7 +110,7 @@ objects:
   object: ServiceAccount flannel
   made_by: the manifest or chart of Flannel, in namespace kube-flannel
   needed_by: DaemonSet kube-flannel-ds
-  cure: 'Apply the manifest of Flannel again.'
+  cure: Apply the manifest of Flannel again, with your own Network, Backend and arguments.
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/kube-flannel.yml
@@ -118,7 +118,7 @@ objects:
   object: ClusterRole flannel
   made_by: the manifest or chart of Flannel
   needed_by: Flannel, to read the pod ranges of the nodes
-  cure: 'Apply the manifest of Flannel again; its ClusterRoleBinding must name the namespace in which Flannel runs.'
+  cure: Apply the manifest of Flannel again, with your own Network, Backend and arguments; its ClusterRoleBinding must name the namespace in which Flannel runs.
   run:
   - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/kube-flannel.yml
@@ -126,7 +126,7 @@ objects:
   object: ConfigMap calico-config
   made_by: the manifest calico.yaml (not where the Tigera operator installs Calico)
   needed_by: DaemonSet calico-node, for the kind of network and the configuration of the plugin
-  cure: 'Apply calico.yaml of the installed release again.'
+  cure: Apply calico.yaml of the installed release again, with your own settings.
   run:
   - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version'}
   source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
@@ -134,7 +134,7 @@ objects:
   object: ServiceAccount calico-node
   made_by: the manifest calico.yaml or the Tigera operator
   needed_by: DaemonSet calico-node
-  cure: Apply calico.yaml of the installed release again; with the operator, restart Deployment tigera-operator, which recreates it.
+  cure: Apply calico.yaml of the installed release again, with your own settings; with the operator, restart Deployment tigera-operator, which recreates it.
   run:
   - {disrupts: 'kubectl -n tigera-operator rollout restart deployment tigera-operator', if: 'with the Tigera operator'}
   - {changes: 'kubectl apply -f <calico.yaml of the installed release with your settings>', if: 'without it'}
@@ -143,18 +143,18 @@ objects:
   object: ServiceAccount calico-cni-plugin
   made_by: the manifest calico.yaml or the Tigera operator
   needed_by: the Calico plugin on every node; calico-node writes its token to the node
-  cure: 'Apply the whole calico.yaml of the installed release, not only new images, then restart DaemonSet calico-node.'
+  cure: Without the Tigera operator, apply the whole calico.yaml of the installed release with your own settings, not only new images, then restart DaemonSet calico-node. With it, restart Deployment tigera-operator.
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version'}
+  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'without the Tigera operator, with the running version'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset calico-node', if: 'then, to restart every calico-node pod'}
   source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-clusterrole-calico-cni-plugin
   object: ClusterRole calico-cni-plugin
   made_by: the manifest calico.yaml or the Tigera operator
   needed_by: the Calico plugin on every node, to read pods and to give out addresses
-  cure: 'Apply the whole calico.yaml of the installed release, not only new images.'
+  cure: Without the Tigera operator, apply the whole calico.yaml of the installed release with your own settings, not only new images. With it, restart Deployment tigera-operator.
   run:
-  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version'}
+  - {changes: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'without the Tigera operator, with the running version'}
   source: https://github.com/projectcalico/calico/blob/v3.32.1/manifests/calico.yaml
 - id: multus-object-configmap-cilium-config
   object: ConfigMap cilium-config

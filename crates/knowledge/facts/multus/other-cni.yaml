@@ -11,9 +11,12 @@ messages:
   says: 'error allocating network for node {node_name}, network name {network}: no subnets available'
   lasts: true
   means: the pod range of the cluster has no subnet left for node {node_name}
-  cure: 'Widen cidr in spec.clusterNetwork of Network.config.openshift.io cluster: its mask may be made smaller with the same hostPrefix. Delete Node objects of machines that no longer exist, which frees their subnets.'
+  cure: Delete Node objects of machines that no longer exist, which frees their subnets.
+  risky:
+    interrupts: the change restarts the network plugin on all nodes and cannot be rolled back, so check that nothing else uses the new addresses
+    advice: 'Otherwise widen cidr in spec.clusterNetwork of Network.config.openshift.io cluster: its mask may be made smaller with the same hostPrefix.'
   run:
-  - {changes: 'kubectl edit network.config.openshift.io cluster', if: 'to widen cidr, which cannot be undone'}
+  - {changes: 'kubectl edit network.config.openshift.io cluster', if: 'to widen cidr, which cannot be undone', hazard: irreversible}
   - {disrupts: 'kubectl delete node <name>', if: 'only for a machine that no longer exists'}
   seen: 'error allocating network for node worker-9, network name default: no subnets available'
   source: 'https://github.com/ovn-kubernetes/ovn-kubernetes/blob/001ecf4597e66713d6ddf05f884417c9ebcd65f2/go-controller/pkg/clustermanager/node/node_allocator.go'
@@ -49,7 +52,10 @@ messages:
   says: 'failed to find kubelet cgroup path'
   lasts: true
   means: 'OVN-Kubernetes looks for the cgroup kubelet.service on this node and finds none: the kubelet runs under another name there, or /sys/fs/cgroup of the host is not in the container'
-  cure: Run the kubelet as systemd unit kubelet.service. Where it is part of another program (k3s, RKE2), disable network segmentation of OVN-Kubernetes, which alone needs the cgroup.
+  cure: Run the kubelet as systemd unit kubelet.service. Only network segmentation of OVN-Kubernetes needs the cgroup.
+  risky:
+    interrupts: pods in user-defined networks lose them, so check that there are none
+    advice: Where the kubelet is part of another program (k3s, RKE2), disable network segmentation.
   seen: 'failed to start default node network controller: failed to find kubelet cgroup path: %!w(<nil>)'
   source: 'https://github.com/ovn-kubernetes/ovn-kubernetes/blob/0e4f9e920ac7aa5c593ebb8a2616d49dc5e2b792/go-controller/pkg/node/udn_isolation.go'
 - id: multus-failed-find-ovn-bridge-mapping-network
@@ -91,7 +97,10 @@ messages:
   says: 'MTU ({mtu}) of network interface {iface} is too small for specified overlay MTU ({needed})'
   lasts: true
   means: 'interface {iface} of this node has MTU {mtu}, but the pod network needs {needed}, so ovnkube-node does not start'
-  cure: Set the MTU of {iface} to at least {needed} on this node, as on the others, and on the switch. If the physical network cannot carry that, lower the MTU of the cluster network with the migration that OpenShift documents.
+  cure: Set the MTU of {iface} to at least {needed} on this node, as on the others, and on the switch.
+  risky:
+    interrupts: an MTU migration reboots every node at least twice, so start it only while Ceph is healthy
+    advice: If the physical network cannot carry that, lower the MTU of the cluster network with the migration that OpenShift documents.
   run:
   - {changes: 'ip link set dev {iface} mtu {needed}', on: '{node}', if: 'if the switch carries it, until the next boot'}
   seen: 'MTU (1400) of network interface ens3 is too small for specified overlay MTU (1458)'
@@ -109,9 +118,12 @@ messages:
   says: 'Not connected yet'
   in: [antrea-agent]
   means: the antrea-ovs sidecar of antrea-agent is not running, so the agent has no Open vSwitch
-  cure: 'Read the log of container antrea-ovs of this pod: "failed to lock file" means that another Open vSwitch runs on the node; stop and disable its service, then delete the pod.'
+  cure: 'Read the log of container antrea-ovs of this pod: "failed to lock file" means that another Open vSwitch runs on the node. Check with "ovs-vsctl show" on the host what uses it.'
+  risky:
+    interrupts: the node or its virtual machines lose their network if it runs over the Open vSwitch of the host, so move that first and have a console
+    advice: If nothing uses it, stop and disable its service, then delete the pod.
   run:
-  - {disrupts: 'systemctl disable --now <its service>', on: '{node}', if: 'if antrea-ovs reports "failed to lock file" and nothing else needs the Open vSwitch of the host'}
+  - {disrupts: 'systemctl disable --now <its service>', on: '{node}', if: 'if antrea-ovs reports "failed to lock file" and nothing else needs the Open vSwitch of the host', hazard: stop-io}
   - {disrupts: 'kubectl delete pod -A -l component=antrea-agent --field-selector spec.nodeName={node}', if: 'after that'}
   - {reads: 'systemctl list-units ''openvswitch*'' ''ovs*''', on: '{node}'}
   seen: 'I0418 23:22:15.443925    3356 ovs_client.go:89] Not connected yet, will try again in 2s'

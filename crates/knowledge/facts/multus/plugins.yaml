@@ -20,12 +20,15 @@ messages:
 - id: multus-already-ip-address-different
   says: '"{bridge}" already has an IP address different from'
   means: 'bridge {bridge} of this node still has the address of an older pod range'
-  cure: 'Drain the node (with Ceph in noout), delete bridge {bridge} with ip link delete, and let the pods come back: the plugin recreates it. A reboot does the same. It happens when a node is rejoined or two networks share one bridge name.'
+  cure: Check on the node whose address bridge {bridge} has. If it is that of the host or of another network, give this network a bridge name of its own. If it is left from before the node rejoined, drain the node (with Ceph in noout) and reboot it.
+  risky:
+    interrupts: everything on the bridge loses its network, also the node if its own address is there
+    advice: 'Instead of the reboot, delete bridge {bridge} on the drained node with ip link delete: the plugin recreates it.'
   look: ['Node spec.podCIDRs']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set noout', if: 'if the node has OSDs'}
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'to empty the node'}
-  - {disrupts: 'ip link delete {bridge}', on: '{node}', if: 'once it is empty'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'when Ceph can spare the node'}
+  - {disrupts: 'ip link delete {bridge}', on: '{node}', if: 'once it is empty, if the host itself does not use the bridge', hazard: stop-io}
   - {changes: 'kubectl uncordon {node}', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noout', if: 'once its OSDs are up again'}
   seen: 'plugin type="bridge" failed (add): failed to set bridge addr: "cni0" already has an IP address different from 10.244.2.1/24'
@@ -89,11 +92,14 @@ messages:
 - id: multus-could-not-add-ip-address-permission-denied
   says: 'could not add IP address {ip} to "{bridge}": permission denied'
   means: IPv6 is disabled in the kernel of this node, but bridge {bridge} is set to get the IPv6 address {ip}
-  cure: Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node, or remove the IPv6 range from the network. Waiting pods are retried automatically.
+  cure: Set net.ipv6.conf.all.disable_ipv6 and net.ipv6.conf.default.disable_ipv6 to 0 on the node. Waiting pods are retried automatically.
+  risky:
+    interrupts: new pods on all nodes get no IPv6 address in this network, so check that neither Ceph nor its clients use IPv6
+    advice: Or remove the IPv6 range from the network.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0', on: '{node}', if: 'to switch IPv6 on, until the next boot'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to take the IPv6 range out'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, if nothing uses IPv6, to remove the IPv6 range', hazard: stop-io}
   seen: 'plugin type="bridge" failed (add): failed to set bridge addr: could not add IP address fd00:244::1/64 to "cni0": permission denied'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-could-not-add-operation-not-supported
@@ -114,14 +120,14 @@ messages:
   cure: 'Give the container the capability NET_ADMIN (securityContext.capabilities.add), or privileged: true, and let it run as root. The Pod Security level of the namespace must allow that.'
   look: ['Object spec.containers.*.securityContext']
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless a chart or an operator owns it'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless a chart or an operator owns it', hazard: loosen-security}
   seen: 'iptables v1.8.11 (nf_tables): Could not fetch rule set generation id: Permission denied (you must be root)'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-could-not-fetch-rule-set-generation-id
   says: 'Could not fetch rule set generation id: Invalid argument'
   lasts: true
   means: 'iptables needs the kernel module nf_tables, and the running kernel does not have it'
-  cure: 'Reboot the node if its kernel was updated since it started: the modules of the running kernel are gone then. Otherwise load nf_tables, or use iptables-legacy on this node.'
+  cure: 'Drain and reboot the node if its kernel was updated since it started: the modules of the running kernel are gone then. Otherwise load nf_tables, or use iptables-legacy on this node.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe nf_tables', on: '{node}'}
@@ -153,7 +159,7 @@ messages:
   cure: 'Run the container of the node, or the daemon (kube-multus-ds), privileged, as its manifest does. Or set net.ipv4.ip_forward to 1 on the host and isGateway to false in the network.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext']
   run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the Multus daemon is not privileged'}
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the Multus daemon is not privileged', hazard: loosen-security}
   - {changes: 'sysctl -w net.ipv4.ip_forward=1', on: '{node}', if: 'or, until the next boot'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'and with that, to set isGateway to false'}
   seen: 'plugin type="bridge" failed (add): failed to enable forwarding: open /proc/sys/net/ipv4/ip_forward: read-only file system'
@@ -202,10 +208,13 @@ messages:
 - id: multus-failed-find-host-device
   says: 'failed to find host device'
   means: the NIC that the NetworkAttachmentDefinition moves into the pod is not on this node, or another pod has it
-  cure: 'Correct device, hwaddr or pciBusID in spec.config of the NetworkAttachmentDefinition to a NIC of this node. One NIC serves one pod only: for several Ceph daemons per node use macvlan or SR-IOV.'
+  cure: 'Check whether the node has the NIC, and whether another pod holds it. One NIC serves one pod only: for several Ceph daemons per node use macvlan or SR-IOV.'
+  risky:
+    interrupts: host-device takes the NIC away from the node, so never name one that the node itself uses
+    advice: If the definition is wrong, correct device, hwaddr or pciBusID in spec.config of the NetworkAttachmentDefinition to an unused NIC.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'with a NIC that no node uses itself', hazard: stop-io}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'plugin type="host-device" failed (add): failed to find host device: failed to find "ens2f1": Link not found'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go
@@ -369,10 +378,13 @@ messages:
 - id: multus-specify-either-device-hwaddr-kernelpath-pcibusid
   says: 'specify either "device", "hwaddr", "kernelpath" or "pciBusID"'
   means: the NetworkAttachmentDefinition of type host-device names no NIC, and the pod got none from a device plugin
-  cure: Set device in spec.config to an interface of the nodes. Where a device plugin hands out the NICs, set annotation k8s.v1.cni.cncf.io/resourceName of the NetworkAttachmentDefinition and request that resource in the pod.
+  cure: Where a device plugin hands out the NICs, set annotation k8s.v1.cni.cncf.io/resourceName of the NetworkAttachmentDefinition and request that resource in the pod. Otherwise find an interface that no node uses itself.
+  risky:
+    interrupts: host-device takes the NIC away from the node, so never name one that the node itself uses
+    advice: Set device in spec.config to that interface.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to set device'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to set device to a NIC that no node uses itself', hazard: stop-io}
   - {changes: 'kubectl -n {nad_ns} annotate network-attachment-definitions {nad} k8s.v1.cni.cncf.io/resourceName=<resource> --overwrite', if: 'or, with a device plugin'}
   seen: 'plugin type="host-device" failed (add): specify either "device", "hwaddr", "kernelpath" or "pciBusID"'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go

@@ -171,7 +171,7 @@ messages:
   cure: Fix what keeps the pod of Job rook-ceph-network-{network}-canary from getting a node or its interface. If the network cannot be tested, write its ranges into spec.network.addressRanges.{network} of the CephCluster; Rook then skips the test.
   look: ['Pods {ns} app=rook-ceph-network-canary', 'CephCluster spec.network.addressRanges']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the network cannot be tested, to write spec.network.addressRanges.{network}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the network cannot be tested, to write spec.network.addressRanges.{network}', hazard: stop-io}
   seen: 'failed to discover network CIDRs for multus: failed to complete ceph "public" network canary job'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: multus-failed-connect-ovsdb
@@ -180,7 +180,7 @@ messages:
   cure: Start Open vSwitch on the node (service openvswitch-switch, or the pods ovs-ovn of Kube-OVN). If it is running, set socket_file in /etc/cni/net.d/ovs.d/ovs.conf to its db.sock, for example unix:/run/openvswitch/db.sock.
   look: ['Pods kube-system app=ovs']
   run:
-  - {changes: 'systemctl enable --now openvswitch-switch', on: '{node}', if: 'without Kube-OVN, on Debian and Ubuntu'}
+  - {changes: 'systemctl enable --now openvswitch-switch', on: '{node}', if: 'if no pod runs Open vSwitch on the node, on Debian and Ubuntu'}
   - {reads: 'ls -l /run/openvswitch/db.sock; cat /etc/cni/net.d/ovs.d/ovs.conf', on: '{node}'}
   seen: '"ovs": error in getting result from AddNetwork: failed to connect to ovsdb error: Invalid socket file'
   source: https://github.com/k8snetworkplumbingwg/ovs-cni/issues/119
@@ -293,7 +293,7 @@ messages:
   cure: Check the file and its mount on {node}. Delete the pod of the network plugin that installs it, which copies it again; if the file system is mounted noexec, mount it without that option. On Talos use 1.14.0 or later, since its betas had this bug.
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the network plugin on {node}>', if: 'to have the file copied again'}
-  - {changes: 'mount -o remount,exec <mount point>', on: '{node}', if: 'if the file system is mounted noexec, until the next boot'}
+  - {changes: 'mount -o remount,exec <mount point>', on: '{node}', if: 'if the file system is mounted noexec, until the next boot', hazard: loosen-security}
   - {reads: 'ls -lZ /opt/cni/bin; findmnt -T /opt/cni/bin', on: '{node}'}
   seen: 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "0a1b": fork/exec /opt/cni/bin/multus-shim: permission denied'
   source: https://github.com/siderolabs/talos/issues/13944
@@ -337,7 +337,10 @@ messages:
   says: 'invalid network config name: {name}'
   in: ['kube-multus', 'multus', 'rke2-multus']
   means: 'the default network of this node is called {name}, and Multus accepts only letters, digits, dots, hyphens and underscores in such a name'
-  cure: 'Change "name" in the configuration of the default network (the file in /etc/cni/net.d) where it is set: in the ConfigMap or chart of that network. Then restart its pods and those of Multus.'
+  cure: 'Find where "name" in the configuration of the default network (the file in /etc/cni/net.d) is set: in the ConfigMap or chart of that network. Check whether it uses host-local.'
+  risky:
+    interrupts: host-local records addresses under the name of the network, and after a change hands out those of running pods again, so drain each node first
+    advice: Change the name there, then restart the pods of that network and those of Multus.
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'once the default network has written the new name, to restart every Multus pod'}
   seen: 'error loading CNI conflist file /host/etc/cni/net.d/10-net.conflist: invalid network config name: /k8s:net'
@@ -400,7 +403,7 @@ messages:
   cure: 'Give every node an interface in that network (a macvlan "shim" on the same NIC, since macvlan never talks to its own host) and a route to the pod range over it. Add a route back to the node range under ipam.routes of the NetworkAttachmentDefinition. With IPv6 use Rook 1.19.9, 1.20.4 or later: older tools fail there in any case.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'ip link add public-shim link <master interface> type macvlan mode bridge && ip addr add <address of the node with length> dev public-shim && ip link set public-shim up', on: 'every node', if: 'until its next boot'}
+  - {changes: 'ip link add public-shim link <master interface> type macvlan mode bridge && ip addr add <address of the node with length> dev public-shim && ip link set public-shim up', on: 'every node', if: 'if the node has no interface in that network, with an unused address, until its next boot'}
   - {changes: 'ip route add <range of the pods> dev public-shim', on: 'each node', if: 'and there'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to add the route back under ipam.routes'}
   seen: 'RESULT: multus validation test failed: multus validation test timed out: number of ''Ready'' host checkers [0] is not the number expected [3]'
@@ -541,13 +544,16 @@ messages:
   says: 'unable to find any IPv4 address in networks ''{networks}'' interfaces'
   if: ['CephCluster spec.network.provider = multus']
   means: 'the Ceph pod has no address in {networks}, the range that Ceph is configured to use: the pod lacks its Multus interface or the range is wrong'
-  cure: Delete the pod, so that Multus creates its interface, if its annotation network-status lacks it. If the range changed, correct spec.network.addressRanges of the CephCluster.
+  cure: Delete the pod, so that Multus creates its interface, if its annotation network-status lacks it. Otherwise compare the range of the NetworkAttachmentDefinition with {networks}, and roll back a change that was not meant.
+  risky:
+    interrupts: daemons without an address in these ranges do not start, so keep the old range in the list, and let both ranges reach each other
+    advice: If the range changed on purpose, add it to spec.network.addressRanges of the CephCluster.
   look:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/network-status'
   - 'CephCluster spec.network.addressRanges'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}', if: 'if network-status lacks the interface'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the range changed, to correct spec.network.addressRanges'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the range changed on purpose, to add it to spec.network.addressRanges', hazard: stop-io}
   seen: "unable to find any IPv4 address in networks '192.168.20.0/24' interfaces ''"
   source: https://github.com/rook/rook/issues/12670
 - id: multus-unable-find-any-ipv6-address-networks
@@ -560,7 +566,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}', if: 'if network-status lacks the whole interface'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the network has no range of IPv6'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'and to write the same into spec.network.addressRanges'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'and to write the same into spec.network.addressRanges', hazard: stop-io}
   seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: multus-unsupported-cni-result-version
@@ -575,10 +581,13 @@ messages:
 - id: multus-user-system-serviceaccount-multus-cannot-api-group
   says: 'User "system:serviceaccount:{sa_ns}:multus" cannot {...} in API group'
   means: the ClusterRoleBinding multus does not give the service account in namespace {sa_ns} its permissions, often because two installations fight over it
-  cure: Apply the manifest or chart of the installed Multus once more and set subjects[0].namespace of ClusterRoleBinding multus to {sa_ns}. If a second installation (RKE2, operator, chart) reverts it, remove one of the two.
+  cure: Apply the manifest or chart of the installed Multus once more and set subjects[0].namespace of ClusterRoleBinding multus to {sa_ns}. If that is reverted, look for a second installation (RKE2, operator, chart).
+  risky:
+    loses: uninstalling Multus can delete its CRD and with it every NetworkAttachmentDefinition, so save them first
+    advice: Remove one of the two installations but keep the CRD, then apply the other again.
   run:
   - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if permissions are missing'}
-  - {changes: 'kubectl patch clusterrolebinding multus --type json -p ''[{"op":"replace","path":"/subjects/0/namespace","value":"{sa_ns}"}]''', if: 'if the Multus in {sa_ns} is the one to keep'}
+  - {changes: 'kubectl patch clusterrolebinding multus --type json -p ''[{"op":"replace","path":"/subjects/0/namespace","value":"{sa_ns}"}]''', if: 'if the Multus in {sa_ns} is the one to keep', hazard: loosen-security}
   seen: 'error waiting for pod: pods "web-0" is forbidden: User "system:serviceaccount:kube-system:multus" cannot get resource "pods" in API group "" in the namespace "default"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1256
 - id: multus-validateifname-interface-name-already-exists

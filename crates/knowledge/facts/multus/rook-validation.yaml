@@ -14,7 +14,7 @@ messages:
   cure: 'Give the test a service account that may do so: apply deploy/examples/multus-validation-test-openshift.yaml of Rook on OpenShift and add --service-account=multus-validation-test. Elsewhere set the label pod-security.kubernetes.io/enforce=privileged on the namespace.'
   look: ['Namespace/{object_ns} metadata.labels.pod-security\.kubernetes\.io/enforce']
   run:
-  - {changes: 'kubectl apply -f deploy/examples/multus-validation-test-openshift.yaml', if: 'on OpenShift, in the source of Rook'}
+  - {changes: 'kubectl apply -f deploy/examples/multus-validation-test-openshift.yaml', if: 'on OpenShift, in the source of Rook', hazard: loosen-security}
   - {changes: 'kubectl label namespace {object_ns} pod-security.kubernetes.io/enforce=privileged --overwrite', if: 'elsewhere, to allow privileged pods in the namespace'}
   seen: 'multus validation test timed out: all 3 host checker pods are not yet ''Running'': found 0'
   source: https://github.com/rook/rook/pull/14230

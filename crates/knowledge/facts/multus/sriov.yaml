@@ -3,19 +3,22 @@ messages:
   says: 'cannot config SRIOV device: NumVfs ({wanted}) is larger than TotalVfs ({most})'
   lasts: true
   means: a SriovNetworkNodePolicy requests {wanted} virtual functions, and the NIC of this node has only {most}
-  cure: Lower numVfs in the policy to {most} or less. If {most} is 0, enable SR-IOV in the BIOS of the node and in the firmware of the NIC.
+  cure: If {most} is 0, enable SR-IOV in the BIOS of the drained node and in the firmware of the NIC. Otherwise check how many virtual functions the pods on the other nodes of the policy need.
+  risky:
+    interrupts: the operator drains every node of the policy, and pods that find no virtual function afterwards do not start; set noout first
+    advice: Lower numVfs in the policy to {most} or less.
   run:
-  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"numVfs":{most}}}''', if: 'if {most} is above 0 (the operator drains the nodes of the policy)'}
+  - {disrupts: 'kubectl -n <namespace> patch sriovnetworknodepolicies.sriovnetwork.openshift.io <policy> --type merge -p ''{"spec":{"numVfs":{most}}}''', if: 'if {most} is above 0 (the operator drains the nodes of the policy)', hazard: stop-io}
   seen: 'cannot config SRIOV device: NumVfs (64) is larger than TotalVfs (8)'
   source: https://github.com/k8snetworkplumbingwg/sriov-network-operator/pull/304
 - id: multus-failed-set-vf-vlan-operation-not-supported
   says: 'failed to set vf {vf} vlan{...}: operation not supported'
   lasts: true
   means: the NIC behind this network cannot set a VLAN on its virtual functions, as no InfiniBand NIC can
-  cure: 'Check the physical NIC with "ip link show" on the node. If it shows link/infiniband, use the ib-sriov plugin (SriovIbNetwork of the SR-IOV operator) instead of sriov. If it is Ethernet, try "ip link set NAME vf 0 vlan 0" there: if that fails too, the NIC needs another driver or firmware.'
+  cure: Check the physical NIC with "ip link show" on the node. If it shows link/infiniband, use the ib-sriov plugin (SriovIbNetwork of the SR-IOV operator) instead of sriov. If it is Ethernet, the NIC probably needs another driver or firmware.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'ip link set <card> vf 0 vlan 0', on: '{node}', if: 'if the card is Ethernet and no pod uses its function 0'}
+  - {changes: 'ip link set <card> vf 0 vlan 0', on: '{node}', if: 'if the card is Ethernet and no pod uses its function 0', hazard: stop-io}
   - {reads: 'ip link show', on: '{node}'}
   seen: 'error adding container to network "sriov-net": SRIOV-CNI failed to configure VF "failed to set vf 2 vlan configuration - id 0, qos 0 and proto 802.1q: operation not supported"'
   source: https://github.com/k8snetworkplumbingwg/sriov-cni/issues/208
@@ -33,7 +36,10 @@ messages:
 - id: multus-insufficient-intel
   says: 'Insufficient intel.com/{resource}'
   means: no node has a free device {resource} for this pod; with SR-IOV that is a virtual function of an Intel NIC
-  cure: Look under Allocatable of the nodes. If it is 0, the virtual functions are gone since a reboot (sriov_numvfs) or do not match the selectors in ConfigMap sriovdp-config; correct that and delete the device plugin pod. If all are in use, create more of them.
+  cure: Look under Allocatable of the nodes. If it is 0, the virtual functions are gone since a reboot (sriov_numvfs) or do not match the selectors in ConfigMap sriovdp-config; correct that and delete the device plugin pod.
+  risky:
+    interrupts: the number of virtual functions changes only by way of 0, which takes them from all pods of the node, so drain it first
+    advice: If all virtual functions are in use, create more of them.
   run:
   - {disrupts: 'echo <number> > /sys/class/net/<card>/device/sriov_numvfs', on: 'that node', if: 'if the virtual functions are gone, on each such node until its next boot'}
   - {changes: 'kubectl -n kube-system edit configmap sriovdp-config', if: 'if the selectors do not fit'}
@@ -43,7 +49,10 @@ messages:
 - id: multus-insufficient-mellanox
   says: 'Insufficient mellanox.com/{resource}'
   means: no node has a free virtual function {resource} of a Mellanox NIC for this pod
-  cure: Look under Allocatable of the nodes. If it is 0, the virtual functions are gone since a reboot (sriov_numvfs) or do not match the selectors in ConfigMap sriovdp-config; correct that and delete the device plugin pod. If all are in use, create more of them.
+  cure: Look under Allocatable of the nodes. If it is 0, the virtual functions are gone since a reboot (sriov_numvfs) or do not match the selectors in ConfigMap sriovdp-config; correct that and delete the device plugin pod.
+  risky:
+    interrupts: the number of virtual functions changes only by way of 0, which takes them from all pods of the node, so drain it first
+    advice: If all virtual functions are in use, create more of them.
   run:
   - {disrupts: 'echo <number> > /sys/class/net/<card>/device/sriov_numvfs', on: 'that node', if: 'if the virtual functions are gone, on each such node until its next boot'}
   - {changes: 'kubectl -n kube-system edit configmap sriovdp-config', if: 'if the selectors do not fit'}
@@ -53,10 +62,13 @@ messages:
 - id: multus-insufficient-openshift
   says: 'Insufficient openshift.io/{resource}'
   means: 'no node has a free virtual function {resource} of the SR-IOV operator for this pod'
-  cure: 'Look under Allocatable of the nodes. If it is 0, the SriovNetworkNodePolicy matches no NIC there, or the node is still applying it (syncStatus of its SriovNetworkNodeState). If all are in use, raise numVfs of the policy: the operator drains the nodes for that, so set noout first.'
+  cure: Look under Allocatable of the nodes. If it is 0, the SriovNetworkNodePolicy matches no NIC there, or the node is still applying it (syncStatus of its SriovNetworkNodeState).
+  risky:
+    interrupts: the operator drains every node of the policy, so start with Ceph healthy and set noout first
+    advice: If all virtual functions are in use, raise numVfs of the policy.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set noout', if: 'if all are in use, first'}
-  - {disrupts: 'kubectl -n <namespace> edit sriovnetworknodepolicies.sriovnetwork.openshift.io <policy>', if: 'to raise numVfs or correct nicSelector (the operator drains the nodes)'}
+  - {disrupts: 'kubectl -n <namespace> edit sriovnetworknodepolicies.sriovnetwork.openshift.io <policy>', if: 'to raise numVfs or correct nicSelector (the operator drains the nodes)', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noout', if: 'once all OSDs are up again'}
   seen: '0/3 nodes are available: 3 Insufficient openshift.io/storagevfs. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.'
   source: https://github.com/k8snetworkplumbingwg/sriov-network-operator/issues/1028
@@ -128,7 +140,7 @@ messages:
 - id: multus-pci-address-already-allocated
   says: 'pci address {pci} is already allocated'
   means: the virtual function {pci} is still in the network of another pod on this node, which has not terminated
-  cure: 'Wait until terminating pods on this node are gone; the new one is then retried. If none is left, the file /var/lib/cni/sriov/pci/{pci} on the node names the network that holds it: stop what still runs in it, or reboot the node.'
+  cure: 'Wait until terminating pods on this node are gone; the new one is then retried. If none is left, the file /var/lib/cni/sriov/pci/{pci} on the node names the network that holds it: stop what still runs in it, or drain and reboot the node.'
   run:
   - {reads: 'cat /var/lib/cni/sriov/pci/{pci}', on: '{node}'}
   seen: 'SRIOV-CNI failed to load netconf: pci address 0000:3b:02.1 is already allocated'
@@ -192,7 +204,7 @@ messages:
   says: 'sriov_numvfs: cannot allocate memory'
   lasts: true
   means: 'the node has no room for virtual functions in its PCI address space: SR-IOV is disabled in the BIOS, or the BIOS keeps that space too small'
-  cure: Enable SR-IOV (and "Above 4G decoding" or "MMIO above 4G") in the BIOS of the node. If it is on, add pci=realloc to the kernel arguments and reboot the node.
+  cure: Drain the node, and enable SR-IOV (and "Above 4G decoding" or "MMIO above 4G") in its BIOS. If it is on, add pci=realloc to the kernel arguments and reboot the node.
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'lastSyncError: write /sys/bus/pci/devices/0000:3b:00.1/sriov_numvfs: cannot allocate memory'
@@ -201,10 +213,10 @@ messages:
   says: 'sriov_numvfs: no space left on device'
   lasts: true
   means: the NIC has no interrupts left for virtual functions, since its drivers took them all for the many CPUs of this node
-  cure: If you need no RDMA on this NIC, add irdma to the blacklist of kernel modules and reboot the node. Otherwise request fewer virtual functions, or use a newer NIC driver.
+  cure: If you need no RDMA on this NIC, add irdma to the blacklist of kernel modules, then drain and reboot the node. Otherwise request fewer virtual functions, or use a newer NIC driver.
   run:
   - {changes: 'echo ''blacklist irdma'' > /etc/modprobe.d/blacklist-irdma.conf', on: '{node}', if: 'if you need no RDMA on this card, before the node is drained and rebooted'}
-  - {disrupts: 'kubectl -n <namespace> edit sriovnetworknodepolicies.sriovnetwork.openshift.io <policy>', if: 'otherwise, with the SR-IOV operator (it drains the nodes), to lower numVfs'}
+  - {disrupts: 'kubectl -n <namespace> edit sriovnetworknodepolicies.sriovnetwork.openshift.io <policy>', if: 'otherwise, with the SR-IOV operator (it drains the nodes), to lower numVfs', hazard: stop-io}
   seen: 'lastSyncError: write /sys/bus/pci/devices/0000:3b:00.0/sriov_numvfs: no space left on device'
   source: https://github.com/openshift/sriov-network-operator/pull/1185
 - id: multus-time-out-while-waiting-acquire-exclusive-lock
@@ -254,7 +266,7 @@ messages:
   cure: Write the ranges of both storage networks into spec.network.addressRanges of the CephCluster (public and cluster, as lists of CIDRs). Rook then needs no such pod, and continues automatically.
   look: ['CephCluster spec.network.addressRanges']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with the ranges that the two networks really hand out', hazard: stop-io}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): VF pci addr is required'
   source: https://github.com/rook/rook/issues/13245
 - id: multus-while-adding-custom-device-no-such-file

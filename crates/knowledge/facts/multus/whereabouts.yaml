@@ -20,10 +20,13 @@ messages:
 - id: multus-could-not-allocate-ip-range
   says: 'Could not allocate IP in range'
   means: the whereabouts range is full, or full of addresses of pods that no longer exist
-  cure: Delete allocations of pods that no longer exist from spec.allocations of the IPPool, with their OverlappingRangeIPReservations, or widen the range in the NetworkAttachmentDefinition. Each OSD needs one address per network. The reconciler frees leaks only once a day by default (ConfigMap whereabouts-config).
+  cure: Delete allocations of pods that no longer exist from spec.allocations of the IPPool, with their OverlappingRangeIPReservations, or raise range_end in the NetworkAttachmentDefinition over unused addresses. Each OSD needs one address per network. The reconciler frees leaks only once a day by default (ConfigMap whereabouts-config).
+  risky:
+    interrupts: running pods, the routes of the nodes and the networks of Ceph keep the old mask and may not reach the new addresses, so extend those first
+    advice: If the whole block is in use, widen range.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to widen range or range_end in spec.config'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to widen range or range_end in spec.config', hazard: stop-io}
   - {changes: 'kubectl -n <namespace> patch ippools.whereabouts.cni.cncf.io <pool> --type json -p ''[{"op":"remove","path":"/spec/allocations/<key>"}]''', if: 'for an allocation whose pod is gone'}
   - {changes: 'kubectl -n <namespace> delete overlappingrangeipreservations.whereabouts.cni.cncf.io <address>', if: 'and its reservation'}
   seen: 'error at storage engine: Could not allocate IP in range: ip: 192.168.20.10 / - 192.168.20.20 / range: 192.168.20.0/24 / excludeRanges: []'
@@ -144,17 +147,20 @@ messages:
   - 'DaemonSet/whereabouts spec.template.spec.serviceAccountName'
   - 'DaemonSet/whereabouts spec.template.spec.automountServiceAccountToken'
   run:
-  - {disrupts: 'kubectl -n kube-system patch daemonset whereabouts --type merge -p ''{"spec":{"template":{"spec":{"serviceAccountName":"whereabouts","automountServiceAccountToken":true}}}}''', if: 'if the DaemonSet is wrong (restarts every whereabouts pod)'}
-  - {changes: 'kubectl -n kube-system patch serviceaccount whereabouts --type merge -p ''{"automountServiceAccountToken":true}''', if: 'if the service account forbids the token'}
+  - {disrupts: 'kubectl -n kube-system patch daemonset whereabouts --type merge -p ''{"spec":{"template":{"spec":{"serviceAccountName":"whereabouts","automountServiceAccountToken":true}}}}''', if: 'if the DaemonSet is wrong (restarts every whereabouts pod)', hazard: loosen-security}
+  - {changes: 'kubectl -n kube-system patch serviceaccount whereabouts --type merge -p ''{"automountServiceAccountToken":true}''', if: 'if the service account forbids the token', hazard: loosen-security}
   - {disrupts: 'kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'could not create the pod networks controller: failed to implicitly generate the kubeconfig: open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/cmd/controlloop/controlloop.go
 - id: multus-found-ipam-conf-mismatch-network-attachment
   says: 'found IPAM conf mismatch for network-attachment-definitions with same network name'
   means: two NetworkAttachmentDefinitions with the same network_name have different ranges
-  cure: 'Give them the same range, exclude and node_slice_size, or different names in network_name.'
+  cure: 'Give them the same range, exclude and node_slice_size: those of the definition that running pods use.'
+  risky:
+    interrupts: under a new name whereabouts hands out the addresses of running pods again, so rename only a definition that no pod uses, with a range of its own
+    advice: Or give them different names in network_name.
   run:
-  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'for one of the two definitions'}
+  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'for the definition that no pod uses', hazard: stop-io}
   seen: 'found IPAM conf mismatch for network-attachment-definitions with same network name'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/node-controller/controller.go
 - id: multus-get-overlappingrangeipreservation-error
