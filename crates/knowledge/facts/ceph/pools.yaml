@@ -38,7 +38,10 @@ messages:
   if: ['Ceph no osdmap.num_osds']
   lasts: true
   means: the cluster has no OSD yet, so its pools have nowhere to store data
-  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. Wipe a used disk only once its content is confirmed to be unneeded. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk.
+  cure: Give the nodes empty disks, select them in spec.storage of the CephCluster, then restart the operator. The logs of the pods rook-ceph-osd-prepare name the reason for each skipped disk.
+  risky:
+    loses: wiping a disk erases all that it holds, so check its serial number and its content first
+    advice: To use a disk that is not empty, wipe it once nobody needs its content.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'pg 2.5 is stuck inactive for 5m, current state unknown, last acting []'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
@@ -100,7 +103,10 @@ messages:
   says: 'is full (reached quota''s max_bytes: {...})'
   lasts: true
   means: the pool has reached the number of bytes that its quota allows, and accepts no more writes
-  cure: Raise the quota (spec.quotas.maxSize of the CephBlockPool), or delete data that nobody needs. Writes then continue automatically.
+  cure: Raise the quota (spec.quotas.maxSize of the CephBlockPool). Writes then continue automatically.
+  risky:
+    loses: what is deleted cannot be brought back, so copy what may still be needed
+    advice: Or delete data in this pool that nobody needs.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a larger size such as 200Gi'}
@@ -110,7 +116,10 @@ messages:
   says: 'is full (reached quota''s max_objects: {...})'
   lasts: true
   means: the pool has reached the number of objects that its quota allows, and accepts no more writes
-  cure: Raise the quota (spec.quotas.maxObjects of the CephBlockPool), or delete data that nobody needs. Writes then continue automatically.
+  cure: Raise the quota (spec.quotas.maxObjects of the CephBlockPool). Writes then continue automatically.
+  risky:
+    loses: what is deleted cannot be brought back, so copy what may still be needed
+    advice: Or delete data in this pool that nobody needs.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to raise spec.quotas.maxObjects'}
@@ -132,14 +141,20 @@ messages:
   says: pool '{pool}' already contains some objects. Use an empty pool instead
   lasts: true
   means: the metadata pool {pool} is left over from a former filesystem of this name, and Ceph does not create a new one in it
-  cure: If the files of the former filesystem are needed, follow Ceph's guide to recreate it from its pools; do not delete them. Otherwise give the CephFilesystem another name, or delete the old pools once nobody needs them.
+  cure: If the files of the former filesystem are needed, follow Ceph's guide to recreate it from its pools; do not delete them. Otherwise give the CephFilesystem another name.
+  risky:
+    loses: deleting a pool deletes all that it holds, so copy what is needed first
+    advice: To reuse the name, delete the old pools once nobody needs them.
   seen: 'Error EINVAL: pool ''myfs-metadata'' already contains some objects. Use an empty pool instead.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-pool-deletion-disabled-you-must-first-set
   says: pool deletion is disabled; you must first set the mon_allow_pool_delete
   lasts: true
   means: the mons of this cluster are configured not to delete pools
-  cure: 'Make sure that nobody needs the pool: its data cannot be brought back. Then set mon_allow_pool_delete to true for the mons, let Rook delete the pool, and set it back.'
+  cure: Check whether the pool is really meant to be deleted, and that nothing uses it. While mon_allow_pool_delete is false, it keeps its data.
+  risky:
+    loses: the pool is deleted with all its data, and the setting unprotects all other pools too, so copy what is needed first
+    advice: To delete it, set mon_allow_pool_delete to true for the mons, let Rook delete the pool, and set it back.
   look: ['Setting mon_allow_pool_delete']
   seen: 'Error EPERM: pool deletion is disabled; you must first set the mon_allow_pool_delete config option to true before you can destroy a pool'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
@@ -201,6 +216,9 @@ messages:
   says: 'you must unset nodelete flag for the pool first'
   lasts: true
   means: 'the pool is protected by its flag nodelete'
-  cure: Someone protected this pool, so make sure that it can be deleted and that nothing uses it. Then set nodelete of the pool to false; the operator deletes it on its next attempt. If osd_pool_default_flag_nodelete is set, every new pool gets the flag.
+  cure: Find out who protected this pool, and whether anything uses it. If osd_pool_default_flag_nodelete is set, every new pool gets the flag.
+  risky:
+    loses: deleting a pool deletes all that it holds, so copy what is needed first
+    advice: If nobody needs it, set nodelete of the pool to false; the operator deletes it on its next attempt.
   seen: 'failed to delete pool "replicapool". . Error EPERM: pool deletion is disabled; you must unset nodelete flag for the pool first'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc

@@ -29,7 +29,10 @@ messages:
   says: 'image has snapshots - not removing'
   lasts: true
   means: 'the image still has snapshots, and Ceph deletes only images without any'
-  cure: List them with "rbd snap ls --all". Delete the VolumeSnapshots, clones and mirrors that they belong to, if nobody needs them; the image is then deleted.
+  cure: List the snapshots with "rbd snap ls --all", and find the VolumeSnapshots, clones and mirrors that they belong to. The image stays as long as they exist.
+  risky:
+    loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
+    advice: If nobody needs them, delete them; the image is then deleted too.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<image>', if: 'with the image that is named'}
   seen: 'librbd::api::Image: remove: image has snapshots - not removing'
@@ -38,10 +41,13 @@ messages:
   says: 'locked by external mechanism'
   lasts: true
   means: someone has locked the image by hand or with another program ("rbd lock add"), and the kernel does not touch such a lock
-  cure: Check with "rbd lock ls" who holds it. If that program or backup is no longer working on the image, remove the lock with "rbd lock rm"; the volume then resumes.
+  cure: Check with "rbd lock ls" who holds the lock, and let that program or backup finish and release it. The volume then resumes.
+  risky:
+    loses: two writers corrupt the image, so make sure that the holder has stopped
+    advice: If it left the lock behind, remove the lock with "rbd lock rm".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>', if: 'to see who holds it'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock-id>'' <locker>', if: 'if that program is no longer at work on the image'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock-id>'' <locker>', if: 'if that program is no longer at work on the image', hazard: unfence}
   seen: 'rbd: rbd0: locked by external mechanism, cookie backup-01'
   source: https://github.com/torvalds/linux/blob/v6.12/drivers/block/rbd.c
 - id: ceph-module-experienced-error-cannot-handle-commands
@@ -68,7 +74,7 @@ messages:
   cure: 'Look for such clients with "ceph features". If there are none, allow only newer ones with "ceph osd set-require-min-compat-client mimic"; clones then need no protected snapshot.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-require-min-compat-client mimic', if: 'if no client is older than mimic'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-require-min-compat-client mimic', if: 'if no client is older than mimic', hazard: stop-io}
   seen: 'librbd::image::CloneRequest: 0x5581 validate_parent: parent snapshot must be protected'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/CloneRequest.cc
 - id: ceph-pool-missing-required-overwrite-support
@@ -106,7 +112,10 @@ messages:
   if: ['CephCluster spec.csi.readAffinity.enabled = true']
   releases: 'ceph =20.2.0'
   means: with read affinity on, Ceph 20.2.0 can return old data, which damages file systems on RBD volumes
-  cure: Set spec.cephVersion.image to v20.2.4 or newer, and spec.csi.readAffinity.enabled to false until then. Restart the applications, since mounted volumes keep the old setting. Check the file system only after that.
+  cure: Set spec.cephVersion.image to v20.2.4 or newer, and spec.csi.readAffinity.enabled to false until then. Restart the applications, since mounted volumes keep the old setting. Do not repair the file system before that.
+  risky:
+    loses: a repair can discard damaged files, so take a snapshot of the volume first
+    advice: If the error stays, repair the file system while it is unmounted.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}

@@ -21,10 +21,13 @@ messages:
   says: 'existing S3 key in RGW system:'
   lasts: true
   means: another user already has the requested access key
-  cure: Choose another access key, or remove it from that user with "radosgw-admin key rm". In Rook the keys are in the Secret that spec.keys of the CephObjectStoreUser names.
+  cure: Choose another access key. In Rook the keys are in the Secret that spec.keys of the CephObjectStoreUser names.
+  risky:
+    interrupts: clients that use the key lose access, so give them another one first
+    advice: Or remove the key from the other user with "radosgw-admin key rm".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user info --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep user_id', if: 'to see whose key it is'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key rm --uid=<user> --key-type=s3 --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if that user no longer needs it'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin key rm --uid=<user> --key-type=s3 --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if that user no longer needs it', hazard: stop-io}
   seen: 'could not create user: unable to create access key, existing S3 key in RGW system:AKIAEXAMPLE'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_user.cc
 - id: ceph-failed-base64-decode-key-retrieved-vault
@@ -32,7 +35,10 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: 'the encryption key in Vault is not written in base64'
-  cure: 'Store the key as 32 random bytes in base64, as `openssl rand -base64 32` prints them.'
+  cure: The key must be 32 bytes in base64. If objects are encrypted with it already, put the same key back in that form, from an earlier version of the entry or a backup.
+  risky:
+    loses: objects that are encrypted with the old key cannot be read without it, so save the entry first
+    advice: Only if no object is encrypted with it, write a new key there, as `openssl rand -base64 32` prints it.
   seen: 'ERROR: Failed to base64 decode key retrieved from Vault'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-failed-retrieve-actual-key
@@ -81,7 +87,10 @@ messages:
   - 'failed to create key "{key}" for user "{user}"{...}KeyExists'
   lasts: true
   means: 'the access key that was given for the user of the object store belongs to another user already'
-  cure: Use another access key in the Secret that spec.keys of the CephObjectStoreUser names, or remove the key from the other user first.
+  cure: Use another access key in the Secret that spec.keys of the CephObjectStoreUser names.
+  risky:
+    interrupts: clients that use the key lose access, so give them another one first
+    advice: Or remove the key from the other user with "radosgw-admin key rm".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user info --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep user_id', if: 'to see whose key it is'}
   - {changes: 'kubectl -n {ns} edit secret <secret>', if: 'to give this user another one'}
@@ -96,7 +105,10 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: 'Vault has an entry of that name, but it has no field named key, where the gateway looks for the encryption key'
-  cure: 'Write the key into the field key, as 32 random bytes in base64 (`vault kv put PATH key=VALUE`, the value from `openssl rand -base64 32`), into an engine of version 2. If objects are encrypted with it already, put the same value there as before.'
+  cure: The key must be in the field key, as 32 bytes in base64, in an engine of version 2. If objects are encrypted with it already, put the same value there as before.
+  risky:
+    loses: objects that are encrypted with the old key cannot be read without it, so save the entry first
+    advice: Only if no object is encrypted with it, write a new key there, as `openssl rand -base64 32` prints it.
   run:
   - {destroys: 'vault kv patch <path> key="$(openssl rand -base64 32)"', if: 'only if no object is encrypted with this key yet'}
   seen: 'ERROR: Key not found in JSON response from Vault using KV Engine'

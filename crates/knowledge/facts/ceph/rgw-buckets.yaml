@@ -12,7 +12,10 @@ messages:
   says: 'already has too many log generations'
   lasts: true
   means: the bucket was resharded several times, and the other zones have not yet synced what was written before
-  cure: Let the other zones catch up first ("radosgw-admin bucket sync status"), and fix what holds them up. Use --yes-i-really-mean-it only if a zone is gone for good.
+  cure: Let the other zones catch up first ("radosgw-admin bucket sync status"), and fix what holds them up.
+  risky:
+    loses: a zone that is behind may never get the changes that it has missed
+    advice: Use --yes-i-really-mean-it only if that zone is gone for good.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket sync status --bucket=<bucket> --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'to see what holds them up'}
   seen: 'Bucket ''photos'' already has too many log generations (4) from previous reshards that peer zones haven''t finished syncing.'
@@ -21,7 +24,10 @@ messages:
   says: 'api error BucketNotEmpty'
   lasts: true
   means: the bucket still holds objects, old versions of objects, or interrupted uploads, so it cannot be deleted
-  cure: Check what is left, including versions ("aws s3api list-object-versions"), and delete it only if nobody needs it. "radosgw-admin bucket rm" with --purge-objects deletes a bucket with everything in it.
+  cure: Check what is left in the bucket, including versions ("aws s3api list-object-versions") and interrupted uploads, and whether anybody needs it.
+  risky:
+    loses: deleted buckets and objects cannot be brought back, so copy what is needed first
+    advice: If nobody does, "radosgw-admin bucket rm" with --purge-objects deletes the bucket with everything in it.
   run:
   - {reads: 'aws --endpoint-url <endpoint> s3api list-object-versions --bucket <bucket>', if: 'to see what is left'}
   - {reads: 'aws --endpoint-url <endpoint> s3api list-multipart-uploads --bucket <bucket>', if: 'and the uploads that were broken off'}
@@ -100,7 +106,10 @@ messages:
   in: ['rook-ceph-rgw', 'cephobjectstore', 'objectbucketclaim', 'rook-ceph-operator']
   lasts: true
   means: the data pool of the object store is full or has reached its quota, so the gateway accepts no more objects
-  cure: Check with "ceph df" whether the pool has a quota or the OSDs are full. Raise the quota, add OSDs, or delete objects that nobody needs; their space is reclaimed once garbage collection has run, usually within a few hours.
+  cure: Check with "ceph df" whether the pool has a quota or the OSDs are full. Raise the quota, or add OSDs.
+  risky:
+    loses: deleted buckets and objects cannot be brought back, so copy what is needed first
+    advice: Or delete objects that nobody needs; their space is reclaimed once garbage collection has run, usually within a few hours.
   look: ['CephObjectStore/{store} spec.dataPool.quotas']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the pool has a quota, to raise spec.dataPool.quotas'}
@@ -128,7 +137,10 @@ messages:
   says: 'must specify purge data to remove user with buckets'
   lasts: true
   means: 'the user still owns buckets, and is not deleted with them'
-  cure: Check with "radosgw-admin bucket list --uid" which they are. Give those that are needed to another user with "radosgw-admin bucket link", and delete the others. Use --purge-data only if nobody needs any of them.
+  cure: Check with "radosgw-admin bucket list --uid" which buckets the user owns, and give them to another user with "radosgw-admin bucket link". The user can then be deleted.
+  risky:
+    loses: deleted buckets and objects cannot be brought back, so copy what is needed first
+    advice: Or delete those that nobody needs. --purge-data deletes all of them with the user.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to see its buckets'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<new-owner> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for each that is needed'}
@@ -138,7 +150,10 @@ messages:
   says: 'objects exist in the bucket on another zone'
   lasts: true
   means: the bucket is empty here, and another zone still has objects in it which are not synced to this one
-  cure: 'List the bucket in the other zone. Delete what nobody needs there, or let the zones catch up ("radosgw-admin sync status"), and delete the bucket then.'
+  cure: List the bucket in the other zone, and let the zones catch up ("radosgw-admin sync status"). Then check whether anybody needs its objects.
+  risky:
+    loses: the objects are deleted in all zones, so copy what is needed first
+    advice: If nobody does, delete the objects, and then the bucket.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin sync status --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'to see whether the zones have caught up'}
   seen: 'ERROR: cannot delete bucket. objects exist in the bucket on another zone'
@@ -148,7 +163,10 @@ messages:
   in: [rook-ceph, cephobjectstore, objectbucketclaim]
   lasts: true
   means: the quota of the bucket or of its owner is used up, so the gateway accepts no more objects
-  cure: Raise maxSize or maxObjects under spec.additionalConfig of the OBC, or spec.quotas of the CephObjectStoreUser, or delete objects.
+  cure: Raise maxSize or maxObjects under spec.additionalConfig of the OBC, or spec.quotas of the CephObjectStoreUser.
+  risky:
+    loses: deleted buckets and objects cannot be brought back, so copy what is needed first
+    advice: Or delete objects that nobody needs.
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <name>', if: 'for the bucket of an OBC, to raise spec.additionalConfig'}
   - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'for a user, to raise spec.quotas'}
@@ -171,8 +189,8 @@ messages:
   means: 'object lock is off for this bucket, so its objects cannot get a retention date or a legal hold'
   cure: 'Switch versioning on for the bucket, and then object lock with "aws s3api put-object-lock-configuration". A Ceph version that refuses this accepts object lock only at bucket creation: create a new one with --object-lock-enabled-for-bucket and copy the objects.'
   run:
-  - {changes: 'aws --endpoint-url <endpoint> s3api put-bucket-versioning --bucket <bucket> --versioning-configuration Status=Enabled', if: 'with the keys of its owner'}
-  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-lock-configuration --bucket <bucket> --object-lock-configuration ObjectLockEnabled=Enabled', if: 'then (it cannot be undone)'}
+  - {changes: 'aws --endpoint-url <endpoint> s3api put-bucket-versioning --bucket <bucket> --versioning-configuration Status=Enabled', if: 'with the keys of its owner', hazard: irreversible}
+  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-lock-configuration --bucket <bucket> --object-lock-configuration ObjectLockEnabled=Enabled', if: 'then (it cannot be undone)', hazard: irreversible}
   seen: 'InvalidRequest: object retention can''t be set if bucket object lock not configured'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-slow-down
@@ -195,9 +213,12 @@ messages:
   in: ['rook-ceph-rgw']
   lasts: true
   means: the Swift interface of the object store is at "/", so its S3 interface is switched off
-  cure: Remove spec.protocols.swift.urlPrefix "/" from the CephObjectStore; Swift then answers under /swift and S3 works again. If both need the root, create a second object store.
+  cure: Check whether Swift clients use the root. If they do, create a second object store for S3. If not, remove spec.protocols.swift.urlPrefix "/" from the CephObjectStore, and S3 works again.
+  risky:
+    interrupts: without the prefix Swift answers under /swift, so its clients fail until they have that address
+    advice: To serve both from this store, remove the prefix and change the address in the Swift clients and in Keystone.
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"protocols":{"swift":{"urlPrefix":null}}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"protocols":{"swift":{"urlPrefix":null}}}}''', if: 'if no Swift client uses the root'}
   seen: 'Cannot have the S3 or S3 Website enabled together with Swift API placed in the root of hierarchy'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-crd.md
 - id: ceph-there-not-enough-monitor-buckets-stretch-mode
@@ -227,7 +248,7 @@ messages:
   in: [rook-ceph, cephobjectstore, objectbucketclaim]
   lasts: true
   means: the owner of the bucket already has as many buckets as it may have (1000 by default)
-  cure: 'Raise spec.quotas.maxBuckets of the CephObjectStoreUser, or delete buckets that nobody needs.'
+  cure: Raise spec.quotas.maxBuckets of the CephObjectStoreUser.
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'to raise spec.quotas.maxBuckets of the owner'}
   seen: 'error provisioning bucket: TooManyBuckets: status code: 400'

@@ -53,7 +53,10 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: this zone splits the metadata log into a different number of shards than the {master} of the master zone, so it does not sync users or buckets
-  cure: Set rgw_md_log_max_shards here to {master}, as in the master zone. Then restart the sync with "radosgw-admin metadata sync init", and restart the gateways of this zone.
+  cure: Set rgw_md_log_max_shards here to {master}, as in the master zone. Then check that this zone is not the master, and has no users or buckets that the master lacks.
+  risky:
+    loses: a full sync overwrites the users and bucket metadata of this zone with the master's, so never run it in the master zone
+    advice: Restart the sync with "radosgw-admin metadata sync init", and restart the gateways of this zone.
   look: ['Setting rgw_md_log_max_shards']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_md_log_max_shards":"{master}"}}}}'''}
@@ -142,10 +145,13 @@ messages:
   in: ['rook-ceph-rgw', 'rook-ceph-operator', 'cephobjectstore']
   lasts: true
   means: this Ceph image cannot read how another one has written the multisite setup of the gateways, as after a change from a Red Hat image to the upstream one
-  cure: Set spec.cephVersion.image of the CephCluster back to the previous image. Rewrite the setup from there with "radosgw-admin period update --commit", verify that "radosgw-admin period get" shows realm_name, and then change the image again.
+  cure: Find out which image wrote the setup, and compare its Ceph version with the one that runs. The setup must be rewritten with that image. Never go back to an older major version.
+  risky:
+    loses: the image is that of all daemons, and an older Ceph can damage mons and OSDs that a newer one has written to
+    advice: Only if both have the same major version, set spec.cephVersion.image of the CephCluster back to the previous image. Rewrite the setup from there with "radosgw-admin period update --commit", verify that "radosgw-admin period get" shows realm_name, and then change the image again.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'with the former image'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'with the former image, only if it has the same major version of Ceph'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'when the toolbox runs that image too'}
   seen: 'rgw main: ERROR: failed to decode obj from .rgw.root:periods.1b5ebe13-50af-432f-b9c9-b9577507bd19.4'
   source: https://docs.clyso.com/docs/kb/object/rgw-period-decode-troubleshooting/
@@ -189,10 +195,13 @@ messages:
   in: [rook-ceph-operator, cephobjectstore]
   lasts: true
   means: the object store no longer knows the key of the operator's own user, rgw-admin-ops-user, as after zones or zone groups were recreated
-  cure: 'Delete the user rgw-admin-ops-user in the realm, zone group and zone of the object store, then restart the operator: it recreates the user with a fresh key. Buckets and other users are not touched.'
+  cure: Check whether anything but this operator uses the keys of rgw-admin-ops-user, such as the operator of another zone or of a cluster that imported this store. The user needs a fresh key.
+  risky:
+    interrupts: others that use its old keys lose access until they get the new ones
+    advice: Delete the user in the realm, zone group and zone of the object store, then restart the operator, which recreates it. Buckets and other users are not touched.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user rm --uid=rgw-admin-ops-user --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for an object store without spec.zone'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user rm --uid=rgw-admin-ops-user --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'for one with it'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user rm --uid=rgw-admin-ops-user --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for an object store without spec.zone', hazard: irreversible}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user rm --uid=rgw-admin-ops-user --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'for one with it', hazard: irreversible}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: 'failed to create object store user: InvalidAccessKeyId tx00000a7e280f194cf96e8-00e2b33823-c5a6b0-objects 20d61b-objects-objects'
   source: https://github.com/rook/rook/issues/11068
@@ -241,7 +250,10 @@ messages:
   says: 'it must be sent to the period''s master zone'
   lasts: true
   means: 'this zone is not the master of its realm, and only the master may change the multisite configuration'
-  cure: Make the change on the cluster that has the master zone; the others receive it automatically. If that site is lost for good, promote this zone there first, as the Ceph guide on multisite failover describes.
+  cure: Make the change on the cluster that has the master zone; the others receive it automatically.
+  risky:
+    loses: changes to users and buckets that this zone has not received from the master are lost
+    advice: Only if that site is lost for good, promote this zone first, as the Ceph guide on multisite failover describes.
   seen: 'Cannot commit period on zone 1f7d0c3a, it must be sent to the period''s master zone 5e2c9b11.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_zone.cc
 - id: ceph-no-endpoints-trimming-impossible
@@ -287,9 +299,9 @@ messages:
   says: 'period does not have a master zone of a master zonegroup'
   lasts: true
   means: 'no zone of this realm is marked as master, so its configuration cannot be committed'
-  cure: 'Mark zone group and zone as master: "radosgw-admin zonegroup modify --master --default" and "radosgw-admin zone modify --master --default", each with its --rgw-realm, --rgw-zonegroup and --rgw-zone. Then restart the operator, which commits the period.'
+  cure: 'If another cluster has the master zone of this realm, pull the realm from there. Otherwise mark zone group and zone as master: "radosgw-admin zonegroup modify --master --default" and "radosgw-admin zone modify --master --default", each with its --rgw-realm, --rgw-zonegroup and --rgw-zone. Then restart the operator, which commits the period.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup modify --master --default --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the names of this object store'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup modify --master --default --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'only if no other cluster has the master zone of this realm, with the names of this object store'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --master --default --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'and'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen: 'cannot commit period: period does not have a master zone of a master zonegroup'
@@ -341,7 +353,10 @@ messages:
   says: 'This zone is {count} period(s) behind the current master zone'
   lasts: true
   means: 'this zone has not yet received the latest users and buckets from the master, and would lose them if it became the master now'
-  cure: 'If the old master is alive, wait until `radosgw-admin sync status` says that metadata is caught up, then promote. Only if that site is lost for good, repeat the command with --yes-i-really-mean-it.'
+  cure: If the old master is alive, wait until `radosgw-admin sync status` says that metadata is caught up, then promote.
+  risky:
+    loses: changes to users and buckets that this zone has not received from the master are lost
+    advice: Only if that site is lost for good, repeat the command with --yes-i-really-mean-it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin sync status --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'until metadata is caught up'}
   seen: 'ERROR: This zone is 2 period(s) behind the current master zone in metadata sync. If this zone is promoted to master, any metadata changes during that time are likely to be lost.'

@@ -14,7 +14,10 @@ messages:
   says: 'The account cannot be deleted until all {kind} are removed'
   lasts: true
   means: 'the account of the object store still has {kind}'
-  cure: 'Delete them first, if nobody needs them. In Rook the users are the CephObjectStoreUsers that name this account; buckets are emptied and removed with an S3 client.'
+  cure: Check whether the account is really meant to be deleted, and who uses its {kind}. In Rook its users are the CephObjectStoreUsers that name this account.
+  risky:
+    loses: deleted buckets and objects cannot be brought back, so copy what is needed first
+    advice: If nobody needs them, delete them first. Buckets are emptied and removed with an S3 client.
   seen: 'The account cannot be deleted until all buckets are removed.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_account.cc
 - id: ceph-account-id-must-start-rgw
@@ -88,7 +91,7 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: the zone is of the type {type}, which this version of the gateway does not have
-  cure: Set the type of the zone back with `radosgw-admin zone modify --tier-type=""` and commit the period, or go back to the previous Ceph version if the zone still needs the type.
+  cure: If the zone no longer needs the type, reset it with `radosgw-admin zone modify --tier-type=""` and commit the period. It then is an ordinary zone, which syncs all objects. Do not downgrade Ceph.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zone modify --tier-type="" --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'if the zone no longer needs the type'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'after that'}
@@ -145,7 +148,10 @@ messages:
   says: 'failed to reserve notification on queue{...}error: -28'
   lasts: true
   means: 'the queue of a persistent notification topic is full, so the gateway tells clients to slow down: the receiver accepts nothing, or (before Ceph 19.2.4 and 20.2.3) free space in the queue was miscounted'
-  cure: Check how many entries the topic has. If there are many, fix its receiver, and the queue empties on its own. If there are none, upgrade Ceph, or delete the CephBucketTopic and recreate it.
+  cure: Check how many entries the topic has. If there are many, fix its receiver, and the queue empties on its own. If there are none, upgrade Ceph.
+  risky:
+    loses: events that are queued, or that occur while the topic is gone, are never delivered
+    advice: With an empty queue you can instead delete the CephBucketTopic and recreate it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin topic list --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to find the topic'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin topic stats --topic=<topic> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for its number of entries'}
@@ -155,10 +161,13 @@ messages:
   says: 'forbidden by object lock'
   lasts: true
   means: the object is under a retention date or a legal hold, and may not be deleted or overwritten until then
-  cure: Wait until the date that "aws s3api get-object-retention" shows. In GOVERNANCE mode a user with s3:BypassGovernanceRetention can delete it earlier; in COMPLIANCE mode nobody can. Remove a legal hold with put-object-legal-hold.
+  cure: Wait until the date that "aws s3api get-object-retention" shows, or ask whoever set the legal hold. In COMPLIANCE mode nobody can delete the object earlier.
+  risky:
+    loses: the object was locked so that it is kept, so ask its owner and copy it first
+    advice: In GOVERNANCE mode a user with s3:BypassGovernanceRetention can delete it earlier. Remove a legal hold with put-object-legal-hold.
   run:
   - {reads: 'aws --endpoint-url <endpoint> s3api get-object-retention --bucket <bucket> --key <key>', if: 'for the date and the mode'}
-  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-legal-hold --bucket <bucket> --key <key> --legal-hold Status=OFF', if: 'if a legal hold can be lifted'}
+  - {changes: 'aws --endpoint-url <endpoint> s3api put-object-legal-hold --bucket <bucket> --key <key> --legal-hold Status=OFF', if: 'if a legal hold can be lifted', hazard: loosen-security}
   seen: 'AccessDenied: forbidden by object lock'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_op.cc
 - id: ceph-frontend-config-found-unexpected-spacing-around-port
@@ -180,9 +189,12 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so the gateway cannot write to its pools and does not start'
-  cure: Make room first, by adding OSDs or by deleting data that nobody needs. The gateway then starts automatically.
+  cure: Make room first, by adding OSDs. The gateway then starts automatically.
+  risky:
+    loses: what is deleted cannot be brought back, so copy what may still be needed
+    advice: To make room, you can also delete volumes, snapshots or buckets that nobody needs.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when new disks are in the nodes', hazard: new-osds}
   seen: 'debug 2026-03-01T15:29:25.669+0000 7f670b0a1700 -1 Initialization timeout, failed to initialize'
   source: 'https://github.com/rook/rook/issues/9817'
 - id: ceph-initialization-timeout-failed-gateway-cannot-read
@@ -253,7 +265,7 @@ messages:
   says: 'pool_create returned {...}Numerical result out of range'
   in: [rook-ceph-rgw]
   means: the gateway may not create its pool, since the OSDs would carry more PGs than mon_max_pg_per_osd allows
-  cure: Add OSDs, or delete pools that nobody uses, or lower pg_num of large pools. As a stopgap raise mon_max_pg_per_osd to 300.
+  cure: Add OSDs, or lower pg_num of large pools. As a stopgap raise mon_max_pg_per_osd to 300.
   look: ['Setting mon_max_pg_per_osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mon_max_pg_per_osd 300', if: 'as a stopgap, if it is lower'}
@@ -300,6 +312,6 @@ messages:
   means: the user of the object store was suspended, so their keys are rejected
   cure: 'Find out who suspended the user and why. Then enable the user again; the keys stay the same.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user enable --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the user may work again'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user enable --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the user may work again', hazard: loosen-security}
   seen: 'An error occurred (UserSuspended) when calling the ListObjectsV2 operation: Unknown'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc

@@ -58,7 +58,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the first block of BlueFS on the disk is damaged or overwritten, so the OSD can no longer find its database
-  cure: Look for what wrote to the disk (another program, a partition tool, a failing disk). If all PGs are active without this OSD, replace it with a new one. If PGs are incomplete, leave the disk untouched and ask for help.
+  cure: Look for what wrote to the disk (another program, a partition tool, a failing disk). Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _open_super bad crc on superblock, expected 0x1c2ba5f9 != actual 0x5a0f11c3'
@@ -88,7 +91,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'BlueFS finds no superblock where it looks for it: the separate metadata disk (block.db) of this OSD is not linked, or the first blocks of the disk were overwritten'
-  cure: 'Check in "ceph osd metadata" whether this OSD had a database disk (bluefs_dedicated_db 1). If so, bring that disk back to {node} and delete the pod: the data is intact. If not, something overwrote the start of the disk; replace the OSD once all PGs are active+clean without it, and leave the disk untouched until then.'
+  cure: 'Check in "ceph osd metadata" whether this OSD had a database disk (bluefs_dedicated_db 1). If so, bring that disk back to {node} and delete the pod: the data is intact. If not, something overwrote the start of the disk. While PGs are inactive, leave the disk untouched and get help.'
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If the OSD is damaged, replace it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when its database disk is back'}
@@ -98,7 +104,10 @@ messages:
   says: 'bluefs mount failed to replay log'
   in: [rook-ceph-osd]
   means: the database of the OSD is damaged on its disk, for example because two pods wrote to it at once
-  cure: Replace this OSD once all PGs are active+clean without it, and make sure that only one OSD pod uses the disk. While PGs are inactive, leave the disk untouched.
+  cure: Restarts do not help. Make sure that no second OSD pod uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs mount failed to replay log: (14) Bad address'
@@ -107,7 +116,10 @@ messages:
   says: 'bluefs _replay 0x0: stop: uuid'
   in: [rook-ceph-osd]
   means: 'the journal of the file system inside this OSD does not begin as it should: the kernel once returned wrong data for it, or it was overwritten'
-  cure: 'Delete the pod once; if it was a bad read, the OSD starts then. Set bluefs_buffered_io to false for OSDs that show this repeatedly. If it persists, the disk was overwritten: replace the OSD once all PGs are active+clean without it.'
+  cure: Delete the pod once; if it was a bad read, the OSD starts then. Set bluefs_buffered_io to false for OSDs that show this repeatedly. If it persists, the disk was overwritten. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If the OSD is damaged, replace it.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} bluefs_buffered_io false', if: 'if this OSD shows it again and again'}
@@ -134,7 +146,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the database of the OSD is damaged on its disk'
-  cure: 'Replace this OSD once all PGs are active+clean without it: a damaged database does not heal. While PGs are inactive, leave the disk untouched. Check the disk and the memory of the node before you use them again.'
+  cure: A damaged database does not heal. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help. Check the disk and the memory of the node before you use them again.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen:
@@ -148,7 +163,10 @@ messages:
   in: [rook-ceph-osd, rook-ceph-mon]
   lasts: true
   means: the database of this daemon lost its last writes, usually due to a power loss with a disk that acknowledges writes before they are durable
-  cure: 'If the rest of the cluster is healthy, replace only this daemon: scale a mon to 0 and the operator creates a new one after 10 minutes; remove an OSD when `ceph osd safe-to-destroy` agrees. If its PGs have no other replica, keep the disk as it is and get help with recovery.'
+  cure: For a mon, if the others have quorum, scale it to 0; the operator creates a new one after 10 minutes. For an OSD, let Ceph recover its data onto the others. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If the OSD is damaged, replace it.
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'for a mon, if the others have quorum'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'for an OSD, before it is replaced'}
@@ -192,7 +210,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the journal of BlueFS allocates the same area of the disk to two files, so the database of the OSD is damaged
-  cure: Restarts do not help. Make sure first that no second OSD uses the same disk. If all its PGs are active without it, replace the OSD with a new one. If PGs are down or incomplete, leave the disk as it is and ask the Ceph community before you touch it.
+  cure: Restarts do not help. Make sure that no second OSD pod uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _check_allocations OP_FILE_UPDATE_INC invalid extent 1: 0x6d2d70000~400000: duplicate reference, ino 27'
@@ -202,7 +223,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the resharding of this OSD's database was interrupted halfway, so it cannot be opened
-  cure: 'Leave this OSD stopped until all PGs are active+clean without it, then replace it. Do not start the resharding again and do not run a repair: that can overwrite data. If PGs have no other replica, keep the disk as it is and get help.'
+  cure: 'Leave this OSD stopped. Do not start the resharding again and do not run a repair: that can overwrite data. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.'
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'rocksdb: verify_sharding extra columns in rocksdb. rocksdb columns = [default,O-0] target columns = [default]'
@@ -213,7 +237,10 @@ messages:
   lasts: true
   scope: disk
   means: 'the first record of this OSD''s database cannot be read: the disk is failing, or something else has written to it'
-  cure: Look at the kernel log and the SMART data of the disk. If all PGs are active+clean without this OSD, replace it. If PGs have no other replica, keep the disk untouched and get help.
+  cure: Look at the kernel log and the SMART data of the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -245,7 +272,10 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   means: 'the last {bytes} bytes of the journal of this OSD are damaged and were dropped, as happens when a disk loses its cache in a power loss'
-  cure: 'If the OSD runs, start a deep scrub of it and repair what that finds. If it stops on missing maps or PGs afterwards, replace it once all PGs are active+clean without it. Use disks with power loss protection, or turn their write cache off.'
+  cure: If the OSD runs, start a deep scrub of it and repair what that finds. Use disks with power loss protection, or turn their write cache off.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If the OSD stops on missing maps or PGs, replace it.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd deep-scrub {osd}', if: 'if the OSD runs'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each PG that is then inconsistent, once no failing disk holds it'}
@@ -255,7 +285,10 @@ messages:
   says: 'Maybe this file was created with newer version of RocksDB'
   lasts: true
   means: a newer Ceph version has written to this database, and the image that now runs is too old to read it
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newer version; the data is intact. If no newer image ever ran here, the file is damaged: replace this daemon once all others are healthy without it.'
+  cure: Set spec.cephVersion.image of the CephCluster back to the newer version; the data is intact. If no newer image ever ran here, the file is damaged.
+  risky:
+    loses: replacing a daemon erases its data, so first wait until the other mons have quorum and all PGs are active+clean without it
+    advice: If the file is damaged, replace this daemon.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
@@ -277,7 +310,10 @@ messages:
   releases: 'ceph <20.0.0'
   lasts: true
   means: 'the database of this OSD lacks its first records, as happens when an older image opens an OSD that Ceph 20 wrote: Ceph 20 keeps its write-ahead log in a new format'
-  cure: 'If Ceph 20 ever ran here, set spec.cephVersion.image of the CephCluster back to it at once. Stop the operator first if it keeps putting the old image on other OSDs: each one that starts with it loses its last writes. Replace this OSD once all PGs are active+clean without it. A planned downgrade needs "ceph-bluestore-tool revert-wal-to-plain" of Ceph 20 on every stopped OSD first.'
+  cure: 'If Ceph 20 ever ran here, set spec.cephVersion.image of the CephCluster back to it at once. Stop the operator first if it keeps putting the old image on other OSDs: each one that starts with it loses its last writes. While PGs are inactive, leave the disk untouched and get help.'
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'if the operator goes on putting the old image on other OSDs'}
@@ -304,7 +340,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the file system inside this OSD has an entry that the running image does not know, usually because a newer Ceph version wrote it
-  cure: 'Set spec.cephVersion.image of the CephCluster back to the newest version that ever ran here, and let the pod start again. If it was always this one, the entry is damaged: replace the OSD once all PGs are active+clean without it.'
+  cure: Set spec.cephVersion.image of the CephCluster back to the newest version that ever ran here, and let the pod start again. If it was always this one, the entry is damaged. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If the OSD is damaged, replace it.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
@@ -315,7 +354,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the database of this OSD is damaged or gone from its disk'
-  cure: 'See whether the right disk is under the OSD (size and serial number in "ceph osd metadata"), and whether its metadata disk is there. If they are right, replace the OSD once all PGs are active+clean without it. While PGs are inactive, leave the disk untouched.'
+  cure: See whether the right disk is under the OSD (size and serial number in "ceph osd metadata"), and whether its metadata disk is there. While PGs are inactive, leave the disk untouched and get help.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If the disks are right, replace the OSD.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   seen: 'rocksdb: verify_sharding unable to list column families: Corruption: CURRENT file does not end with newline'
@@ -325,7 +367,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: something else has overwritten the second block of the disk, where BlueFS keeps its superblock
-  cure: 'Find out what writes to this disk: another operating system, a partition tool, a RAID controller, or a second cluster that uses it. Leave the disk untouched while PGs are inactive. Replace the OSD once all PGs are active+clean without it.'
+  cure: 'Find out what writes to this disk: another operating system, a partition tool, a RAID controller, or a second cluster that uses it. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.'
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then replace the OSD.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   seen: '  what():  void bluefs_super_t::decode(ceph::buffer::v15_2_0::list::const_iterator&) no longer understand old encoding version 2 < 78: Malformed input'

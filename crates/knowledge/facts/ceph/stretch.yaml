@@ -17,11 +17,14 @@ messages:
   says: 'in the cluster but stretch mode currently only works with 2'
   lasts: true
   means: the CRUSH map has more than two sites with OSDs, and a stretch cluster needs exactly two besides the arbiter
-  cure: Keep OSDs out of the arbiter zone with spec.storage.nodes or spec.placement.osd, and remove those that were created there once Ceph reports that they are safe to destroy. For three full sites use a normal cluster with failureDomain zone.
+  cure: Keep OSDs out of the arbiter zone with spec.storage.nodes or spec.placement.osd. For three full sites use a normal cluster with failureDomain zone.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Mark the OSDs in the arbiter zone out, and remove them once their data has moved.
   look: ['CephCluster spec.placement.osd']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'for each OSD in the arbiter zone'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'for each OSD in the arbiter zone', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.<id>', if: 'before it is removed'}
   seen: 'Error EINVAL: there are 3datacenter''s in the cluster but stretch mode currently only works with 2'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
@@ -73,7 +76,10 @@ messages:
   says: 'stretched pools must be replicated; ''{pool}'' is erasure-coded'
   lasts: true
   means: 'the cluster cannot go into stretch mode, since pool {pool} is erasure coded'
-  cure: Move the data of this pool to a replicated pool, then delete it. A stretch cluster holds four replicas of everything, two in each zone, and no erasure-coded pools.
+  cure: Copy the data of this pool to a replicated pool, and move its clients there. A stretch cluster holds four replicas of everything, two in each zone, and no erasure-coded pools.
+  risky:
+    loses: deleting a pool deletes all that it holds, so check the copy first
+    advice: Then delete the erasure-coded pool.
   seen: 'stretch mode failed to be enabled. . Error EINVAL: stretched pools must be replicated; ''ec-pool'' is erasure-coded'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-we-stretch-mode-but-size-does-not-match

@@ -3,7 +3,7 @@ messages:
   says: 'bucket "{bucket}" already exists and is owned by "{owner}" for different OBC'
   lasts: true
   means: two ObjectBucketClaims request the same bucket {bucket}, and it belongs to the first, whose user is {owner}
-  cure: 'Give the second OBC a bucketName of its own, or generateBucketName. To share one bucket, create a StorageClass with the parameter bucketName set to {bucket} and let the second OBC use that class without a bucketName. Do not delete the first OBC: its bucket could be deleted with it.'
+  cure: 'Give the second OBC a bucketName of its own, or generateBucketName. To share one bucket, create a StorageClass with the parameter bucketName set to {bucket}, and a new OBC of that class without a bucketName. Delete neither OBC while it names {bucket}: that can delete the bucket and its data, even if the other one created it.'
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <second claim>', if: 'to give the second OBC a bucket of its own'}
   seen: 'error provisioning bucket: bucket "backups" already exists and is owned by "obc-app-backups-1c0de000" for different OBC'
@@ -98,7 +98,10 @@ messages:
   says: 'failed to delete account "{account}", manual cleanup may be required'
   lasts: true
   means: 'the account {account} still has users or buckets, and Ceph deletes only empty accounts'
-  cure: 'Back up what is still needed, then delete the users and buckets of the account. Only if all of it may be deleted, set the annotation rook.io/force-deletion: "true" on the CephObjectStoreAccount: this deletes the account with all its buckets and objects.'
+  cure: Check whether the account is really meant to be deleted, and back up what is still needed from its buckets.
+  risky:
+    loses: deleted buckets and objects cannot be brought back, so copy what is needed first
+    advice: 'Then delete the users and buckets of the account. The annotation rook.io/force-deletion: "true" on the CephObjectStoreAccount deletes the account with all its buckets and objects.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user list --account-id={account} --rgw-realm={store}'}
   seen: 'failed to delete account "RGW12345678901234567", manual cleanup may be required if the account contains S3 resources: BucketNotEmpty'
@@ -132,7 +135,10 @@ messages:
   says: 'failed to get storage class for {kind} "{claim}"'
   lasts: true
   means: the StorageClass of the OBC is gone, and Rook needs it to create the bucket as well as to delete it
-  cure: Recreate the StorageClass with the same name, provisioner and parameters. The OBC {claim} then continues automatically; delete the StorageClass only after its OBCs.
+  cure: Check whether the OBC {claim} is being deleted. If not, recreate the StorageClass with the same name, provisioner and parameters; the OBC then continues automatically.
+  risky:
+    loses: an OBC that is being deleted can take its bucket and all objects with it, even if another OBC created that bucket, so copy what is needed first
+    advice: If it is being deleted, recreating the StorageClass lets that finish.
   seen: 'failed to get storage class for OB "obc-app-photos". storageclasses.storage.k8s.io "rook-ceph-delete-bucket" not found'
   source: https://github.com/rook/rook/issues/9204
 - id: rook-failed-list-buckets-cephobjectstore
@@ -179,7 +185,7 @@ messages:
   says: 'InvalidLocationConstraint'
   lasts: true
   means: the StorageClass of the bucket requests a region that the object store does not have
-  cure: Recreate the StorageClass without the parameter region, or with the name of the zone group of the store (us-east-1 also stands for the default). Then recreate the waiting ObjectBucketClaims.
+  cure: Recreate the StorageClass without the parameter region, or with the name of the zone group of the store (us-east-1 also stands for the default). The operator retries the waiting OBCs; do not delete them, as that can delete a bucket.
   look: ['StorageClass/{storageclass} parameters.region']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -287,7 +293,7 @@ messages:
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS":"maxObjects,maxSize,{key}"}}''', if: 'if users may set {key} and the setting has its default'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if it lists other fields already'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if it lists other fields already', hazard: loosen-security}
   seen: 'error provisioning bucket: failed to process additionalConfig: OBC config "bucketPolicy" is not allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/util.go
 - id: rook-pool-placement-immutable
@@ -316,7 +322,10 @@ messages:
   says: 's3 user uid="{user}" have following buckets'
   lasts: true
   means: 'the user {user} of the object store is being deleted, but still owns buckets'
-  cure: 'Decide what to do with the buckets first: link them to another user ("radosgw-admin bucket link"), or delete them if their data is no longer needed. The deletion then completes automatically.'
+  cure: Link the buckets to another user ("radosgw-admin bucket link"). The deletion of the user then completes automatically.
+  risky:
+    loses: deleted buckets and objects cannot be brought back, so copy what is needed first
+    advice: Or delete the buckets that nobody needs.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<other user> --rgw-realm={store}', if: 'for each bucket that shall stay'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --uid={user} --rgw-realm={store}'}

@@ -6,7 +6,7 @@ messages:
   means: spec.caps of a CephClient is written in a way that Ceph cannot parse; the text after "stopped at" shows where
   cure: 'Correct spec.caps: each entry is one string, with a comma between its caps, like osd: profile rbd pool=volumes, profile rbd-read-only pool=images. The operator then continues automatically.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps'}
+  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps', hazard: loosen-security}
   seen: 'failed to create or update client "glance": Error EINVAL: osd capability parse failed, stopped at ''rbd pool=images'' of ''profle rbd pool=images'''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/ceph-client-crd.md
 - id: rook-cephx-key-rotation-indicated-but-must-wait
@@ -22,7 +22,7 @@ messages:
   cure: Restart the pod of this client; a toolbox keeps the old key until then. If that does not help, compare the Secret it uses with "ceph auth get-key", run in a mon pod, and correct the Secret. For client.admin these are rook-ceph-mon and rook-ceph-admin-keyring.
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-tools', if: 'if the client is the toolbox'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod of the client>', if: 'for another client'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod of the client>', if: 'for another client, unless it is a CSI node plugin with ceph-fuse or rbd-nbd mounts'}
   seen: 'cephx server client.admin:  unexpected key: req.key=8d1f1c2b7e0a55aa expected_key=1f2e3d4c5b6a7988'
   source: https://github.com/rook/rook/issues/18240
 - id: rook-disabling-cephx-key-rotation-because-desired-ceph
@@ -173,7 +173,10 @@ messages:
 - id: rook-ignoring-reserved-name
   says: 'ignoring reserved name "{name}"'
   means: the CephClient is called {name}, a user that Ceph or Rook needs itself
-  cure: Create the CephClient under another name.
+  cure: 'Create the CephClient under another name. Do not delete the old one while the operator runs: Rook would delete the Ceph user client.{name}, which the cluster needs.'
+  risky:
+    interrupts: if the operator sees the deletion, all that uses client.{name} is locked out
+    advice: To remove the old one, scale the operator to 0 and wait until its pod is gone. Remove the finalizer of the CephClient, delete it, and scale the operator up again.
   seen: 'failed to validate client "admin" arguments: ignoring reserved name "admin"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-key-rotation-cron-job-spec-schedule-invalid
@@ -189,7 +192,7 @@ messages:
 - id: rook-keygeneration-cannot-decreased
   says: 'keyGeneration cannot be decreased'
   means: a smaller keyGeneration was sent for spec.security.cephx than the object already has
-  cure: Set keyGeneration in the manifest or chart values to the value of the running object, or higher to create new keys.
+  cure: 'Set keyGeneration in the manifest or chart values to the value of the running object. Do not set a higher one: that replaces keys that are in use.'
   look: ['CephCluster spec.security.cephx.*.keyGeneration']
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.security.cephx.daemon.keyGeneration: Invalid value: "integer": keyGeneration cannot be decreased'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
@@ -203,7 +206,10 @@ messages:
 - id: rook-keyring-does-not-match-existing
   says: 'The keyring does not match the existing keyring in'
   means: the node still has the mon data of a former cluster under dataDirHostPath, with the keys of that cluster
-  cure: 'First confirm that the former cluster is abandoned: its fsid in the Secret rook-ceph-mon is gone and no OSD disk of it is still needed. Then move the mon directories under dataDirHostPath aside on each node and let the mon pods restart. If the data is still wanted, restore the former Secret rook-ceph-mon instead.'
+  cure: 'Find out whether the former cluster is still needed: its OSD disks may hold data. If so, restore its Secret rook-ceph-mon, and leave dataDirHostPath as it is.'
+  risky:
+    loses: the mon directories hold the maps and keys without which the OSDs of that cluster cannot be used, so move them and do not delete them
+    advice: Only if the former cluster is abandoned, move the mon directories under dataDirHostPath aside on each node, and let the mon pods restart.
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {destroys: 'mv -n mon-{mon} mon-{mon}.former', on: '{node}', if: 'only if the former cluster is proved to be given up, below dataDirHostPath'}
@@ -215,16 +221,19 @@ messages:
   means: 'the CephClient has no capabilities, or one of them has no value'
   cure: 'Specify in spec.caps of the CephClient what the client may do, for example mon: "profile rbd" and osd: "profile rbd pool=replicapool", and remove entries without a value.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps'}
+  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps', hazard: loosen-security}
   seen: 'failed to reconcile CephClient "rook-ceph/app". failed to validate client "app" arguments: no caps specified'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go
 - id: rook-no-owner-founf-secret
   says: 'no owner founf on secret "{where}/{secret}"'
   lasts: true
   means: the Secret for the key of the CephClient already existed, created by someone else, and Rook does not overwrite it
-  cure: If nobody needs what the Secret {secret} holds, delete it, and Rook recreates it. Otherwise keep it, and create the CephClient with another name in spec.secretName.
+  cure: Keep the Secret {secret}, and give the CephClient another name in spec.secretName.
+  risky:
+    loses: the Secret may hold the only copy of a key, so save it to a file first
+    advice: If nobody needs what it holds, you can delete it instead, and Rook recreates it.
   run:
-  - {changes: 'kubectl -n {where} delete secret {secret}', if: 'if nobody needs what it holds'}
+  - {destroys: 'kubectl -n {where} delete secret {secret}', if: 'if nobody needs what it holds'}
   seen: 'failed to create or update client "app": no owner founf on secret "rook-ceph/app-ceph-key"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/secret.go
 - id: rook-operator-cluster-ceph-version-does-not-support
@@ -259,7 +268,7 @@ messages:
   says: 'secret "{secret}" is already owned by'
   lasts: true
   means: 'the Secret {secret} belongs to another object already, so Rook does not write the keys of this CephClient into it'
-  cure: Give each CephClient a secretName of its own, and none that another object uses. A Secret that someone created by hand may be deleted once nobody reads it; Rook then recreates it.
+  cure: Give each CephClient a secretName of its own, and none that another object uses.
   seen: 'failed to create or update client "glance": secret "rook-ceph/openstack-keys" is already owned by CephClient "cinder"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/secret.go
 - id: rook-secret-empty-cannot-rotate-key

@@ -9,7 +9,10 @@ messages:
 - id: rook-cephclusters-ceph-rook-1-resource-instances
   says: 'cephclusters.ceph.rook.io has 1 resource instances'
   means: the namespace was deleted while its CephCluster still existed, and only a running Rook operator can tear it down in order
-  cure: If the deletion was a mistake, stop here and follow "Restoring CRDs After Deletion" of the disaster recovery guide; the data is still on the disks. If it is wanted, make sure that the operator and its permissions still exist, install them again if not, and delete pools, filesystems and object stores before the CephCluster. Remove finalizers by hand only when no data is needed any more.
+  cure: The data is still on the disks. If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide.
+  risky:
+    loses: the pools, filesystems and object stores are deleted with their data, and spec.cleanupPolicy may wipe the disks, so back up what is needed first
+    advice: If the deletion is wanted, make sure that the operator and its permissions still exist, install them again if not, and delete pools, filesystems and object stores before the CephCluster. Remove finalizers by hand only as the last resort.
   seen: 'Some resources are remaining: cephblockpools.ceph.rook.io has 1 resource instances, cephclusters.ceph.rook.io has 1 resource instances'
   source: https://github.com/rook/rook/issues/12218
 - id: rook-datadirhostpath-immutable
@@ -56,7 +59,10 @@ messages:
   - 'found more than one ceph cluster in namespace "{namespace}"'
   lasts: true
   means: the namespace {namespace} holds several CephClusters, and Rook reconciles none of them until one is left
-  cure: 'Check that cleanupPolicy.confirmation is empty before you delete a CephCluster. Delete the second CephCluster, the one without daemons of its own. Keep the one that the Secret rook-ceph-mon names as its owner. A second cluster needs a namespace of its own.'
+  cure: 'Find out which CephCluster is the real one: the Secret rook-ceph-mon names it as its owner. Keep that one. A second cluster needs a namespace of its own.'
+  risky:
+    loses: deleting the wrong CephCluster removes the daemons and their keys, and a cleanup policy wipes disks, so back up the Secrets, and check that cleanupPolicy.confirmation is empty in both
+    advice: Then delete the other CephCluster, which owns no daemons.
   seen:
   - 'E | ceph-nodedaemon-controller: more than one CephCluster found in the namespace "rook-ceph", choosing the first one "rook-ceph"'
   - 'found more than one ceph cluster in namespace "rook-ceph". not reconciling. only one ceph cluster per namespace.'
@@ -82,7 +88,7 @@ messages:
   means: 'spec.storage of the CephCluster selects no disks at all'
   cure: Name the disks in spec.storage, by devices, deviceFilter or devicePathFilter. Set useAllDevices to true only if every empty disk of the nodes may be used. The operator then continues automatically.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disks'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disks', hazard: new-osds}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllDevices":true}}}''', if: 'instead, if every empty disk of the nodes may be used'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
@@ -94,13 +100,16 @@ messages:
   means: the operator runs the image master, which is under development and newer than the installed CRDs; the chart rook-ceph 1.17.0 specifies it by mistake
   cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
   run:
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0'}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0', hazard: downgrade}
   seen: 'no matches for kind "CephNVMeOFGateway" in version "ceph.rook.io/v1"'
   source: https://github.com/rook/rook/commit/90d5d297e
 - id: rook-only-one-cluster-cr-per-namespace-supported
   says: 'only one cluster cr per namespace is supported'
   means: the namespace holds two CephClusters, and Rook serves only the first
-  cure: 'Check that cleanupPolicy.confirmation is empty before you delete a CephCluster. Keep only the CephCluster that owns the running mons; deleting the other one does not touch its daemons. Create a second cluster in a namespace of its own.'
+  cure: 'Find out which CephCluster is the real one: the Secret rook-ceph-mon names it as its owner. Keep that one. A second cluster needs a namespace of its own.'
+  risky:
+    loses: deleting the wrong CephCluster removes the daemons and their keys, and a cleanup policy wipes disks, so back up the Secrets, and check that cleanupPolicy.confirmation is empty in both
+    advice: Then delete the other CephCluster, which owns no daemons.
   seen: 'skipping deletion of CephCluster "rook-ceph/test". CephCluster CR "rook-ceph" already exists in this namespace. only one cluster cr per namespace is supported.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-perform-validation-before-cluster-creation-context

@@ -24,12 +24,15 @@ messages:
   releases: 'rook <1.17.0'
   lasts: true
   means: the sidecar csi-omap-generator of this CSI image also looks for volume group replications, and the roles of Rook before 1.17 do not allow it
-  cure: Upgrade Rook to 1.17 or later with its roles. Until then remove ROOK_CSI_CEPH_IMAGE, if it names a newer image than the one for this version; or allow get, list and watch on these resources in the ClusterRole rbd-external-provisioner-runner.
+  cure: Upgrade Rook to 1.17 or later with its roles. Until then allow get, list and watch on these resources in the ClusterRole rbd-external-provisioner-runner.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: Or remove ROOK_CSI_CEPH_IMAGE, if it names a newer image than the one for this version. That restarts the node plugins.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if it names a newer image than that of this version'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'if it names a newer image than that of this version, and no volume is mounted with ceph-fuse or rbd-nbd'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
-  - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["replication.storage.openshift.io"],"resources":["volumegroupreplicationcontents","volumegroupreplicationclasses"],"verbs":["get","list","watch"]}}]''', if: 'instead'}
+  - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["replication.storage.openshift.io"],"resources":["volumegroupreplicationcontents","volumegroupreplicationclasses"],"verbs":["get","list","watch"]}}]''', if: 'instead', hazard: loosen-security}
   seen: 'volumegroupreplicationcontents.replication.storage.openshift.io is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot list resource "volumegroupreplicationcontents" in API group "replication.storage.openshift.io" at the cluster scope'
   source: https://github.com/rook/rook/commit/7a934393a
 - id: rook-cannot-save-csi-config-due-missing-env
@@ -126,7 +129,7 @@ messages:
   means: common.yaml and the chart of this Rook version have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes
   cure: 'Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Or apply common.yaml of Rook 1.10.13, 1.11.2 or later.'
   run:
-  - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]'''}
+  - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]''', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l app=csi-rbdplugin-provisioner'}
   seen: 'failed to watch *v1.Node: nodes is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot watch resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/rook/rook/commit/bd857cc5c
@@ -137,7 +140,7 @@ messages:
   means: common.yaml and the chart of this Rook version have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes
   cure: 'Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Or apply common.yaml of Rook 1.10.13, 1.11.2 or later.'
   run:
-  - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]'''}
+  - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]''', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l app=csi-rbdplugin-provisioner'}
   seen: 'failed to watch *v1.Node: nodes is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot watch resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/rook/rook/commit/bd857cc5c
@@ -148,7 +151,7 @@ messages:
   means: this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook version do not let the CSI-Addons sidecar delete its own CSIAddonsNode
   cure: 'Upgrade Rook to 1.16 or later with its roles. Until then add the verb delete for csiaddonsnodes to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg.'
   run:
-  - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["csiaddons.openshift.io"],"resources":["csiaddonsnodes"],"verbs":["delete"]}}]'''}
+  - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["csiaddons.openshift.io"],"resources":["csiaddonsnodes"],"verbs":["delete"]}}]''', hazard: loosen-security}
   seen: 'csiaddonsnodes.csiaddons.openshift.io "node-a-rook-ceph-daemonset-csi-rbdplugin" is forbidden: cannot set an ownerRef on a resource you can''t delete: , <nil>'
   source: https://github.com/rook/rook/commit/b34c0b916
 - id: rook-csiaddonsnodes-csiaddons-openshift-forbidden-cannot-set-before-1-16
@@ -158,7 +161,7 @@ messages:
   means: this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook version do not let the CSI-Addons sidecar tie its CSIAddonsNode to the Deployment or DaemonSet
   cure: 'Upgrade Rook to 1.16 or later with its roles. Until then add the verb update for deployments/finalizers and daemonsets/finalizers (group apps) to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg.'
   run:
-  - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["apps"],"resources":["deployments/finalizers","daemonsets/finalizers"],"verbs":["update"]}}]'''}
+  - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["apps"],"resources":["deployments/finalizers","daemonsets/finalizers"],"verbs":["update"]}}]''', hazard: loosen-security}
   seen: 'csiaddonsnodes.csiaddons.openshift.io "node-a-rook-ceph-daemonset-csi-rbdplugin" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on: , <nil>'
   source: https://github.com/rook/rook/commit/158891a37
 - id: rook-did-not-free-ports-requested-controller-csi-driver
@@ -167,10 +170,13 @@ messages:
   releases: 'rook <1.20.0'
   lasts: true
   means: 'this controller pod of the CSI driver is on the host network, and another CSI pod of the node already has its port for CSI-Addons'
-  cure: Give the pods different ports with CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT in the ConfigMap rook-ceph-operator-config, which Rook 1.16.5 and later support. Or set CSI_ENABLE_CSIADDONS to "false" if nothing needs it.
+  cure: Give the pods different ports with CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT in the ConfigMap rook-ceph-operator-config, which Rook 1.16.5 and later support.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: Or set CSI_ENABLE_CSIADDONS to "false" if nothing needs it. That restarts the node plugins.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_RBD_PROVISIONER_PORT":"9071","CSIADDONS_CEPHFS_PROVISIONER_PORT":"9072"}}''', if: 'from Rook 1.16.5 on, if these ports are free'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'instead, if nothing needs CSI-Addons'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'instead, if nothing needs CSI-Addons and no volume is mounted with ceph-fuse or rbd-nbd'}
   seen: '0/3 nodes are available: 3 node(s) didn''t have free ports for the requested pod ports.'
   source: https://github.com/rook/rook/issues/15432
 - id: rook-did-not-match-pod-anti-affinity-rules-in-rbd-csi-com-ctrlplugin
@@ -239,7 +245,10 @@ messages:
   says: 'failed to extract existing mapping data from the config map'
   lasts: true
   means: the entry csi-mapping-config-json of the ConfigMap rook-ceph-csi-mapping-config is not valid JSON, and Rook does not continue with CSI until it is
-  cure: Correct the JSON. If nobody knows the right content, write [] there and restart the operator, which adds the mirrored pools again.
+  cure: Save the ConfigMap to a file, and correct the JSON.
+  risky:
+    interrupts: volumes that were failed over cannot be mounted without their mapping, which Rook restores only for peers that it still reaches
+    advice: If nobody knows the right content, write [] there and restart the operator, which adds the mirrored pools again.
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap rook-ceph-csi-mapping-config -o yaml > rook-ceph-csi-mapping-config.yaml'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-mapping-config'}
@@ -251,10 +260,13 @@ messages:
   says: 'failed to list {kind}: Unauthorized'
   in: [rook-, csi-]
   means: 'the API server no longer accepts the token of this pod, because the keys or certificates of Kubernetes were renewed after it started'
-  cure: 'Restart the pods of Rook and of the CSI drivers, the operator first; they then get a new token.'
+  cure: Restart the operator, then the other pods of Rook and the CSI controllers that are refused, one at a time; they then get a new token.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: If node plugins are refused too, restart them node by node, and drain a node with such mounts first.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for the other pods that are refused, one after the other'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for the other pods that are refused, one after the other, but no CSI node plugin with ceph-fuse or rbd-nbd mounts', hazard: stop-io}
   seen: 'W0613 08:01:10.1 reflector.go:539] failed to list *v1.Node: Unauthorized'
   source: https://github.com/rook/rook/issues/2775
 - id: rook-failed-parse-csi
@@ -263,17 +275,20 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: CSI_{setting} in the settings of the operator is not the expected YAML, so the CSI pods start without it
-  cure: 'Write CSI_{setting} in the ConfigMap rook-ceph-operator-config as a block: a vertical bar after the key, then the list as it appears in a pod spec. In the chart values give a list, not a string with a bar.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, write CSI_{setting} in the ConfigMap rook-ceph-operator-config as a block: a vertical bar after the key, then the list as it appears in a pod spec. In the chart values give a list, not a string with a bar.'
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_{setting}']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   seen: 'W | ceph-csi: failed to parse "|\n - name: lib-modules" for "CSI_RBD_PLUGIN_VOLUME". json: cannot unmarshal string into Go value of type []v1.Volume'
   source: https://github.com/rook/rook/commit/e0ad2f978
 - id: rook-failed-parse-csi-cluster-config
   says: 'failed to parse csi cluster config'
   lasts: true
   means: the entry csi-cluster-config-json of the ConfigMap rook-ceph-csi-config is not valid JSON, usually after it was edited by hand
-  cure: Correct the JSON. If nobody knows the right content, write [] there and restart the operator, which adds its clusters again. Mounted volumes keep working meanwhile.
+  cure: Save the ConfigMap to a file, and correct the JSON. If nobody knows the right content, write [] there and restart the operator, which adds its clusters again, but no entry that was added by hand. Mounted volumes keep working meanwhile.
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap rook-ceph-csi-config -o yaml > rook-ceph-csi-config.yaml'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-config'}
@@ -296,9 +311,12 @@ messages:
   releases: 'rook <1.20'
   weak: true
   means: one of the settings CSI_*_RESOURCE of the operator is not valid YAML, so its containers run without requests and limits
-  cure: 'Correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your version has it.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your version has it.'
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   seen: 'W | ceph-csi: failed to parse "- name : csi-provisioner\n  resource:\n   requests:\n      memory: 128Mi\n    cpu: 100m\n". error converting YAML to JSON: yaml: line 5: did not find expected key'
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/util.go
 - id: rook-failed-parse-port-value
@@ -363,7 +381,10 @@ messages:
   says: 'flag provided but not defined: -enable-volume-group-snapshots'
   in: [csi-, rook-ceph.]
   means: the CRDs of VolumeGroupSnapshot are still the old v1alpha1, so Rook gives csi-snapshotter a flag that version 8.2 no longer supports
-  cure: Install the v1beta1 CRDs of external-snapshotter 8.2 in place of the old ones (groupsnapshot.storage.k8s.io); delete the old ones first if no group snapshot exists. Until then set ROOK_CSI_SNAPSHOTTER_IMAGE in ConfigMap rook-ceph-operator-config to registry.k8s.io/sig-storage/csi-snapshotter:v8.1.1.
+  cure: Set ROOK_CSI_SNAPSHOTTER_IMAGE in ConfigMap rook-ceph-operator-config to registry.k8s.io/sig-storage/csi-snapshotter:v8.1.1, until the CRDs of groupsnapshot.storage.k8s.io are the v1beta1 ones of external-snapshotter 8.2.
+  risky:
+    loses: deleting these CRDs deletes all group snapshots, so check that none exists
+    advice: To change the CRDs, delete the old ones of that group only, and install the new ones.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_SNAPSHOTTER_IMAGE":"registry.k8s.io/sig-storage/csi-snapshotter:v8.1.1"}}'''}
   seen: 'flag provided but not defined: -enable-volume-group-snapshots'
@@ -386,8 +407,8 @@ messages:
   means: the roles of the CSI drivers are older than this Rook version, whose CSI-Addons sidecar looks up its own pod when it starts
   cure: Apply common.yaml of the running Rook version. With the Helm chart rook-ceph set csi.csiAddons.enabled to true instead, which includes the roles.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set csi.csiAddons.enabled=true', if: 'with Helm'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set csi.csiAddons.enabled=true', if: 'with Helm', hazard: loosen-security}
   seen: 'Failed to create csiaddonsnode: failed to get csiaddonsNode object: failed to get pod: pods "csi-rbdplugin-provisioner-5d4f7b-x2x9k" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot get resource "pods" in API group "" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/commit/501e0ea0a
 - id: rook-multus-csi-pod-networking-applied-but-version
@@ -434,10 +455,13 @@ messages:
   if: ['CephCluster spec.security.cephx.csi.keyType = aes256k']
   lasts: true
   means: the CSI keys are of type aes256k, as spec.security.cephx.csi.keyType says, and the kernel of this node cannot use them
-  cure: 'Set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Go back to aes256k once all nodes have kernel 7.0 or later. Mounted volumes keep working.'
+  cure: Run the pod on a node with kernel 7.0 or later, or upgrade the kernel of this node. Older kernels need CSI keys of type aes.
+  risky:
+    interrupts: a rotation deletes the old keys beyond keepPriorKeyCountMax, and volumes that are mounted with them lose access, so raise that by one in the same change
+    advice: 'To go back to aes, allow it in allowedCiphers, and set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<number>}}}}}''', if: 'with a keyGeneration that is one higher'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"allowedCiphers":["aes","aes256k"],"csi":{"keyType":"aes","keyRotationPolicy":"KeyGeneration","keyGeneration":<number>,"keepPriorKeyCountMax":<count>}}}}}''', if: 'with a keyGeneration and a keepPriorKeyCountMax that are each one higher than now'}
   seen: 'rbd: sysfs write failed rbd: map failed: (12) Cannot allocate memory'
   source: https://github.com/ceph/ceph-csi/pull/6487
 - id: rook-read-affinity-disabled-ceph-version-v20-2
@@ -453,9 +477,12 @@ messages:
   says: 'resource requirement for "{setting}" will not be applied'
   weak: true
   means: one of the settings CSI_*_RESOURCE of the operator is not valid YAML, so its containers run without requests and limits
-  cure: 'Correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your version has it.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, correct its indentation in the ConfigMap rook-ceph-operator-config: a list of entries, each with name and resource, as operator.yaml of your version has it.'
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   seen: 'W | ceph-csi: resource requirement for "CSI_RBD_PROVISIONER_RESOURCE" will not be applied. error converting YAML to JSON: yaml: line 5: did not find expected key'
   source: https://github.com/rook/rook/blob/v1.7.11/pkg/operator/ceph/csi/util.go
 - id: rook-run-cmdreporter-rook-ceph-csi-detect-version
@@ -472,11 +499,14 @@ messages:
   says: 'Secret "rook-csi-{secret}" is invalid: type: Invalid value: "kubernetes.io/rook": field is immutable'
   lasts: true
   means: the Secret rook-csi-{secret} has a type other than kubernetes.io/rook, as it was created by hand or by another tool, and Kubernetes does not allow changing the type
-  cure: Save the Secret rook-csi-{secret} to a file and delete it, but no other Secret. Then restart the operator, which recreates it. For an external cluster recreate it yourself, with the same content and --type=kubernetes.io/rook.
+  cure: Save the Secret rook-csi-{secret} to a file. It must be recreated with the type kubernetes.io/rook; leave all other Secrets as they are.
+  risky:
+    interrupts: no volume that needs this Secret is created or mounted while it is missing, so keep the file
+    advice: Delete it and restart the operator, which recreates it. For an external cluster recreate it yourself, with the same content and --type=kubernetes.io/rook.
   look: ['CephCluster spec.external.enable']
   run:
   - {reads: 'kubectl -n {ns} get secret rook-csi-{secret} -o yaml > rook-csi-{secret}.yaml'}
-  - {changes: 'kubectl -n {ns} delete secret rook-csi-{secret}', if: 'unless the cluster is external'}
+  - {changes: 'kubectl -n {ns} delete secret rook-csi-{secret}', if: 'unless the cluster is external, when the Secret is saved', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   - {changes: 'kubectl replace --force -f rook-csi-{secret}.yaml', if: 'if it is external, with the type kubernetes.io/rook in the file'}
   seen: 'failed to create csi kubernetes secrets: failed to update secret for rook-csi-rbd-provisioner: Secret "rook-csi-rbd-provisioner" is invalid: type: Invalid value: "kubernetes.io/rook": field is immutable'
@@ -508,11 +538,14 @@ messages:
   if: ['ServiceAccount/{account}-nodeplugin-sa no metadata.name']
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
-  cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes; mounted volumes are not affected.'
+  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes.'
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
   - {changes: 'helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator', if: 'with Helm'}
-  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses'}
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm'}
+  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses', hazard: stop-io}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm', hazard: stop-io}
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-ctrlplugin-7c9d-" is forbidden: error looking up service account rook-ceph/rbd-ctrlplugin-sa: serviceaccount "rbd-ctrlplugin-sa" not found'
   source: https://github.com/rook/rook/issues/17644
 - id: rook-serviceaccount-ctrlplugin-sa-not-found-driver-resources-still
@@ -521,11 +554,14 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: the Driver resources still reference ServiceAccounts of an earlier version ({account}-ctrlplugin-sa), and the chart ceph-csi-drivers has created others
-  cure: Set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), ideally in the values of the chart ceph-csi-drivers. The pods then appear within minutes; mounted volumes are not affected.
+  cure: If no volume is mounted with ceph-fuse or rbd-nbd, set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), ideally in the values of the chart ceph-csi-drivers. The pods then appear within minutes.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.*.serviceAccountName']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"rbd-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"rbd-nodeplugin-sa"}}}'''}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"cephfs-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"cephfs-nodeplugin-sa"}}}''', if: 'if CephFS is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"rbd-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"rbd-nodeplugin-sa"}}}''', if: 'if no volume is mounted with rbd-nbd', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"cephfs-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"cephfs-nodeplugin-sa"}}}''', if: 'if CephFS is in use, and no volume is mounted with ceph-fuse', hazard: stop-io}
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-nodeplugin-" is forbidden: error looking up service account rook-ceph/ceph-csi-rbd-ctrlplugin-sa: serviceaccount "ceph-csi-rbd-ctrlplugin-sa" not found'
   source: https://github.com/adampetrovic/home-ops/issues/2845
 - id: rook-serviceaccount-nodeplugin-sa-not-found
@@ -533,11 +569,14 @@ messages:
   if: ['ServiceAccount/{account}-ctrlplugin-sa no metadata.name']
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
-  cure: 'Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes.'
+  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes.'
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
   - {changes: 'helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator', if: 'with Helm'}
-  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses'}
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm'}
+  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses', hazard: stop-io}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm', hazard: stop-io}
   seen: 'Error creating: pods "rook-ceph.cephfs.csi.ceph.com-nodeplugin-" is forbidden: error looking up service account rook-ceph/cephfs-nodeplugin-sa: serviceaccount "cephfs-nodeplugin-sa" not found'
   source: https://github.com/rook/rook/issues/18081
 - id: rook-serviceaccount-nodeplugin-sa-not-found-driver-resources-still
@@ -546,11 +585,14 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: the Driver resources still reference ServiceAccounts of an earlier version ({account}-nodeplugin-sa), and the chart ceph-csi-drivers has created others
-  cure: Set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), ideally in the values of the chart ceph-csi-drivers. The pods then appear within minutes; mounted volumes are not affected.
+  cure: If no volume is mounted with ceph-fuse or rbd-nbd, set serviceAccountName of controllerPlugin and nodePlugin of each Driver to the names that exist (rbd-ctrlplugin-sa, rbd-nodeplugin-sa and so on), ideally in the values of the chart ceph-csi-drivers. The pods then appear within minutes.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.*.serviceAccountName']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"rbd-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"rbd-nodeplugin-sa"}}}'''}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"cephfs-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"cephfs-nodeplugin-sa"}}}''', if: 'if CephFS is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"rbd-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"rbd-nodeplugin-sa"}}}''', if: 'if no volume is mounted with rbd-nbd', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"controllerPlugin":{"serviceAccountName":"cephfs-ctrlplugin-sa"},"nodePlugin":{"serviceAccountName":"cephfs-nodeplugin-sa"}}}''', if: 'if CephFS is in use, and no volume is mounted with ceph-fuse', hazard: stop-io}
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-nodeplugin-" is forbidden: error looking up service account rook-ceph/ceph-csi-rbd-nodeplugin-sa: serviceaccount "ceph-csi-rbd-nodeplugin-sa" not found'
   source: https://github.com/adampetrovic/home-ops/issues/2845
 - id: rook-timeout-out-deleting-network-fence-cr
@@ -561,7 +603,7 @@ messages:
   cure: Read the message in the status of the NetworkFence {fence}, and fix the csi-addons controller or the provisioner pod that it works through. Delete the NetworkFence only when it says Unfenced and Succeeded; otherwise the address stays blocked.
   look: ['Pods csi-addons-system app.kubernetes.io/name=csi-addons']
   run:
-  - {changes: 'kubectl delete networkfences.csiaddons.openshift.io {fence}', if: 'only when it says Unfenced and Succeeded'}
+  - {changes: 'kubectl delete networkfences.csiaddons.openshift.io {fence}', if: 'only when it says Unfenced and Succeeded', hazard: unfence}
   seen: 'failed to delete rbd network fence for node "worker-2".: timeout out deleting the rbd network fence CR worker-2-rbd-rook-ceph: context deadline exceeded'
   source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/watcher.go
 - id: rook-unable-validate-against-any-security-context
@@ -580,7 +622,7 @@ messages:
   means: this Rook version runs the holder pods of the CSI driver with the ServiceAccount default, which OpenShift does not let use the host
   cure: Upgrade Rook to 1.10.1 or later. Until then allow the ServiceAccount default of the namespace {operator_ns} to use the SCC rook-ceph-csi, and revoke that afterwards.
   run:
-  - {changes: 'oc -n {operator_ns} adm policy add-scc-to-user rook-ceph-csi -z default', if: 'until the upgrade'}
+  - {changes: 'oc -n {operator_ns} adm policy add-scc-to-user rook-ceph-csi -z default', if: 'until the upgrade', hazard: loosen-security}
   - {changes: 'oc -n {operator_ns} adm policy remove-scc-from-user rook-ceph-csi -z default', if: 'after the upgrade'}
   seen: 'Error creating: pods "csi-rbdplugin-holder-rook-ceph-" is forbidden: unable to validate against any security context constraint: [provider restricted]'
   source: https://github.com/rook/rook/commit/32943b64e
@@ -603,7 +645,7 @@ messages:
   cure: 'Upgrade Rook to 1.14.3 or later. Until then switch one CSI driver on with ROOK_CSI_ENABLE_RBD in the ConfigMap rook-ceph-operator-config.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''', if: 'until the upgrade'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''', if: 'until the upgrade, and only if no ceph-csi of your own runs under the same driver names'}
   seen: 'failed to save mons: failed to update csi cluster config: waiting for CSI config map to be created: configmaps "rook-ceph-csi-config" not found'
   source: https://github.com/rook/rook/pull/14125
 - id: rook-waiting-csi-config-map-created-drivers-switched-off
@@ -622,7 +664,10 @@ messages:
   - 'waiting for csi volume attachments in cluster "{name}" to be cleaned up'
   - 'waiting for volume attachments in cluster "{name}" to be cleaned up'
   means: the CephCluster is being deleted, but PersistentVolumes of this cluster still exist
-  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs that use its StorageClasses, then the PersistentVolumes.'
+  cure: Check whether anybody needs the volumes. If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide.
+  risky:
+    loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
+    advice: Only if nobody needs the data, delete the PVCs that use its StorageClasses, then the PersistentVolumes.
   seen:
   - 'failed to clean up CephCluster "rook-ceph/rook-ceph": failed to check if volumes exist for CephCluster in namespace "rook-ceph": waiting for csi volume attachments in cluster "rook-ceph" to be cleaned up'
   - 'failed to check if volumes exist. waiting for volume attachments in cluster "rook-ceph" to be cleaned up.'
@@ -634,11 +679,14 @@ messages:
   if: ['CephCluster spec.cleanupPolicy.confirmation']
   lasts: true
   means: 'volumes of the cluster still exist, and as soon as they are gone, Rook wipes the disks, as spec.cleanupPolicy tells it'
-  cure: 'If any data is still wanted, scale the operator to 0 at once and leave the volumes alone: the cluster keeps running without it. Then remove the confirmation from spec.cleanupPolicy, take a backup, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nothing is wanted, delete the pods and PVCs that use the volumes; the deletion then continues automatically.'
+  cure: 'If any data is still wanted, scale the operator to 0 at once and leave the volumes alone: the cluster keeps running without it. Then remove the confirmation from spec.cleanupPolicy, take a backup, and follow "Restoring CRDs After Deletion" of the disaster recovery guide.'
+  risky:
+    loses: once the last volume is gone, Rook wipes all disks, so back up what is needed first
+    advice: Only if nothing is wanted, delete the pods and PVCs that use the volumes; the deletion then continues automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=0'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}''', if: 'if any data is still wanted'}
-  - {changes: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1', if: 'only if nothing is wanted, as the deletion then goes on and wipes the disks'}
+  - {destroys: 'kubectl -n {operator_ns} scale deploy/rook-ceph-operator --replicas=1', if: 'only if nothing is wanted, as the deletion then goes on and wipes the disks'}
   seen: 'waiting for csi volume attachments in cluster "rook-ceph" to be cleaned up'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-waiting-snapshot-created-csi-driver

@@ -3,7 +3,10 @@ messages:
   says: 'but no node drain is detected'
   weak: true
   means: an OSD is down although its node is neither cordoned nor gone, so its pod or disk has a fault
-  cure: 'Bring that OSD back before any node is drained: after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again; make room on its node if the pod is Pending. Replace a dead disk once all PGs are active+clean without it.'
+  cure: 'Bring that OSD back before any node is drained: after OOMKilled raise the memory limit in spec.resources.osd of the CephCluster; attach a missing disk again; make room on its node if the pod is Pending.'
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If its disk is dead, replace the OSD.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'osd "rook-ceph-osd-3" is down on node "worker-1" but no node drain is detected'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
@@ -25,7 +28,10 @@ messages:
   releases: 'rook <1.17.7'
   lasts: true
   means: an OSD still belongs to the node {name}, which no longer exists, and this Rook version stops adjusting the disruption budgets of all OSDs as a result
-  cure: 'Upgrade Rook to 1.17.7 or later. Or remove the OSDs of {name} once Ceph reports that they are safe to destroy.'
+  cure: Upgrade Rook to 1.17.7 or later, or bring the node {name} back.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If the node is gone for good, remove its OSDs.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.7', if: 'on Rook 1.17, without Helm'}
   seen: 'clusterdisruption-controller: failed to get OSD status: failed to get node "worker-9": failed to get node "worker-9": Node "worker-9" not found'
@@ -35,7 +41,10 @@ messages:
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
   means: Ceph cannot place the missing replicas, as the OSDs meant for them are too full, and Rook allows no drain here until all PGs are clean
-  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
+  cure: Add OSDs in that failure domain. Ceph then continues automatically.
+  risky:
+    loses: what is deleted cannot be brought back, so copy what may still be needed
+    advice: To make room, you can also delete volumes, snapshots or buckets that nobody needs.
   seen: 'error when evicting pods/"rook-ceph-osd-1-7d9c5b6f4-x2x7k" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-error-when-evicting-pods-rook-ceph-mon
@@ -96,11 +105,11 @@ messages:
 - id: rook-mon-not-found-quorum-after-timeout-pod
   says: 'mon "{mon}" NOT found in quorum after timeout. Mon pod is not scheduled'
   means: the pod of mon {mon} is Pending, usually because its node is drained, cordoned or gone, and Rook waits once more before it replaces the mon
-  cure: Uncordon or repair the node of mon {mon}. If the node will not return, wait for the replacement or delete the Node object, which lets Rook replace the mon at once from 1.18 on.
+  cure: Uncordon or repair the node of mon {mon}. If the node will not return, wait for the replacement. Deleting the Node object of a machine that is off for good lets Rook replace the mon at once from 1.18 on.
   look: ['Pods {ns} mon={mon}']
   run:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}
-  - {disrupts: 'kubectl delete node <node of the mon>', if: 'only if the node will never return'}
+  - {disrupts: 'kubectl delete node <node of the mon>', if: 'only if the machine is off and will never return', hazard: irreversible}
   seen: 'mon "b" NOT found in quorum after timeout. Mon pod is not scheduled. Retrying with a timeout of 600.00 seconds before failover'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-osd-down-pgs-not-clean
@@ -177,7 +186,10 @@ messages:
   if: ['Ceph health.checks.PG_BACKFILL_FULL']
   lasts: true
   means: Ceph cannot place the missing replicas, as the OSDs meant for them are too full, and Rook allows no further drain until all PGs are clean
-  cure: Add OSDs in that failure domain, or delete volumes, snapshots or buckets that nobody needs. Ceph then continues automatically.
+  cure: Add OSDs in that failure domain. Ceph then continues automatically.
+  risky:
+    loses: what is deleted cannot be brought back, so copy what may still be needed
+    advice: To make room, you can also delete volumes, snapshots or buckets that nobody needs.
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+remapped+backfill_wait Count:5}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-pgs-not-clean-previous-drain-event

@@ -97,7 +97,10 @@ messages:
 - id: rook-error-eacces-access-denied
   says: 'Error EACCES: access denied'
   means: the Ceph user of the operator may not create or change this, as is the case for the restricted user of an external cluster
-  cure: Empty cephBlockPools, cephFileSystems and cephObjectStores in the chart values (as in values-external.yaml) if the Ceph cluster is external. Create pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs). In a local cluster restore the caps of client.admin.
+  cure: In a local cluster restore the caps of client.admin. For an external cluster create pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs).
+  risky:
+    loses: Helm deletes the objects that leave the values, and with an admin key Rook then deletes their pools
+    advice: Only for an external cluster with a restricted user, empty cephBlockPools, cephFileSystems and cephObjectStores in the chart values, as in values-external.yaml.
   seen: 'failed to create pool "ceph-blockpool".: failed to create replicated crush rule "ceph-blockpool": failed to create crush rule ceph-blockpool. Error EACCES: access denied: exit status 13'
   source: https://github.com/rook/rook/issues/13088
 - id: rook-exit-status-13
@@ -105,7 +108,10 @@ messages:
   in: [rook-ceph-operator, cephblockpool, cephfilesystem, cephobjectstore]
   weak: true
   means: Ceph refused a command, because the user of the operator may not run it, as is the case for the restricted user of an external cluster
-  cure: 'External cluster: create pools, filesystems and users on the Ceph side and delete the objects here that should create them; or import the admin key instead of client.healthchecker. Local cluster: the admin key changed; put the one that the monitors know into the Secret rook-ceph-mon.'
+  cure: 'External cluster: create pools, filesystems and users on the Ceph side, or import the admin key instead of client.healthchecker. Local cluster: the admin key changed; put the one that the monitors know into the Secret rook-ceph-mon.'
+  risky:
+    loses: if the operator has or gets an admin key, deleting such an object also deletes the pool, filesystem or user of that name in Ceph
+    advice: Only for an external cluster that keeps its restricted user, delete the objects here that never became ready.
   seen: 'failed to create pool "replicapool": failed to create replicated crush rule "replicapool": failed to create crush rule replicapool: exit status 13'
   source: https://github.com/rook/rook/issues/6431
 - id: rook-external-cluster-ceph-version-major-higher
@@ -120,13 +126,19 @@ messages:
   says: 'external rados namespace deletion is not supported'
   weak: true
   means: the rados namespace is in an external cluster, where Rook deletes nothing
-  cure: 'Nothing is lost. If nobody needs its images any more, remove it on the external cluster with rbd namespace remove.'
+  cure: 'Nothing is lost: the rados namespace and its images stay on the external cluster.'
+  risky:
+    loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
+    advice: If nobody needs its images any more, remove them and then the namespace there, with rbd namespace remove.
   seen: 'external rados namespace deletion is not supported, delete it manually'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/radosnamespace/controller.go
 - id: rook-external-subvolume-group-deletion-not-supported
   says: 'external subvolume group deletion is not supported, delete it manually'
   means: the group is on an external Ceph cluster, where Rook deletes nothing
-  cure: The Kubernetes object goes away automatically. Delete the group on the Ceph side only after its volumes are confirmed unused.
+  cure: The Kubernetes object goes away automatically. The group and its volumes stay on the Ceph side.
+  risky:
+    loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
+    advice: Delete the group there only if no cluster uses its volumes.
   seen: 'external subvolume group deletion is not supported, delete it manually'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-external-subvolume-group-deletion-not-supported-before-1-19
@@ -134,7 +146,10 @@ messages:
   releases: 'rook <1.19'
   weak: true
   means: the group is on an external Ceph cluster, where Rook deletes nothing
-  cure: The Kubernetes object goes away automatically. Delete the group on the Ceph side only after its volumes are confirmed unused.
+  cure: The Kubernetes object goes away automatically. The group and its volumes stay on the Ceph side.
+  risky:
+    loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
+    advice: Delete the group there only if no cluster uses its volumes.
   seen: 'external subvolume group "rook-ceph/csi" deletion is not supported, delete it manually'
   source: https://github.com/rook/rook/blob/v1.17.9/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-failed-create-client-crash-ceph-keyring
@@ -173,12 +188,15 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   weak: true
   means: the operator cannot reach the monitors of the external Ceph cluster, or they reject its user
-  cure: 'Make sure that the addresses in the ConfigMap rook-ceph-mon-endpoints are still those of the external monitors, and allow traffic on ports 3300 and 6789 from the pods to the monitors, also in the firewall of their hosts: if only the nodes reach them, give the pods a route, or let operator and CSI use the host network (ROOK_ENFORCE_HOST_NETWORK, CSI_ENABLE_HOST_NETWORK). If an address or the key changed, correct it there, or in ceph-secret of the Secret rook-ceph-mon: the import script overwrites neither.'
+  cure: 'Make sure that the addresses in the ConfigMap rook-ceph-mon-endpoints are still those of the external monitors, and allow traffic on ports 3300 and 6789 from the pods to the monitors, also in the firewall of their hosts. If only the nodes reach them, give the pods a route, or set hostNetwork in the operator''s Deployment (useOperatorHostNetwork in the chart). If an address or the key changed, correct it in that ConfigMap, or in ceph-secret of the Secret rook-ceph-mon: the import script overwrites neither.'
+  risky:
+    interrupts: moving the CSI plugins to the host network hangs all volumes that are mounted, so unmount them first
+    advice: If the CSI plugins are on the pod network and cannot reach the monitors either, move them to the host network (CSI_ENABLE_HOST_NETWORK up to Rook 1.19).
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address changed'}
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if the key changed'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true","CSI_ENABLE_HOST_NETWORK":"true"}}''', if: 'if only the nodes reach the mons, up to Rook 1.19'}
+  - {reads: 'kubectl rookdoctor diagnose'}
   seen: 'E | ceph-cluster-controller: failed to get ceph status. failed to get status. . timed out: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - id: rook-failed-get-external-mon-quorum-status
@@ -198,7 +216,7 @@ messages:
   means: a node is tainted as out of service, and the Ceph user of this external cluster may not query the MDS for its clients, so Rook cannot fence the lost node
   cure: Run create-external-cluster-resources.py of Rook 1.15.3 or later with --upgrade on the external cluster, which adds that cap. Rook 1.15.4 and later no longer fence nodes. In any case, confirm that the lost node is off before its volumes are used elsewhere.
   run:
-  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'with the script of Rook 1.15.3 or later'}
+  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'with the script of Rook 1.15.3 or later', hazard: loosen-security}
   seen: 'E | ceph-cluster-controller: failed to handle node failure. failed to fence cephFS volumes: failed to list watchers for cephfs subvolumeName csi-vol-0d8a. exit status 13'
   source: https://github.com/rook/rook/pull/14722
 - id: rook-failed-list-watchers-pool-imagename
@@ -208,7 +226,7 @@ messages:
   means: the user of the external cluster may not query which nodes use an RBD image, so volumes of a lost node are not released
   cure: Run create-external-cluster-resources.py of Rook 1.12.5 or later with --upgrade on the external cluster; it gives client.healthchecker the cap "profile rbd-read-only".
   run:
-  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'with the script of Rook 1.12.5 or later'}
+  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'with the script of Rook 1.12.5 or later', hazard: loosen-security}
   seen: 'failed to fence rbd volumes: failed to list watchers for pool/imageName replicapool/csi-vol-1: exit status 1'
   source: https://github.com/rook/rook/pull/12941
 - id: rook-failed-list-watchers-pool-imagename-rook-asks-external
@@ -217,11 +235,14 @@ messages:
   releases: 'rook >=1.12.0, rook <1.12.8'
   lasts: true
   means: this Rook version queries an external cluster as client.admin which nodes use a volume, and it has no key for that user
-  cure: Upgrade Rook to 1.12.8 or later, and run its create-external-cluster-resources.py with --upgrade on the external cluster, which gives client.healthchecker the cap "profile rbd-read-only". Until then fence the lost node by hand with "ceph osd blocklist add".
+  cure: Upgrade Rook to 1.12.8 or later, and run its create-external-cluster-resources.py with --upgrade on the external cluster, which gives client.healthchecker the cap "profile rbd-read-only". Until then confirm that the lost node is off before its volumes are used elsewhere.
+  risky:
+    interrupts: all Ceph clients at that address are cut off, so check that only the lost node uses it
+    advice: If you cannot confirm that, fence the node by hand with "ceph osd blocklist add".
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.8', if: 'on Rook 1.12, without Helm'}
-  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'then, with the script of that version'}
-  - {disrupts: 'ceph osd blocklist add <address of the node> <seconds>', on: 'external-ceph', if: 'until then, only for the lost node, with a time that outlasts the repair (else one hour)'}
+  - {changes: 'python3 create-external-cluster-resources.py --upgrade', on: 'external-ceph', if: 'then, with the script of that version', hazard: loosen-security}
+  - {disrupts: 'ceph osd blocklist add <address of the node> <seconds>', on: 'external-ceph', if: 'until then, only for the lost node, with a time that outlasts the repair (else one hour)', hazard: stop-io}
   seen: 'failed to fence rbd volumes: failed to list watchers for pool/imageName replicapool/csi-vol-1: exit status 1'
   source: https://github.com/rook/rook/commit/ef4dd76df
 - id: rook-filesystem-provided-not-found-fs-list
@@ -306,9 +327,12 @@ messages:
   releases: 'rook >=1.15.0, rook <1.17.0'
   lasts: true
   means: the CSI operator is switched on, and these Rook versions do not tell it where an external Ceph cluster is
-  cure: Set ROOK_USE_CSI_OPERATOR in the ConfigMap rook-ceph-operator-config to "false", or upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically.
+  cure: Upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: Until then you can set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Rook then replaces all CSI pods with its own.
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless Rook is upgraded to 1.17'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless Rook is upgraded to 1.17, and if no volume is mounted with ceph-fuse or rbd-nbd'}
   seen: 'rpc error: code = InvalidArgument desc = failed to fetch monitor list using clusterID (rook-ceph-external): missing configuration for cluster ID "rook-ceph-external"'
   source: https://github.com/rook/rook/commit/8ffb80f3d
 - id: rook-mon-quorum-status-failed
@@ -339,9 +363,12 @@ messages:
   - 'no status conditions available in the exported service "{service}"'
   lasts: true
   means: no controller handles exported services, so {service} has no address for other clusters
-  cure: 'Fix the multi-cluster service controller (Submariner with Globalnet): its pods must run, and the ServiceExport must have the condition Valid. Or switch off spec.network.multiClusterService if the mons need not be reached from other clusters.'
+  cure: 'Fix the multi-cluster service controller (Submariner with Globalnet): its pods must run, and the ServiceExport must have the condition Valid.'
+  risky:
+    interrupts: daemons that have exported addresses already depend on them, and other clusters lose access
+    advice: Only for a new cluster that no other cluster must reach, switch off spec.network.multiClusterService.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster must reach the mons'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'only if no mon has an exported address yet, and no other cluster must reach the mons'}
   seen:
   - 'failed to export service "rook-ceph-mon-a": no external IP found in the exported service "rook-ceph-mon-a.rook-ceph.svc.clusterset.local"'
   - 'failed to export service "rook-ceph-mon-a": no status conditions available in the exported service "rook-ceph-mon-a.rook-ceph.svc.clusterset.local"'
@@ -492,7 +519,7 @@ messages:
   - 'unsupported external ceph version "{version} {name}"'
   - 'unsupported ceph version "{version} {name}", need at least'
   means: the external Ceph cluster runs {version}, which is too old for this Rook version
-  cure: Upgrade Ceph on the provider side, or use an older Rook version that still supports it.
+  cure: Upgrade Ceph on the provider side. A new installation can use an older Rook version that still supports it.
   seen:
   - 'failed to validate ceph version between external and local: unsupported external ceph version "14.2.22-0 nautilus", need at least octopus'
   - 'failed to validate ceph version between external and local: unsupported ceph version "14.2.22-0 nautilus", need at least octopus, delete your cluster CR and create a new one with a correct ceph version'

@@ -5,7 +5,7 @@ failures:
   says: ['KeyError: ''osd_id''']
   name: stumbles
   means: 'the search for its disk aborts (KeyError: ''osd_id'') at an entry of ceph-volume raw list that is not an OSD'
-  cure: 'do not replace the OSD, as its disk is intact: the log lists its device under its osd_id. Set ROOK_BLOCK_PATH of the Deployment to that device, or go back to Ceph 19.2.3 until your Rook version skips such entries'
+  cure: 'do not replace the OSD, as its disk is intact: the log lists its device under its osd_id. Set ROOK_BLOCK_PATH of the Deployment to that device until your Rook version skips such entries'
   run:
   - {disrupts: 'kubectl -n {ns} patch deployment rook-ceph-osd-{osd} -p ''{"spec":{"template":{"spec":{"initContainers":[{"name":"activate","env":[{"name":"ROOK_BLOCK_PATH","value":"<device>"}]}]}}}}''', if: 'with the disk that has this OSD'}
   lacks: []
@@ -17,9 +17,9 @@ failures:
   says: ['failed to read label for {...}Input/output error']
   name: unreadable
   means: reading the label of its device fails with an I/O error
-  cure: 'look at the disk on the host (dmesg, lsblk, pvs). If it came back under another name, LVM still uses the old one: deactivate its volume group and activate it again (vgchange -an, vgchange -ay), or reboot the node. Only a disk that is dead has to be replaced'
+  cure: 'look at the disk on the host (dmesg, lsblk, pvs). If it came back under another name, LVM still uses the old one: deactivate its volume group and activate it again (vgchange -an, vgchange -ay), or drain and reboot the node. Only a disk that is dead has to be replaced'
   run:
-  - {disrupts: 'vgchange -an <volume group> && vgchange -ay <volume group>', on: '{node}', if: 'if the disk came back under another name'}
+  - {disrupts: 'vgchange -an <volume group> && vgchange -ay <volume group>', on: '{node}', if: 'if the disk came back under another name, and the volume group holds only this OSD'}
   - {reads: 'dmesg -T | grep -i error', on: '{node}'}
   - {reads: 'lsblk', on: '{node}'}
   - {reads: 'pvs', on: '{node}'}
@@ -64,7 +64,7 @@ failures:
   says: ['allowUnsupported must be set']
   name: version
   means: this Rook version does not support this Ceph
-  cure: set an image of a version that this Rook supports, or upgrade Rook first
+  cure: set an image of a version that this Rook supports and that is not older than the one that runs, or upgrade Rook first
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: allowUnsupported must be set to true to run with this version "19.2.1-0 squid"'
@@ -111,7 +111,7 @@ failures:
   means: it lacks a permission
   cure: 'apply the common resources (RBAC) of the operator''s own version'
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   lacks: [OperatorMay]
   seen: 'configmaps "rook-ceph-operator-config" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get resource "configmaps" in API group "" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -264,7 +264,7 @@ failures:
   says: ['failed the ceph version check']
   weak: true
   means: 'the image''s version could not be read or is not supported'
-  cure: set an image of a version that this Rook supports
+  cure: set an image of a version that this Rook supports and that is not older than the one that runs, or upgrade Rook first
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: failed to detect ceph image version: failed to extract ceph version: failed to parse version from: ""'
@@ -284,7 +284,7 @@ failures:
   means: 'the operator''s service account lacks a permission, often after an upgrade'
   cure: 'apply the common resources (RBAC) of the operator''s own version'
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. configmaps "rook-ceph-detect-version" is forbidden: User "system:serviceaccount:storage:rook-ceph-cmd-reporter" cannot get resource "configmaps" in API group "" in the namespace "storage"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/util/cmdreporter.go
 - id: rook-reconcile-no-such-host

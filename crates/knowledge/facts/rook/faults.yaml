@@ -60,14 +60,17 @@ faults:
   means: the operator crashes whenever an OSD stops or starts, as a PodDisruptionBudget that you created is called rook-ceph-osd and has minAvailable, where Rook expects maxUnavailable
   cure: Recreate your PodDisruptionBudget under another name, or with maxUnavailable in place of minAvailable. No version up to 1.20.6 fixes it.
   run:
-  - {changes: 'kubectl -n {ns} patch poddisruptionbudget rook-ceph-osd --type merge -p ''{"spec":{"minAvailable":null,"maxUnavailable":<number>}}''', if: 'with the number of OSDs that may be away at once'}
+  - {changes: 'kubectl -n {ns} patch poddisruptionbudget rook-ceph-osd --type merge -p ''{"spec":{"minAvailable":null,"maxUnavailable":<number>}}''', if: 'with the number of OSDs that may be away at once', hazard: lower-redundancy}
   source: https://github.com/rook/rook/issues/16251
 - id: osd-without-data-blocks-drain
   releases: 'rook >=1.13.0, rook <1.13.4'
   if: ['CephCluster spec.disruptionManagement.managePodBudgets', 'Ceph pgmap.pgs_by_state.0.state_name = active+clean', 'Ceph no pgmap.pgs_by_state.1', 'PodDisruptionBudget/rook-ceph-osd spec.maxUnavailable = 1', 'PodDisruptionBudget/rook-ceph-osd status.expectedPods', 'PodDisruptionBudget/rook-ceph-osd no status.disruptionsAllowed']
   explains: [NODE011]
   means: no other OSD can be evicted and a drain hangs, as an OSD is down whose loss harms no data, and this version does not treat that as a drain
-  cure: Upgrade Rook to 1.13.4 or later. Until then let the OSD that is down start again, for which its node must be uncordoned, or, if its disk is dead, remove it as Rook describes.
+  cure: Upgrade Rook to 1.13.4 or later. Until then let the OSD that is down start again, for which its node must be uncordoned.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If its disk is dead, remove the OSD as Rook describes.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
   source: https://github.com/rook/rook/issues/12375
@@ -76,7 +79,10 @@ faults:
   if: ['CephCluster spec.disruptionManagement.managePodBudgets', 'Ceph pgmap.pgs_by_state.0.state_name = active+clean', 'Ceph no pgmap.pgs_by_state.1', 'ConfigMap/rook-ceph-pdbstatemap data.draining-failure-domain']
   explains: [NODE011]
   means: 'as long as one OSD is down, only its own failure domain can be drained, although all placement groups are active+clean'
-  cure: Upgrade Rook to 1.16.6 or later, which lets one healthy OSD go in that state. Until then start the OSD again, or, if its disk is dead, remove it as Rook describes.
+  cure: Upgrade Rook to 1.16.6 or later, which lets one healthy OSD go in that state. Until then start the OSD again.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: If its disk is dead, remove the OSD as Rook describes.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.6', if: 'on Rook 1.16, without Helm'}
   source: https://github.com/rook/rook/commit/fa77b4db20f887e048001d2834fc6ceefbcc392b
@@ -181,7 +187,7 @@ faults:
   means: changes of the CephCluster, of pools and of object stores are rejected, as the webhook of Rook 1.12 is still registered and nothing has answered it since Rook 1.13
   cure: 'Delete the ValidatingWebhookConfiguration rook-ceph-webhook and the Service rook-ceph-admission-controller. No data and no daemon depends on them.'
   run:
-  - {changes: 'kubectl delete validatingwebhookconfiguration rook-ceph-webhook'}
+  - {changes: 'kubectl delete validatingwebhookconfiguration rook-ceph-webhook', hazard: loosen-security}
   - {changes: 'kubectl -n {operator_ns} delete service rook-ceph-admission-controller'}
   source: https://github.com/rook/rook/pull/11532
 - id: cleanup-leaves-host-folder
@@ -244,7 +250,10 @@ faults:
   is_broken: true
   explains: [CSI009]
   means: the CSI drivers know no monitors of the external cluster, as Rook before 1.17 creates no CephConnection and no ClientProfile for it when the CSI operator is on
-  cure: 'Upgrade Rook to 1.17, or set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config until then: Rook runs the drivers itself again.'
+  cure: Upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: Until then you can set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Rook then replaces all CSI pods with its own.
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless you upgrade, and if neither ceph-fuse nor rbd-nbd is in use (all CSI pods are replaced)'}
   source: https://github.com/rook/rook/pull/15529

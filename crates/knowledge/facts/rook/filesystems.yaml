@@ -3,7 +3,7 @@ messages:
   says: 'activeCount in body should be greater than or equal to 1'
   lasts: true
   means: 'spec.metadataServer.activeCount of the CephFilesystem is 0, and a filesystem needs at least one MDS'
-  cure: 'Set spec.metadataServer.activeCount to 1. To stop a filesystem for a while, scale the Deployments of its MDS to 0 instead.'
+  cure: Set spec.metadataServer.activeCount to 1.
   seen: 'CephFilesystem.ceph.rook.io "myfs" is invalid: spec.metadataServer.activeCount: Invalid value: 0: spec.metadataServer.activeCount in body should be greater than or equal to 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-activecount-body-should-less-than-equal-10
@@ -17,7 +17,7 @@ messages:
 - id: rook-cannot-create-subvolume-group
   says: 'cannot create subvolume group'
   means: the CephFilesystem that the CephFilesystemSubVolumeGroup names does not exist or is not ready
-  cure: Correct spec.filesystemName by recreating the group (the field is immutable), or fix the CephFilesystem; the group is then created automatically.
+  cure: Fix the CephFilesystem; the group is then created automatically. If spec.filesystemName is wrong and the group never became ready, recreate it, as the field is immutable.
   seen: 'failed to fetch ceph filesystem "myfs", cannot create subvolume group "group-a"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/subvolumegroup/controller.go
 - id: rook-cannot-unmarshal-number-into-go-struct-field
@@ -36,9 +36,12 @@ messages:
   releases: 'rook <1.14.5'
   lasts: true
   means: the job that cleans a CephFilesystemSubVolumeGroup gets no name in these Rook versions, if the group has none in its spec
-  cure: 'Upgrade Rook to 1.14.5 or later, or delete the subvolumes yourself after their PersistentVolumes are gone; the group then goes away.'
+  cure: 'Check whether anybody needs the subvolumes of the group: this job is meant to delete them all. If so, remove the annotation rook.io/force-deletion from the group and delete the Job before you upgrade Rook.'
+  risky:
+    loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
+    advice: If nobody needs them, upgrade Rook to 1.14.5 or later, or delete the subvolumes yourself after their PersistentVolumes are gone; the group then goes away.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.5', if: 'on Rook 1.14, without Helm'}
+  - {destroys: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.5', if: 'only if nobody needs the subvolumes of the group, on Rook 1.14, without Helm'}
   seen: 'failed to clean up cephFS subVolumeGroup: cephFS SubVolumeGroup name is not available in the pod environment variables'
   source: https://github.com/rook/rook/commit/33ce8f0c8
 - id: rook-continuing-remove-filesystem-cr-even-though-removal
@@ -51,7 +54,10 @@ messages:
   says: 'Creation of multiple filesystems is disabled'
   lasts: true
   means: there is a CephFilesystem already, and this Ceph cluster allows only one, as versions before 16 do by default
-  cure: Delete the other filesystem if it was created by mistake and is confirmed empty. To have both, run "ceph fs flag set enable_multiple true", ideally with Ceph 16 or later, where several filesystems are stable.
+  cure: To have both filesystems, run "ceph fs flag set enable_multiple true", ideally with Ceph 16 or later, where several filesystems are stable.
+  risky:
+    loses: deleting a CephFilesystem can delete its pools and all files, so copy what is needed first
+    advice: Or delete the other filesystem, if it was created by mistake and is confirmed empty.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs flag set enable_multiple true', if: 'to have both filesystems'}
   seen: 'Error EINVAL: Creation of multiple filesystems is disabled.  To enable this experimental feature, use ''ceph fs flag set enable_multiple true'''
@@ -59,7 +65,10 @@ messages:
 - id: rook-delete-ceph-filesystem-subvolume-group-remove
   says: 'failed to delete ceph filesystem subvolume group "{group}", remove the subvolumes first'
   means: the CephFilesystemSubVolumeGroup {group} is being deleted, but it still contains volumes
-  cure: 'If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. Only if nobody needs the data, delete the PVCs and snapshots that use this group, then the subvolumes that are left.'
+  cure: Check whether anybody needs the volumes of the group. If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide.
+  risky:
+    loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
+    advice: Only if nobody needs the data, delete the PVCs and snapshots that use this group, then the subvolumes that are left.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name {group}'}
   seen: 'failed to delete ceph filesystem subvolume group "group-a", remove the subvolumes first: exit status 39'
@@ -101,7 +110,7 @@ messages:
   means: the filesystem {fs} had several MDS before and now has one, and this Rook version leaves the old budget, which forbids stopping it
   cure: Delete the PodDisruptionBudget rook-ceph-mds-{fs}; the drain then continues, and the MDS starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
-  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}'}
+  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}', hazard: lower-redundancy}
   seen: 'error when evicting pods/"rook-ceph-mds-myfs-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/commit/3396198e9
 - id: rook-error-when-evicting-pods-rook-filesystem-several-before
@@ -111,7 +120,7 @@ messages:
   means: the filesystem {fs} had several MDS before and now has one, and this Rook version leaves the old budget, which forbids stopping it
   cure: Delete the PodDisruptionBudget rook-ceph-mds-{fs}; the drain then continues, and the MDS starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
-  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}'}
+  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}', hazard: lower-redundancy}
   seen: 'error when evicting pods/"rook-ceph-mds-myfs-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/commit/3396198e9
 - id: rook-failed-create-subvolume-group-filesystem
@@ -134,7 +143,10 @@ messages:
   says: 'failed to create subvolume group "{group}" in filesystem "{fs}"'
   if: ['Ceph health.checks.OSD_FULL']
   means: 'an OSD is full, so nothing can be written to the filesystem {fs}'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The group is then created automatically.'
+  cure: Make room first, by adding OSDs. The group is then created automatically.
+  risky:
+    loses: what is deleted cannot be brought back, so copy what may still be needed
+    advice: To make room, you can also delete volumes, snapshots or buckets that nobody needs.
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go
 - id: rook-failed-create-subvolume-group-filesystem-still-starting-one
@@ -336,9 +348,12 @@ messages:
   if: ['Ceph health.checks.MDS_TRIM']
   lasts: true
   means: Ceph does not allow changing the number of active MDS while an MDS reports a health warning, and the operator must change it in each update
-  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically. If the update itself is meant to fix them, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
+  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically.
+  risky:
+    interrupts: one MDS must then take the load of all while it is unhealthy, which can stall the filesystem, so give it enough memory and choose a quiet time
+    advice: If the update itself is meant to fix the warnings, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings', hazard: stop-io}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody
@@ -346,9 +361,12 @@ messages:
   if: ['Ceph health.checks.MDS_CACHE_OVERSIZED']
   lasts: true
   means: Ceph does not allow changing the number of active MDS while an MDS reports a health warning, and the operator must change it in each update
-  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically. If the update itself is meant to fix them, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
+  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically.
+  risky:
+    interrupts: one MDS must then take the load of all while it is unhealthy, which can stall the filesystem, so give it enough memory and choose a quiet time
+    advice: If the update itself is meant to fix the warnings, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings', hazard: stop-io}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody-change
@@ -356,9 +374,12 @@ messages:
   if: ['Ceph health.checks.MDS_CLIENT_RECALL']
   lasts: true
   means: Ceph does not allow changing the number of active MDS while an MDS reports a health warning, and the operator must change it in each update
-  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically. If the update itself is meant to fix them, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
+  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically.
+  risky:
+    interrupts: one MDS must then take the load of all while it is unhealthy, which can stall the filesystem, so give it enough memory and choose a quiet time
+    advice: If the update itself is meant to fix the warnings, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings', hazard: stop-io}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody-change-number
@@ -366,9 +387,12 @@ messages:
   if: ['Ceph health.checks.MDS_CLIENT_LATE_RELEASE']
   lasts: true
   means: Ceph does not allow changing the number of active MDS while an MDS reports a health warning, and the operator must change it in each update
-  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically. If the update itself is meant to fix them, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
+  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically.
+  risky:
+    interrupts: one MDS must then take the load of all while it is unhealthy, which can stall the filesystem, so give it enough memory and choose a quiet time
+    advice: If the update itself is meant to fix the warnings, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings', hazard: stop-io}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-ceph-lets-nobody-change-number-active
@@ -376,18 +400,24 @@ messages:
   if: ['Ceph health.checks.MDS_SLOW_METADATA_IO']
   lasts: true
   means: Ceph does not allow changing the number of active MDS while an MDS reports a health warning, and the operator must change it in each update
-  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically. If the update itself is meant to fix them, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
+  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically.
+  risky:
+    interrupts: one MDS must then take the load of all while it is unhealthy, which can stall the filesystem, so give it enough memory and choose a quiet time
+    advice: If the update itself is meant to fix the warnings, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings', hazard: stop-io}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-num-mds-ranks-max-exit-status-1
   says: 'num mds ranks (max_mds) to {count}: exit status 1'
   weak: true
   means: Ceph does not allow changing the number of active MDS while an MDS reports a health warning, and the operator must change it in each update
-  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically. If the update itself is meant to fix them, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
+  cure: Clear the MDS warnings that "ceph health detail" shows; the operator then continues automatically.
+  risky:
+    interrupts: one MDS must then take the load of all while it is unhealthy, which can stall the filesystem, so give it enough memory and choose a quiet time
+    advice: If the update itself is meant to fix the warnings, set max_mds to 1 by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings', hazard: stop-io}
   seen: 'failed to upgrade MDS cluster for filesystem "media": failed setting active mds count to 1: failed to set filesystem media num mds ranks (max_mds) to 1: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-number-active-mds-ranks-not-desired
@@ -401,7 +431,7 @@ messages:
   says: 'one or more filesystems is currently degraded'
   lasts: true
   means: a CephFS is degraded, and the operator updates its MDS only while all filesystems are healthy; if the MDS needs that same update (more memory), both wait for each other
-  cure: Check with "ceph fs status" which rank is missing and why its pod fails. If it is killed for lack of memory, raise the memory limit in the Deployment rook-ceph-mds-* itself, as well as spec.metadataServer.resources of the CephFilesystem. Or set spec.skipUpgradeChecks of the CephCluster to true until the MDS is up.
+  cure: Check with "ceph fs status" which rank is missing and why its pod fails. If it is killed for lack of memory, raise the memory limit in the Deployment rook-ceph-mds-* itself, as well as spec.metadataServer.resources of the CephFilesystem.
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<size>"}}}}}''', if: 'if the MDS is killed for lack of memory'}
@@ -427,7 +457,10 @@ messages:
   says: 'preservePoolsOnDelete (currently set ''true'') has been deprecated'
   weak: true
   means: 'the CephFilesystem has preservePoolsOnDelete, which Rook treats as preserveFilesystemOnDelete: the filesystem and its pools stay in Ceph when the object is deleted'
-  cure: If they should stay, use preserveFilesystemOnDelete instead. If they should go, remove both fields from the CephFilesystem before you delete it, and only when no volume needs its data any more.
+  cure: Set preserveFilesystemOnDelete to true in its place, so that the filesystem and its pools stay protected.
+  risky:
+    loses: deleting a CephFilesystem can delete its pools and all files, so copy what is needed first
+    advice: Only if no volume needs its data any more, remove both fields before you delete the CephFilesystem.
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"preserveFilesystemOnDelete":true,"preservePoolsOnDelete":null}}''', if: 'if filesystem and pools shall stay'}
   seen: 'preservePoolsOnDelete (currently set ''true'') has been deprecated in favor of preserveFilesystemOnDelete (currently set ''false'') due to data loss concerns so Rook will assume preserveFilesystemOnDelete ''true'''
@@ -436,7 +469,10 @@ messages:
   says: 'refusing to upgrade. Either fix the'
   if: ['Ceph health.checks.MDS_ALL_DOWN']
   means: 'a filesystem has no running MDS, which Ceph counts as HEALTH_ERR, and Rook starts no upgrade in that state'
-  cure: Get the MDS pods to run first. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. If the filesystem was abandoned on purpose, remove its CephFilesystem properly. The upgrade starts afterwards.
+  cure: Get the MDS pods to run first. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. The upgrade starts afterwards.
+  risky:
+    loses: deleting a CephFilesystem can delete its pools and all files, so copy what is needed first
+    advice: If the filesystem was abandoned on purpose, delete its CephFilesystem instead.
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -444,7 +480,7 @@ messages:
   says: 'failed to resize subvolume group "{group}" in filesystem "{fs}"{...}exit status 22'
   lasts: true
   means: the new quota of the group {group} is smaller than the data in it
-  cure: Set spec.quota of the CephFilesystemSubVolumeGroup above the bytes_used that the command shows, or delete volumes that nobody needs first. The data is not affected.
+  cure: Set spec.quota of the CephFilesystemSubVolumeGroup above the bytes_used that the command shows. The data is not affected.
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'with a size above bytes_used'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup info {fs} {group}'}
@@ -499,7 +535,10 @@ messages:
   if: ['Ceph health.checks.OSD_FULL']
   lasts: true
   means: 'an OSD is full, so no MDS can write its journal and become active'
-  cure: 'Make room first: add OSDs, or delete volumes, snapshots or buckets that nobody needs. The operator then continues automatically.'
+  cure: Make room first, by adding OSDs. The operator then continues automatically.
+  risky:
+    loses: what is deleted cannot be brought back, so copy what may still be needed
+    advice: To make room, you can also delete volumes, snapshots or buckets that nobody needs.
   seen: 'failed to create filesystem "myfs": timeout waiting for number active mds daemons for filesystem "myfs" to become 1: timed out waiting for the condition'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-timeout-waiting-number-active-mds-rank-filesystem-marked
@@ -517,7 +556,7 @@ messages:
   says: 'Use of an EC pool for the default data pool is discouraged'
   lasts: true
   means: 'the first data pool of the CephFilesystem is erasure coded, and Ceph wants a replicated one there for its small entries'
-  cure: Put a replicated pool first in spec.dataPools and the erasure coded one second, as deploy/examples/filesystem-ec.yaml does, and name the second in the StorageClass (pool). A pool that was already created for this may be deleted if it is empty.
+  cure: For a filesystem that Ceph does not have yet, put a replicated pool first in spec.dataPools and the erasure coded one second, as deploy/examples/filesystem-ec.yaml does, and name the second in the StorageClass (pool).
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type json -p ''[{"op":"add","path":"/spec/dataPools/0","value":{"name":"default","replicated":{"size":3}}}]''', if: 'with OSDs on three hosts or more'}
   seen: 'Error EINVAL: pool ''myfs-data0'' (id ''11'') is an erasure-coded pool. Use of an EC pool for the default data pool is discouraged; see the online CephFS documentation for more information. Use --force to override.'

@@ -11,7 +11,10 @@ messages:
 - id: rook-delete-osd-encryption-keys-cephcluster-kms-deletion
   says: 'failed to delete osd encryption keys for CephCluster "{name}" from kms; deletion will continue'
   means: 'the key store did not answer when the CephCluster {name} was deleted, so the keys of its encrypted OSDs are still there'
-  cure: 'Nothing waits for this. Once nobody needs the data of {name} any more, remove the keys of its OSDs from the key store by hand.'
+  cure: Nothing waits for this, and the keys can stay in the key store.
+  risky:
+    loses: without its key an encrypted OSD can never be opened again, so check that no other cluster has its keys under the same path
+    advice: Once nobody needs the data of {name} any more, remove the keys of its OSDs by hand.
   seen: 'failed to delete osd encryption keys for CephCluster "rook-ceph" from kms; deletion will continue. failed to delete key encryption key for OSD'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-failed-fetch-kms-token-secret
@@ -181,7 +184,7 @@ messages:
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_AUTH_KUBERNETES_ROLE']
   run:
   - {reads: 'vault read auth/kubernetes/role/<role>', if: 'logged in to Vault, to see the namespaces of the role'}
-  - {changes: 'vault write auth/kubernetes/role/<role> bound_service_account_namespaces=<namespaces>', if: 'with all of these and that of the pod'}
+  - {changes: 'vault write auth/kubernetes/role/<role> bound_service_account_namespaces=<namespaces>', if: 'with all of these and that of the pod', hazard: loosen-security}
   seen: 'failed to get vault authentication token for kubernetes authentication (missing Service Account?): Error making API request. Code: 403. Errors: * namespace not authorized'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/key-management-system.md
 - id: rook-no-handler-route
@@ -304,9 +307,12 @@ messages:
   says: 'VAULT_BACKEND is not set, assuming the only supported version 2'
   weak: true
   means: the object store encrypts with Vault and assumes that the secrets engine is version 2, since VAULT_BACKEND is not set
-  cure: 'Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails of the CephObjectStore. If the engine is version 1, upgrade it first with "vault kv enable-versioning": gateways cannot read keys from version 1.'
+  cure: 'Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails of the CephObjectStore. Gateways cannot read keys from an engine of version 1: in that case give the store a version 2 engine of its own.'
+  risky:
+    interrupts: the upgrade changes the paths of all keys in the engine for good, so encrypted OSDs and other clients of it fail until their policies and settings are changed
+    advice: If nothing else uses the engine, you can upgrade it with "vault kv enable-versioning".
   run:
-  - {changes: 'vault kv enable-versioning <path>', if: 'first, if the engine is of version 1, logged in to Vault'}
+  - {changes: 'vault kv enable-versioning <path>', if: 'first, if the engine is of version 1 and nothing else uses it, logged in to Vault', hazard: irreversible}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"v2"}}}}}''', if: 'when the engine is of version 2'}
   seen: 'VAULT_BACKEND is not set, assuming the only supported version 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go

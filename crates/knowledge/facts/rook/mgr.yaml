@@ -7,7 +7,7 @@ messages:
   means: the NetworkPolicy rook-ceph-mgr limits what the mgr may reach, and that leaves out the Kubernetes API server
   cure: Remove egress from the NetworkPolicy rook-ceph-mgr, as the example of Rook 1.20.2 and later does.
   run:
-  - {changes: 'kubectl -n {ns} edit networkpolicy rook-ceph-mgr', if: 'to take out both egress and the entry Egress of policyTypes'}
+  - {changes: 'kubectl -n {ns} edit networkpolicy rook-ceph-mgr', if: 'to take out both egress and the entry Egress of policyTypes', hazard: loosen-security}
   seen: 'Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-mon-endpoints": dial tcp 10.96.0.1:443: i/o timeout'
   source: https://github.com/rook/rook/pull/17827
 - id: rook-cannot-configure-mgr-module-configured-other-cluster
@@ -55,7 +55,7 @@ messages:
   means: 'the command "ceph orch" changes the CephCluster through the mgr, and the Role of the mgr does not allow it in the manifests of Rook before 1.10.11'
   cure: 'Add the verb patch for ceph.rook.io to the Role rook-ceph-mgr in the namespace {ns}, or apply common.yaml of Rook 1.10.11 or later. Changing the CephCluster itself with kubectl works at any time.'
   run:
-  - {changes: 'kubectl -n {ns} patch role rook-ceph-mgr --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["ceph.rook.io"],"resources":["cephclusters"],"verbs":["patch"]}}]'''}
+  - {changes: 'kubectl -n {ns} patch role rook-ceph-mgr --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["ceph.rook.io"],"resources":["cephclusters"],"verbs":["patch"]}}]''', hazard: loosen-security}
   seen: 'cephclusters.ceph.rook.io "rook-ceph" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-mgr" cannot patch resource "cephclusters" in API group "ceph.rook.io"'
   source: https://github.com/rook/rook/commit/84296a997
 - id: rook-ceph-mgr-cannot-resource
@@ -66,8 +66,8 @@ messages:
   means: the manifest common-second-cluster.yaml of these Rook versions omits the Role rook-ceph-mgr, so the mgr of a second cluster has no permissions
   cure: Apply common-second-cluster.yaml of Rook 1.19.4 or later with the namespaces of this cluster filled in. In the first cluster apply common.yaml of the running Rook version.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/v1.19.4/deploy/examples/common-second-cluster.yaml | sed -e ''s/[a-z-]* # namespace:operator/{operator_ns}/'' -e ''s/[a-z-]* # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for a second cluster'}
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/v1.19.4/deploy/examples/common-second-cluster.yaml | sed -e ''s/[a-z-]* # namespace:operator/{operator_ns}/'' -e ''s/[a-z-]* # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for a second cluster', hazard: loosen-security}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'pods "rook-ceph-mgr-a-1" is forbidden: User "system:serviceaccount:rook-ceph-secondary:rook-ceph-mgr" cannot get resource "pods" in API group "" in the namespace "rook-ceph-secondary"'
   source: https://github.com/rook/rook/issues/17323
 - id: rook-ceph-standby-manager-does-not-process-requests
@@ -217,7 +217,7 @@ messages:
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when the module is off, and if all new reports are of it'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when the module is off, and if all new reports are of it', hazard: irreversible}
   seen: 'RECENT_MGR_MODULE_CRASH: 6071 mgr modules have recently crashed'
   source: https://github.com/joryirving/home-ops/pull/9311
 - id: rook-module-cannot-configured-because-requires-least-ceph
@@ -342,7 +342,7 @@ messages:
   means: the password of {user} was wrong too often, and Ceph locked this dashboard account
   cure: Unlock the account with the command below. The password that Rook set for admin is in the Secret rook-ceph-dashboard-password. If it happens again, a program still logs in with an old password.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard ac-user-enable {user}', if: 'if the wrong passwords came from your own people or programs'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph dashboard ac-user-enable {user}', if: 'if the wrong passwords came from your own people or programs', hazard: loosen-security}
   seen: 'Maximum number of unsuccessful log-in attempts (10) reached for username "admin" so the account was blocked. An administrator will need to re-enable the account'
   source: https://github.com/rook/rook/issues/13829
 - id: rook-wh-rook-ceph-admission-controller-x509-certificate

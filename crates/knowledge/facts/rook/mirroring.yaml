@@ -3,7 +3,10 @@ messages:
   says: 'failed to add rbd-mirror peer token for pool "{pool}"{...}signal: interrupt'
   lasts: true
   means: this cluster cannot reach the mons of the other one, whose addresses are in the token, so pool {pool} gets no peer
-  cure: 'Decode the token and try its mon_host addresses from the pod of the operator, ports 3300 and 6789. Addresses of a pod network reach only their own cluster: both CephClusters need the host network or joined service networks (Submariner). All OSDs must be reachable, too.'
+  cure: Decode the token and try its mon_host addresses from the pod of the operator, ports 3300 and 6789. All OSDs must be reachable, too. Addresses of a pod network reach only their own cluster, unless the networks of both are joined (Submariner).
+  risky:
+    interrupts: changing the network provider of a running cluster will likely leave it unusable, so choose it when the cluster is created
+    advice: A new cluster can use the host network or Multus, so that its peer reaches it.
   look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
   - {reads: 'kubectl -n {operator_ns} exec deploy/rook-ceph-operator -- curl -sS -m 5 telnet://<address>:3300', if: 'with an address from the token, which must answer with ceph v2'}
@@ -23,17 +26,23 @@ messages:
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}failed to add peer'
   weak: true
   means: the mgr cannot reach the monitors of the second cluster, or they reject the key in the bootstrap token
-  cure: 'Open the ports 3300 and 6789 of the monitors there, and 6800 to 7568 for MDS and OSDs, to the nodes of this cluster. Monitors in the pod network of the other cluster cannot be reached: that cluster needs host networking or Multus. If the key was rotated, import the new token.'
+  cure: Open the ports 3300 and 6789 of the monitors there, and 6800 to 7568 for MDS and OSDs, to the nodes of this cluster. Monitors in the pod network of the other cluster cannot be reached from outside. If the key was rotated, import the new token.
+  risky:
+    interrupts: changing the network provider of a running cluster will likely leave it unusable, so choose it when the cluster is created
+    advice: A new cluster can use the host network or Multus, so that its peer reaches it.
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EINVAL: failed to add peer: exit status 22'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-cephfs-mirror-peer-token-filesystem-already-active
   says: 'cephfs-mirror peer token for filesystem "{fs}"{...}already an active peer'
   lasts: true
   means: the filesystem in the second cluster is marked by another source that mirrors to it
-  cure: Remove the peer on the side that no longer mirrors, with "ceph fs snapshot mirror peer_remove". If that cluster does not exist any more, remove the attribute ceph.mirror.info from the root directory of the target filesystem (setfattr -x).
+  cure: Find out which source mirrors to that filesystem, and whether its copy there is still needed. If so, mirror to another filesystem.
+  risky:
+    loses: the source overwrites the mirrored directories of the target, so copy what only the target has first
+    advice: Otherwise remove the peer on the former source, with "ceph fs snapshot mirror peer_remove". If that cluster does not exist any more, remove the attribute ceph.mirror.info from the root directory of the target filesystem (setfattr -x).
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove <filesystem> <uuid>', if: 'on the side that mirrors no longer'}
-  - {changes: 'setfattr -x ceph.mirror.info <mount point>', on: 'a host that mounts the filesystem', if: 'only if that cluster is gone, where the root of the target filesystem is mounted'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove <filesystem> <uuid>', if: 'on the side that mirrors no longer', hazard: lower-redundancy}
+  - {destroys: 'setfattr -x ceph.mirror.info <mount point>', on: 'a host that mounts the filesystem', if: 'only if that cluster is gone and its copy is not needed, where the root of the target filesystem is mounted'}
   seen: 'failed to import cephfs-mirror peer token for filesystem "media". Error EEXIST: already an active peer: exit status 17'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-cephfs-mirror-peer-token-filesystem-not-mirrored
@@ -113,9 +122,12 @@ messages:
   says: 'failed to disable mirroring for pool "{pool}"{...}exit status 16'
   lasts: true
   means: 'another cluster is still a mirror peer of the pool {pool}: its mirror daemon registers itself again'
-  cure: Switch off mirroring of {pool} on the other cluster first, or stop its CephRBDMirror. Then remove the peers that are left here; the operator continues automatically.
+  cure: Check whether mirroring of {pool} is really meant to end, and which cluster has the primary images. If it is to go on, set spec.mirroring.enabled back to true.
+  risky:
+    loses: turning mirroring off for an image deletes its copy on the secondary cluster, so make sure that the primary one is intact and backed up
+    advice: To end it, switch off mirroring of {pool} on the other cluster first, or stop its CephRBDMirror. Then remove the peers that are left here; the operator continues automatically.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when the other cluster mirrors no more, for each peer that is left'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when the other cluster mirrors no more, for each peer that is left', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
   seen: 'failed to disable mirroring for pool "replicapool". : exit status 16'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
@@ -175,10 +187,13 @@ messages:
   says: 'file system is an active peer for file system: {remote}'
   lasts: true
   means: 'the filesystem {remote} of the second cluster already mirrors to this one, and CephFS mirrors in one direction only'
-  cure: Decide which side is the source. On the other side remove spec.mirroring.peers from the CephFilesystem and remove the peer with "ceph fs snapshot mirror peer_remove".
+  cure: 'Decide which side is the source: the one with the current data. On the other side remove spec.mirroring.peers from the CephFilesystem.'
+  risky:
+    loses: the source overwrites the mirrored directories of the target, so copy what only the target has first
+    advice: To reverse the direction, also remove the peer on the former source with "ceph fs snapshot mirror peer_remove".
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"mirroring":{"peers":null}}}''', if: 'on the side that is not the source'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove {filesystem} <uuid>', if: 'then, there'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_remove {filesystem} <uuid>', if: 'then, there', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror peer_list {filesystem}'}
   seen: 'Error EINVAL: file system is an active peer for file system: media'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
@@ -197,9 +212,12 @@ messages:
   says: 'Please manually disable mirroring for each image'
   lasts: true
   means: mirroring is to be turned off for a pool or rados namespace in which individual images are still mirrored
-  cure: 'Turn it off for each image first ("rbd mirror image disable POOL/IMAGE"), or delete the VolumeReplications that turned it on. Rook then turns it off for the pool. Do so on the primary side, so that no image is lost.'
+  cure: Check which images are still mirrored, and which cluster has the primary ones. If mirroring is to go on, turn it on again for the pool or rados namespace.
+  risky:
+    loses: turning mirroring off for an image deletes its copy on the secondary cluster, so make sure that the primary one is intact and backed up
+    advice: To end it, turn it off for each image on the primary side ("rbd mirror image disable POOL/IMAGE"), or delete the VolumeReplications that turned it on. Rook then turns it off for the pool.
   run:
-  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image disable {pool}/<image>', if: 'on the primary side, for each image that shall mirror no more'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image disable {pool}/<image>', if: 'on the primary side, for each image that shall mirror no more', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status --verbose {pool}'}
   seen: 'there are images in the pool "replicapool". Please manually disable mirroring for each image'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
@@ -228,9 +246,12 @@ messages:
 - id: rook-mirroring-must-disabled-all-radosnamespaces-pool
   says: 'mirroring must be disabled in all radosnamespaces in the pool'
   means: mirroring was turned off for the pool while one of its CephBlockPoolRadosNamespaces still mirrors
-  cure: Remove spec.mirroring from the CephBlockPoolRadosNamespaces of this pool first, then from the pool.
+  cure: Check whether the rados namespaces of this pool still need their mirror. If so, turn mirroring of the pool on again.
+  risky:
+    loses: turning mirroring off for an image deletes its copy on the secondary cluster, so make sure that the primary one is intact and backed up
+    advice: To end it, remove spec.mirroring from the CephBlockPoolRadosNamespaces of this pool first, then from the pool.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpoolradosnamespace <name> --type merge -p ''{"spec":{"mirroring":null}}''', if: 'for each rados namespace of the pool that shall mirror no more'}
+  - {destroys: 'kubectl -n {ns} patch cephblockpoolradosnamespace <name> --type merge -p ''{"spec":{"mirroring":null}}''', if: 'for each rados namespace of the pool that shall mirror no more'}
   seen: 'mirroring must be disabled in all radosnamespaces in the pool before disabling mirroring in the pool'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go
 - id: rook-mirroring-must-enabled-configure-snapshot-scheduling
@@ -257,7 +278,7 @@ messages:
   says: 'rbd: failed to import peer bootstrap token'
   weak: true
   means: the other cluster cannot be added as a mirror, usually because it has no pool of the same name or the token is no longer valid
-  cure: 'Give both pools the same name and turn on mirroring in both. If they match, copy the token from the other cluster again, as it changes when keys are rotated there.'
+  cure: Create a pool of the same name in the cluster that lacks it, and turn on mirroring in both. If they match, copy the token from the other cluster again, as it changes when keys are rotated there.
   look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the present token of the other cluster'}
@@ -267,7 +288,7 @@ messages:
   says: 'rbd-mirror count must be at least one'
   lasts: true
   means: 'spec.count of the CephRBDMirror is 0, so nothing would copy the images'
-  cure: 'Set spec.count of the CephRBDMirror to 1. To stop mirroring, turn it off in the pools and delete the CephRBDMirror.'
+  cure: Set spec.count of the CephRBDMirror to 1.
   run:
   - {changes: 'kubectl -n {ns} patch cephrbdmirror <name> --type merge -p ''{"spec":{"count":1}}''', if: 'with the name of the CephRBDMirror'}
   seen: 'invalid rbd-mirror CR "my-rbd-mirror" spec: rbd-mirror count must be at least one'
@@ -315,10 +336,13 @@ messages:
   says: 'snapshot schedule retention {...}already exists{...}is already present with value'
   weak: true
   means: 'the schedule already has a number of snapshots to keep for this unit; Rook does not replace it, so a changed duration in snapshotRetention has no effect'
-  cure: Nothing to do if the number was not changed. Otherwise remove the old one with "ceph fs snap-schedule retention remove"; the operator then sets the new one.
+  cure: Nothing to do if the number was not changed. Otherwise check which snapshots the new retention would no longer keep.
+  risky:
+    loses: Ceph deletes the snapshots that no retention keeps any more, so copy what is needed first
+    advice: Remove the old number with "ceph fs snap-schedule retention remove"; the operator then sets the new one.
   look: ['CephFilesystem/{filesystem} spec.mirroring.snapshotRetention']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule retention remove <path> <old duration> --fs {filesystem}', if: 'if the number was changed, with the old duration such as 24h'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule retention remove <path> <old duration> --fs {filesystem}', if: 'if the number was changed, with the old duration such as 24h'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule status / --fs {filesystem}'}
   seen: 'snapshot schedule retention 48h already exists for filesystem "media" on path "/". . Error ENOENT: Retention for h is already present with value24. Please remove first'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem_mirror.go

@@ -10,7 +10,10 @@ messages:
 - id: rook-check-mon-quorum-wait-exceeded-max-retry
   says: 'failed to check mon quorum {mon}: failed to wait for mon quorum: exceeded max retry count waiting for monitors to reach quorum'
   means: 'mon {mon} alone forms no quorum within five minutes: in a new cluster it has usually found the data of a former one below dataDirHostPath, otherwise the operator cannot reach it'
-  cure: 'Never touch the mon directories of a cluster that holds data. Remove the old mon directories from dataDirHostPath (/var/lib/rook) on every node by moving them aside, if this cluster never worked, the former one is abandoned, and the log of init-mon-fs says "already exists"; then delete the mon pod. Otherwise open ports 3300 and 6789 from the operator to the mon.'
+  cure: 'Open ports 3300 and 6789 from the operator to the mon. If the log of init-mon-fs says "already exists" in a cluster that never worked, the node has the data of a former cluster: find out whether that is still needed. Never touch the mon directories of a cluster that holds data.'
+  risky:
+    loses: the mon directories hold the maps and keys without which the OSDs of that cluster cannot be used, so move them and do not delete them
+    advice: Only if this cluster never worked and the former one is abandoned, move the old mon directories in dataDirHostPath (/var/lib/rook) aside on every node, then delete the mon pod.
   run:
   - {destroys: 'mv -n mon-{mon} mon-{mon}.former', on: 'the node of the mon', if: 'only if this cluster never worked and the former one is given up, on the monitor''s node, below dataDirHostPath'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'after the directory was moved'}
@@ -42,10 +45,10 @@ messages:
   says: 'failed to get ceph status'
   weak: true
   means: the operator cannot reach the mons, or they have no quorum
-  cure: 'Bring back the nodes or disks of mons that are not Ready. If enough mons run, open ports 3300 and 6789 from the operator to them. External cluster: if the hosts reach the mons and pods do not, set ROOK_ENFORCE_HOST_NETWORK: "true" in ConfigMap rook-ceph-operator-config, or give the pods a route.'
+  cure: 'Bring back the nodes or disks of mons that are not Ready. If enough mons run, open ports 3300 and 6789 from the operator to them. External cluster: if the hosts reach the mons and pods do not, give the pods a route, or set hostNetwork in the operator''s Deployment (useOperatorHostNetwork in the chart).'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}''', if: 'for an external cluster that only the hosts reach'}
+  - {reads: 'kubectl rookdoctor diagnose'}
   seen: 'failed to get ceph status. failed to get status. . timed out: exit status 1'
   source: https://github.com/rook/rook/issues/8649
 - id: rook-failed-get-mon-quorum-status
@@ -150,7 +153,7 @@ messages:
   means: 'the monitors still count {mon} as one of them, but Rook does not know it and it does not run, so they lose their quorum earlier than they should'
   cure: 'Make sure that all other monitors are in quorum and that no pod or host runs monitor {mon} any more, then remove it from the monmap. If it runs outside Kubernetes on purpose, start it and name it in spec.mon.externalMonIDs.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove {mon}', if: 'only if all other monitors are in quorum and {mon} runs nowhere'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove {mon}', if: 'only if all other monitors are in quorum and {mon} runs nowhere', hazard: lower-redundancy}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, if it runs outside Kubernetes, to name it in spec.mon.externalMonIDs'}
   seen: 'W | op-mon: mon "x" not in source of truth and not in quorum, not enough mons to remove now (wanted: 3, current: 3)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
@@ -208,10 +211,13 @@ messages:
   releases: 'rook >=1.15.2, rook <1.15.4'
   weak: true
   means: while Rook 1.15.2 and 1.15.3 replace a mon they may also remove a healthy one, and the mons can lose their quorum as a result
-  cure: Upgrade Rook to 1.15.4 or later. If the quorum is lost already, stop the operator and restore it from a healthy mon with kubectl rook-ceph mons restore-quorum; do not delete any mon directory or PVC before that.
+  cure: Upgrade Rook to 1.15.4 or later. If the quorum is lost already, stop the operator, and try to bring the missing mons back. Do not delete any mon directory or PVC.
+  risky:
+    loses: all other mons are removed with their data, so choose the one that is most up to date, and copy the mon directories first
+    advice: If they cannot be brought back, restore the quorum from a healthy mon with kubectl rook-ceph mons restore-quorum.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.4', if: 'on Rook 1.15, without Helm'}
-  - {disrupts: 'kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} mons restore-quorum <healthy mon>', if: 'only if the quorum is lost, with the plugin rook-ceph'}
+  - {destroys: 'kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} mons restore-quorum <healthy mon>', if: 'only if the quorum is lost, with the plugin rook-ceph', hazard: lower-redundancy}
   seen: 'I | op-mon: there is an extra mon deployment that is not needed and not in quorum'
   source: https://github.com/rook/rook/pull/14805

@@ -11,9 +11,9 @@ messages:
   if: ['CephCluster no spec.mon.count']
   lasts: true
   means: 'spec.mon.count of the CephCluster is not set, so Rook wants 3 monitors on 3 nodes, and there are only {nodes}'
-  cure: Set spec.mon.count of the CephCluster to 1, or add nodes until there are three. The operator then continues automatically.
+  cure: Bring missing nodes back, or add nodes until there are three. For a new cluster on one or two nodes set spec.mon.count of the CephCluster to 1. The operator then continues automatically.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":1}}}''', if: 'unless nodes are added'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":1}}}''', if: 'for a new cluster on one or two nodes'}
   seen: 'failed to perform validation before cluster creation: cannot start 3 mons on 1 node(s) when allowMultiplePerNode is false'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-cannot-start-mons-node-when-allowmultiplepernode
@@ -50,7 +50,10 @@ messages:
   overrides: [kubernetes-not-valid-range-ips]
   lasts: true
   means: the mons were created in a Kubernetes cluster with a different Service IP range, and mon.{mon} wants its old address back
-  cure: 'Set up Kubernetes with the old range (--service-cluster-ip-range), which is the simplest. Otherwise the monmap must get new addresses: with the operator stopped, follow the guide for adopting an existing Ceph cluster in a new Kubernetes cluster, and keep copies of the mon directories first.'
+  cure: Give Kubernetes the old range (--service-cluster-ip-range), which is the simplest while the new Kubernetes cluster runs nothing else.
+  risky:
+    loses: a mistake in the monmap can make the mons unusable, so keep copies of the mon directories first
+    advice: 'Otherwise the monmap must get new addresses: with the operator stopped, follow the guide for adopting an existing Ceph cluster in a new Kubernetes cluster.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   seen: 'Service "rook-ceph-mon-a" is invalid: spec.clusterIPs: Invalid value: ["10.43.1.2"]: failed to allocate IP 10.43.1.2: the provided IP (10.43.1.2) is not in the valid range. The range of valid IPs is 10.96.0.0/12'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/disaster-recovery.md
@@ -58,11 +61,14 @@ messages:
   says: '"rook-ceph-mon-{mon}" is invalid{...}provided IP is already allocated'
   lasts: true
   means: 'the Service of mon.{mon} is gone, a mon keeps its address for life, and another Service has taken that address meanwhile'
-  cure: Find the Service with this address and delete it; when recreated, it gets another one. Rook then creates the Service of the mon with its old address. Do not change the address in the ConfigMap rook-ceph-mon-endpoints instead.
+  cure: Find the Service that has this address, save it to a file, and ask its owner whether it can get another one. Do not change the address in the ConfigMap rook-ceph-mon-endpoints instead.
+  risky:
+    interrupts: its clients are cut off until it is recreated, and a LoadBalancer can lose its external address
+    advice: Delete that Service, and recreate it without clusterIP. Rook then creates the Service of the mon with its old address.
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {reads: 'kubectl -n <namespace> get service <service> -o yaml > <service>.yaml', if: 'for the Service that has taken the address'}
-  - {changes: 'kubectl -n <namespace> delete service <service>', if: 'then, to recreate it without clusterIP'}
+  - {disrupts: 'kubectl -n <namespace> delete service <service>', if: 'then, if it is not another mon''s and may be down for a moment, to recreate it without clusterIP', hazard: stop-io}
   seen: 'failed to create service for mon a: failed to create service rook-ceph-mon-a. Service "rook-ceph-mon-a" is invalid: spec.clusterIPs: Invalid value: ["10.96.1.2"]: failed to allocate IP 10.96.1.2: provided IP is already allocated'
   source: https://github.com/rook/rook/pull/6658
 - id: rook-ceph-secret-empty
@@ -98,7 +104,10 @@ messages:
 - id: rook-configuring-pool-size-1-disabled-default
   says: 'configuring pool size as 1 is disabled by default'
   means: the pool is set to keep a single replica, which Ceph forbids unless it is told that this is intended
-  cure: 'Set replicated.size of the pool to 3. Only for a test cluster whose data may be lost set replicated.requireSafeReplicaSize to false instead.'
+  cure: Set replicated.size of the pool to 3.
+  risky:
+    loses: with one replica the loss of any OSD loses data
+    advice: Only for a test cluster set replicated.requireSafeReplicaSize to false instead.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
@@ -109,10 +118,13 @@ messages:
   says: 'deployment rook-ceph-osd-{id} cannot be stopped{...}exit status 16'
   lasts: true
   means: 'Ceph does not let osd.{id} stop for its update: data would be unavailable, since a pool keeps a single replica there (size 1), or other replicas are missing'
-  cure: 'Give that pool a second replica on another OSD, or delete it if nobody needs it; if replicas are missing, wait for the recovery. To continue at once, set spec.skipUpgradeChecks of the CephCluster to true until the upgrade is finished: the pool is then unavailable while osd.{id} restarts.'
+  cure: Give a pool with a single replica a second one on another OSD; if replicas are missing, wait for the recovery. The update then continues automatically.
+  risky:
+    interrupts: Rook then restarts all daemons without asking Ceph, so any pool that lacks replicas stops meanwhile
+    advice: Only if the single replica is the sole cause and all PGs are active+clean, you can set spec.skipUpgradeChecks of the CephCluster to true until the upgrade is finished.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":2}}}''', if: 'for a CephBlockPool with a single replica'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'instead, if the pool may stand still meanwhile'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'instead, only if all PGs are active+clean and the pool may stand still meanwhile'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd ok-to-stop {id}'}
   seen: 'failed to check if deployment "rook-ceph-osd-5" can be updated. max retries exceeded, last err: deployment rook-ceph-osd-5 cannot be stopped. exit status 16'
@@ -157,9 +169,9 @@ messages:
   releases: 'rook <1.12'
   lasts: true
   means: spec.mon.volumeClaimTemplate was added while the monitors keep their data on their nodes, and this Rook version looks for volumes that never existed
-  cure: Remove spec.mon.volumeClaimTemplate from the CephCluster again; the monitors are intact. Rook 1.12 and later move them to volumes one at a time.
+  cure: 'If the Deployments of the monitors keep their data in a hostPath, remove spec.mon.volumeClaimTemplate from the CephCluster again; the monitors are intact. Rook 1.12 and later move them to volumes one at a time. If they use PVCs, leave the template: this one has lost its PVC.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":null}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":null}}}''', if: 'only if no monitor has its data on a PVC'}
   seen: 'failed to fetch pvc for mon "rook-ceph-mon-a": persistentvolumeclaims "rook-ceph-mon-a" not found'
   source: https://github.com/rook/rook/blob/v1.11.11/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-get-floating-mon-configmap-not-found
@@ -186,7 +198,10 @@ messages:
   says: 'failed to read ceph secret file from'
   lasts: true
   means: the Job was created from an example of an older version, and does not mount the Secret rook-ceph-mon as this Rook image expects
-  cure: Use osd-purge.yaml from the running Rook version, enter the OSDs there, and recreate the Job.
+  cure: Use osd-purge.yaml from the running Rook version, and check that the OSDs that you enter there are the right ones, and are down.
+  risky:
+    loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
+    advice: Then recreate the Job, which purges these OSDs.
   run:
   - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd', if: 'if the Job is rook-ceph-purge-osd'}
   - {reads: 'curl -fsSL -o osd-purge-{rook}.yaml https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/osd-purge.yaml'}
@@ -299,10 +314,13 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the mons reject the CRUSH location of this OSD, as two of its names are the same: two topology labels of its node have the same value, as rack and room, or a zone or region is called default, like the root'
-  cure: Change the topology labels of the nodes so that each value stands for one location only, and none is default, or set crushRoot in spec.storage.config of a CephCluster without data to another name. Then restart the operator.
+  cure: Find the topology label whose value is used twice or is default, and check what else selects nodes by it. For a CephCluster without data, default can also be freed by setting crushRoot in spec.storage.config to another name.
+  risky:
+    interrupts: pods and PVs that require the old value can no longer be scheduled, and OSDs that change their location move data
+    advice: Change the labels so that each value stands for one location only, and none is default. Then restart the operator.
   look: ['Node metadata.labels.topology\.kubernetes\.io/zone', 'Node metadata.labels.topology\.kubernetes\.io/region']
   run:
-  - {changes: 'kubectl label node {node} <label>=<new value> --overwrite', if: 'for the label whose value is used twice or is default'}
+  - {changes: 'kubectl label node {node} <label>=<new value> --overwrite', if: 'for the label whose value is used twice or is default, if no pod or PV requires that value'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"crushRoot":"ceph-root"}}}}''', if: 'instead, only for a cluster without data'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: '-1 osd.0 0 mon_cmd_maybe_osd_create fail: ''(22) Invalid argument'': (22) Invalid argument'
@@ -335,7 +353,7 @@ messages:
   lasts: true
   refuted_by: ['Pods {ns} app=rook-ceph-mon ready']
   means: a mon is down already, so the operator stops no other one for its update, and keeps waiting
-  cure: 'Bring the missing mon back first: uncordon or repair its node, or let the operator replace it. If the mon is down because it needs the pending change itself (memory, placement), write the change into its Deployment by hand, or set spec.skipUpgradeChecks of the CephCluster to true until all mons are up.'
+  cure: 'Bring the missing mon back first: uncordon or repair its node, or let the operator replace it. If the mon is down because it needs the pending change itself (memory, placement), write the change into its Deployment by hand. Do not set skipUpgradeChecks: stopping a second mon loses the quorum.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}

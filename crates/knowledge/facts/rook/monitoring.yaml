@@ -16,8 +16,8 @@ messages:
   means: monitoring is on in the CephCluster, but the operator was installed without permission to manage ServiceMonitors
   cure: 'Helm: set monitoring.enabled to true in the values of the chart rook-ceph, the one of the operator, and upgrade it. Manifests: apply deploy/examples/monitoring/rbac.yaml of the running Rook version. Or set spec.monitoring.enabled of the CephCluster to false. The operator then continues automatically.'
   run:
-  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set monitoring.enabled=true', if: 'with Helm'}
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/monitoring/rbac.yaml', if: 'without Helm, if operator and cluster lie in the namespace rook-ceph'}
+  - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set monitoring.enabled=true', if: 'with Helm', hazard: loosen-security}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/monitoring/rbac.yaml', if: 'without Helm, if operator and cluster lie in the namespace rook-ceph', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}''', if: 'instead, without monitoring'}
   seen: 'failed to enable service monitor: failed to retrieve servicemonitor. servicemonitors.monitoring.coreos.com "rook-ceph-mgr" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get resource "servicemonitors" in API group "monitoring.coreos.com" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/issues/9398
