@@ -13,9 +13,12 @@ messages:
   says: 'auth: error parsing file {file}: cannot parse buffer'
   lasts: true
   means: 'the file {file} is not a keyring: the Secret that it comes from holds something else, usually text that was encoded twice or truncated'
-  cure: 'Compare the Secret with the output of "ceph auth get" for this daemon, and rewrite it: a line with the name in square brackets, and below it "key = ...". Rook recreates most of its keyring Secrets when they are deleted and the operator is restarted; keep rook-ceph-mon, which it cannot recreate.'
+  cure: 'Compare the Secret with the output of "ceph auth get" for this daemon, and rewrite it: a line with the name in square brackets, and below it "key = ...". Never delete the Secret rook-ceph-mon, which Rook cannot recreate.'
+  risky:
+    loses: a deleted Secret may hold the only copy of a key, so save it first
+    advice: Or delete the keyring Secret of this daemon and restart the operator, which recreates it.
   run:
-  - {changes: 'kubectl -n {ns} delete secret <daemon>-keyring', if: 'for the keyring Secret of this daemon, never for rook-ceph-mon'}
+  - {destroys: 'kubectl -n {ns} delete secret <daemon>-keyring', if: 'for the keyring Secret of this daemon, never for rook-ceph-mon'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'auth: error parsing file /etc/ceph/keyring-store/keyring: cannot parse buffer: Malformed input [buffer:3]'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/auth/KeyRing.cc
@@ -63,7 +66,7 @@ messages:
   cure: 'Leave the mons that have quorum alone. Scale the one that cannot join to 0: Rook replaces it after 10 minutes. Without any quorum compare the keyring in the directory of each mon with Secret rook-ceph-mons-keyring, and change nothing before you have a copy of the directories.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
-  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if the other mons have quorum'}
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if mon {mon} is the one that cannot join, and the others have quorum without it'}
   seen: 'cephx server mon.:  unexpected key: req.key=5d1c2b3a expected_key=77ab01cd'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxServiceHandler.cc
 - id: ceph-could-not-decrypt-ticket
@@ -130,15 +133,18 @@ messages:
   cure: Request a key of type aes256k, if the client supports it. While older clients need {type}, add it to spec.security.cephx.allowedCiphers of the CephCluster.
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while older clients need {type}, to add it to allowedCiphers'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while older clients need {type}, to add it to allowedCiphers', hazard: loosen-security}
   seen: 'Error EPERM: creating key with insecure key type ("aes") not allowed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-entity-exists-but-key-does-not-match
   says: 'entity {osd} exists but key does not match'
   means: the ID {osd} is free again, but the key of the OSD that had it before is still registered, so no new OSD can take it
-  cure: 'Confirm that {osd} is gone: it is neither in "ceph osd tree" nor in a Deployment. Then remove only its key with "ceph auth del {osd}" and restart the operator, which starts the prepare job again.'
+  cure: 'Confirm that {osd} is gone: it is neither in "ceph osd tree" nor in a Deployment. Its leftover key must be removed before a new OSD can take the ID.'
+  risky:
+    loses: an OSD that still exists cannot start without its key, so save the output of "ceph auth get {osd}" first
+    advice: Remove only its key with "ceph auth del {osd}" and restart the operator, which starts the prepare job again.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth del {osd}', if: 'if {osd} is neither in the OSD tree nor has a Deployment'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth del {osd}', if: 'if {osd} is neither in the OSD tree nor has a Deployment'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: Error EEXIST: entity osd.1 exists but key does not match'
   source: https://github.com/rook/rook/issues/12439
@@ -187,7 +193,7 @@ messages:
   means: 'the mons do not accept the key of this OSD: its auth entry is lost, or the disk belongs to an earlier OSD with the same ID'
   cure: 'If "ceph auth get" finds no entry for the OSD, add its key again: write the keyring of its data directory to a file with the caps mon "allow profile osd", mgr "allow profile osd", osd "allow *", and run "ceph auth import -i FILE". If there is one, compare the uuid of the disk with "ceph osd dump"; the data is intact in both cases.'
   run:
-  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file'}
+  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file', hazard: loosen-security}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: 'monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]'
   source: https://github.com/rook/rook/issues/6257
@@ -208,8 +214,8 @@ messages:
   cure: 'Set it to aes where it was set by hand. Or remove it, list both aes and aes256k in spec.security.cephx.allowedCiphers of the CephCluster, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again: Rook then sets it itself.'
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.cephConfig, or to name both types in allowedCiphers'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.cephConfig, or to name both types in allowedCiphers', hazard: loosen-security}
   seen: 'init: invalid cipher: true'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/options/mon.yaml.in
 - id: ceph-invalid-key-type
@@ -228,7 +234,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get {entity} | grep caps'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps {entity} mon ''profile rbd'' osd ''<caps>''', if: 'with all its other caps, unless a CephClient owns it'}
-  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'if a CephClient owns it'}
+  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'if a CephClient owns it', hazard: loosen-security}
   seen: 'cephx server client.app: mon caps null for client.app'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxServiceHandler.cc
 - id: ceph-monclient-hunting-authenticate-timed-out
@@ -240,7 +246,7 @@ messages:
   cure: 'Open ports 3300 and 6789 of the external monitors for the addresses of the Kubernetes nodes and pods. If monitors were moved there, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if monitors were moved there'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if monitors were moved there', hazard: stop-io}
   seen:
   - 'monclient(hunting): authenticate timed out after 300'
   - '[errno 110] RADOS timed out (error connecting to the cluster)'
@@ -284,9 +290,12 @@ messages:
   if: ['Ceph health.checks has AUTH_INSECURE_SERVICE']
   releases: 'ceph >=19.2.6'
   means: Rook stops the upgrade because of HEALTH_ERR; if only AUTH_INSECURE_* errors are left, that is a deadlock, as they clear only after it
-  cure: 'Set spec.skipUpgradeChecks: true in the CephCluster if every error in "ceph health detail" begins with AUTH_INSECURE. Wait until all daemons run the new version, set it back to false, then rotate the daemon keys. Fix any other error first.'
+  cure: Fix every error in "ceph health detail" that does not begin with AUTH_INSECURE, and bring all PGs to active+clean. If only AUTH_INSECURE errors are left, the upgrade continues only with spec.skipUpgradeChecks of the CephCluster.
+  risky:
+    interrupts: Rook then restarts daemons without checking that Ceph can spare them, so I/O can stop, above all while PGs are not active+clean
+    advice: Set spec.skipUpgradeChecks to true. Wait until all daemons run the new version, set it back to false, then rotate the daemon keys.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if every error begins with AUTH_INSECURE'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if every error begins with AUTH_INSECURE, and all PGs are active+clean'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run the new version'}
   seen: 'failed the ceph version check: ceph status in namespace rook-ceph is not healthy, refusing to upgrade'
   source: https://github.com/rook/rook/issues/18240
@@ -294,7 +303,10 @@ messages:
   says: 'osd.{id} exists but secrets do not match'
   lasts: true
   means: an earlier attempt to create this OSD got the id {id} with another key and was then interrupted
-  cure: Check with "ceph osd tree" that osd.{id} was never up. Then remove it with "ceph osd purge-new", which refuses OSDs that were once up, and restart the operator, which prepares the disk again.
+  cure: Check with "ceph osd tree" that osd.{id} was never up. Its entry must be removed before the disk can be prepared again.
+  risky:
+    loses: the OSD is removed with its keys, including that of an encrypted disk, so make sure that it never held data
+    advice: Remove it with "ceph osd purge-new", which refuses OSDs that were once up, and restart the operator.
   run:
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd purge-new osd.{id} --yes-i-really-mean-it', if: 'if osd.{id} was never up'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
@@ -307,7 +319,7 @@ messages:
   means: the monitors reject the key of this OSD, since its entry was deleted or the disk belongs to another cluster
   cure: Check whether "ceph auth get" knows the OSD, and whether its uuid in "ceph osd dump" is that of the disk. If the entry is missing, import the keyring from the data directory of the OSD again; the data is intact. A disk of a former cluster does not belong to this OSD.
   run:
-  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file'}
+  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file', hazard: loosen-security}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: ' ** ERROR: osd init failed: (1) Operation not permitted'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
@@ -371,7 +383,7 @@ messages:
   cure: 'Add aes to spec.security.cephx.allowedCiphers of the CephCluster if it is aes256k only, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again. Otherwise restart the pod: a toolbox keeps the key from before a rotation. If that does not help, put the key from "ceph auth get-key" into its Secret.'
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if allowedCiphers is aes256k only, to add aes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if allowedCiphers is aes256k only, to add aes', hazard: loosen-security}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":"aes"}}}}}''', if: 'and then, until the operator gets through again'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":null}}}}}''', if: 'when it does'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'otherwise'}
@@ -384,7 +396,7 @@ messages:
   cure: Create the key with an allowed type. If old clients still need {type}, allow it again until they are upgraded.
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while old clients need {type}, to add it to spec.security.cephx.allowedCiphers'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while old clients need {type}, to add it to spec.security.cephx.allowedCiphers', hazard: loosen-security}
   seen: 'Error EPERM: refusing to create key with type (aes) that cannot be used for auth (auth_allowed_ciphers)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-unable-load-initial-keyring

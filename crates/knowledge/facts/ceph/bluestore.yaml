@@ -45,7 +45,7 @@ messages:
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the disk is failing'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the disk is failing', hazard: lower-redundancy}
   seen: bdev(0x5583eac42000 /var/lib/ceph/osd/ceph-3/block) _aio_thread got r=-5 ((5) Input/output error)
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-aio-thread-got-r-61
@@ -183,7 +183,10 @@ messages:
   says: 'on-disk fsid {old} != provided {new}'
   lasts: true
   means: 'the directory or disk for the new OSD already carries the OSD {old}'
-  cure: Check with "ceph osd dump" whether {old} is an OSD of this cluster. If it is, its disk must not be used again. Only if nobody needs it, clean the disk as Rook documents, and restart the operator.
+  cure: 'Check with "ceph osd dump" whether {old} is an OSD of this or another cluster. If it is, its disk must not be used again: give the new OSD another one.'
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: Only if nobody needs it, clean the disk as Rook documents, and restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is cleaned'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-2/) mkfs on-disk fsid 447c4553-d301-457a-b48d-69c1a6afe74a != provided 8c3272ec-5983-4709-bcc7-69b83fa1bbc0'
@@ -221,7 +224,7 @@ messages:
   says: 'failed to allocate 0x{wanted} allocated'
   in: [rook-ceph-osd]
   means: 'BlueStore finds no more room for new data: the disk of the OSD is full, or its free space is too fragmented'
-  cure: Look at "available" in the line. If it is small, add OSDs or delete data that nobody needs, and never let OSDs pass 95 percent. If there is plenty of space, replace this OSD with a new one as soon as all PGs are clean, since its space is fragmented.
+  cure: 'Look at "available" in the line. If it is small, add OSDs or delete data that nobody needs, and never let OSDs pass 95 percent. If there is plenty of space, it is fragmented: mark this OSD out, and replace it once all PGs are active+clean without it.'
   seen: 'bluestore(/var/lib/ceph/osd/ceph-4) _do_alloc_write failed to allocate 0x10000 allocated 0x 0 min_alloc_size 0x1000 available 0x 7000'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-filestore-deprecated-no-longer-supported
@@ -229,7 +232,10 @@ messages:
   releases: 'ceph >=18.0.0'
   lasts: true
   means: 'this OSD is a Filestore OSD, or osd_objectstore is set to filestore, and Ceph 18 can only run BlueStore'
-  cure: 'Roll the image back only if no mon has run the newer version; Ceph cannot be downgraded. Remove osd_objectstore from spec.cephConfig and the ConfigMap rook-config-override, if it is set there. If the OSD itself is Filestore, set spec.cephVersion.image back to Ceph 17, replace all Filestore OSDs one at a time, and then upgrade.'
+  cure: Remove osd_objectstore from spec.cephConfig and the ConfigMap rook-config-override, if it is set there. If the OSD itself is Filestore, stop the upgrade and keep its disk untouched until all PGs are active+clean without it.
+  risky:
+    interrupts: a mon or OSD that has run a newer major version does not start with an older one, so check "ceph versions" first
+    advice: Only if no mon has run Ceph 18, set spec.cephVersion.image back to Ceph 17. Replace the Filestore OSDs there one at a time, each when `ceph osd safe-to-destroy` agrees, and then upgrade.
   look: ['Setting osd_objectstore']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"osd_objectstore":null},"osd":{"osd_objectstore":null}}}}''', if: 'if spec.cephConfig has it'}
@@ -253,7 +259,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: bluestore_fsck_on_mount is set, and the check at startup found {count} errors on this OSD, so it does not start
-  cure: Remove bluestore_fsck_on_mount and bluestore_fsck_on_mount_deep from spec.cephConfig, the ConfigMap rook-config-override and "ceph config"; the OSD then starts again. Wait until all PGs are active+clean, then replace this OSD, as its data is partly damaged.
+  cure: 'Remove bluestore_fsck_on_mount and bluestore_fsck_on_mount_deep from spec.cephConfig, the ConfigMap rook-config-override and "ceph config"; the OSD then starts again. Its data is partly damaged: mark it out, and replace it once all PGs are active+clean without it.'
   look: ['Setting bluestore_fsck_on_mount']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -280,7 +286,10 @@ messages:
   says: 'is less or not aligned with block_size: 0x{size}'
   lasts: true
   means: the disk uses blocks of 0x{size} bytes, and the OSD was set to allocate in smaller units
-  cure: Set bluestore_min_alloc_size in spec.cephConfig to its block size or a multiple of it, for this OSD only, and have it recreated. Many disks can also be formatted to blocks of 4096 bytes with the vendor's tool.
+  cure: Set bluestore_min_alloc_size in spec.cephConfig to its block size or a multiple of it, for this OSD only. The setting applies only when an OSD is created.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: Then recreate the OSD. Many disks can also be formatted to blocks of 4096 bytes with the vendor's tool, which erases them.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"osd.<id>":{"bluestore_min_alloc_size":"<bytes>"}}}}''', if: 'with its block size, only while this OSD is created'}
   - {reads: 'lsblk -o NAME,SIZE,PHY-SEC,LOG-SEC', on: '{node}'}
@@ -315,7 +324,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the OSD was not stopped cleanly, and it cannot read its objects to find out which space is free'
-  cure: Look for read errors of its disk in the kernel log of {node}, and fix cables or the controller first. If the disk is faulty and all PGs are active without it, replace the OSD. If PGs need this OSD, leave the disk as it is and ask for help.
+  cure: Look for read errors of its disk in the kernel log of {node}, and fix cables or the controller first. If the disk is faulty, replace the OSD once all PGs are active+clean without it. If PGs need this OSD, leave the disk as it is and ask for help.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is replaced'}
@@ -337,7 +346,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the first blocks of this OSD''s disk were cleared or overwritten, so its label is gone'
-  cure: 'If nobody cleared the disk on purpose, change nothing on it: since Ceph 19 newly created OSDs keep additional copies of the label, which "ceph-bluestore-tool repair" can write back while the OSD is stopped. If it was cleared, wait until all PGs are active+clean without this OSD, then delete its Deployment, run "ceph osd purge" with its ID, and restart the operator, which creates a new one.'
+  cure: Find out whether someone cleared the disk on purpose, and change nothing on it until all PGs are active+clean without this OSD. OSDs that were created with Ceph 19 or later keep additional copies of the label, so it may be recoverable.
+  risky:
+    loses: a repair rewrites the store and a purge gives it up, so copy the disk first if PGs depend on it
+    advice: If nobody cleared the disk, stop the OSD and write the label back with "ceph-bluestore-tool repair". If it was cleared, wait until `ceph osd safe-to-destroy` agrees, then delete its Deployment, run "ceph osd purge" with its ID, and restart the operator.
   run:
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if nobody cleared the disk, to stop the OSD for the repair (plugin rook-ceph)'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'if it was cleared, before it is replaced'}
@@ -348,7 +360,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'a copy of the BlueStore label on the disk of this OSD was overwritten or cannot be read'
-  cure: 'Find out what else has written to the disk, and stop that. If only the label is damaged, "ceph-bluestore-tool repair" restores it from another copy while the OSD is stopped. Otherwise replace the OSD once all PGs are active+clean without it.'
+  cure: Find out what else has written to the disk, and stop that. If more than the label is damaged, replace the OSD once all PGs are active+clean without it.
+  risky:
+    loses: an offline repair rewrites the store of the OSD and can damage it further, so copy the disk first if PGs depend on it
+    advice: If only the label is damaged, "ceph-bluestore-tool repair" restores it from another copy while the OSD is stopped.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]"', on: '{node}'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'to stop the OSD for the repair (plugin rook-ceph)'}
@@ -517,7 +532,7 @@ messages:
   in: ['rook-ceph-osd']
   weak: true
   means: 'the disk of this OSD took more than {seconds} seconds to answer a single read'
-  cure: Check SMART values and the kernel log of {node} for this disk. Replace it if such lines keep appearing; a single one under load is harmless.
+  cure: Check SMART values and the kernel log of {node} for this disk. Replace it if such lines keep appearing; a single one under load is harmless. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}

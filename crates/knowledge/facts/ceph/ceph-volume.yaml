@@ -12,17 +12,23 @@ messages:
   says: 'blkid could not detect a PARTUUID for device: {device}'
   lasts: true
   means: the metadata device {device} is a partition without a uuid, or not a partition at all, and ceph-volume could not find it again
-  cure: 'Give the metadata disk a GPT partition table, whose partitions all have a uuid, or use a whole disk or a logical volume as metadataDevice. A new table destroys what is on the disk: make sure first that no OSD uses it.'
+  cure: Use a whole disk, a logical volume or a partition of a GPT disk as metadataDevice; GPT partitions all have a uuid.
+  risky:
+    loses: a new partition table destroys what is on the disk, including the databases of other OSDs, so make sure first that no OSD uses it
+    advice: Or give this metadata disk a GPT partition table.
   run:
   - {reads: 'blkid {device}', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a whole disk or a logical volume as metadataDevice'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a whole disk or a logical volume as metadataDevice', hazard: new-osds}
   seen: '--> blkid could not detect a PARTUUID for device: /dev/sdc1'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/objectstore/baseobjectstore.py
 - id: ceph-device-filesystem
   says: 'Device {device} has a filesystem.'
   lasts: true
   means: ceph-volume rejects {device}, as there is a filesystem on it
-  cure: Check what the filesystem holds (lsblk -f, or mount it read-only). Only if nobody needs it, remove its signature with "wipefs -a" and restart the operator; otherwise remove {device} from spec.storage.
+  cure: Check what the filesystem holds (lsblk -f, or mount it read-only). If it is needed, remove {device} from spec.storage. Ceph uses only empty disks.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: Only if nobody needs it, remove its signature with "wipefs -a" and restart the operator.
   run:
   - {reads: 'lsblk -f {device}', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the filesystem is needed, to take the disk out of spec.storage'}
@@ -34,7 +40,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: OSD creation on this disk was interrupted earlier, so it has a label but no OSD
-  cure: 'The line shows which disk it is. Device names can change at a reboot, so compare its serial number with device_ids in "ceph osd metadata", and the osd_uuid of its label ("ceph-bluestore-tool show-label") with "ceph osd dump". Only if neither matches an OSD, and no other Ceph cluster uses the disk, wipe it and restart the operator, which prepares it again. Do not wipe anything if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
+  cure: 'The line shows which disk it is. Device names can change at a reboot, so compare its serial number with device_ids in "ceph osd metadata", and the osd_uuid of its label ("ceph-bluestore-tool show-label") with "ceph osd dump". Do not wipe anything if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: Only if neither matches an OSD, and no other Ceph cluster uses the disk, wipe it and restart the operator, which prepares it again.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -43,7 +52,10 @@ messages:
 - id: ceph-key-error-whoami
   says: 'KeyError: ''whoami'''
   means: a disk carries the label of an OSD that was never finished, so ceph-volume fails on it
-  cure: Find out which disk it is in the log above, and whether an OSD with its uuid exists in `ceph osd dump`. Only a disk whose OSD never existed may be cleaned following Rook's teardown guide; then restart the operator.
+  cure: Find out which disk it is in the log above, and whether an OSD with its uuid exists in `ceph osd dump`. If one does, leave the disk untouched.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If its OSD never existed, clean only this disk following Rook's teardown guide, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the leftover is cleaned'}
   seen: '    whoami = oj[dev][''whoami''] KeyError: ''whoami'''
@@ -70,7 +82,10 @@ messages:
   says: 'The osd ID {id} is already in use or does not exist'
   lasts: true
   means: a new disk is to take over the ID of osd.{id}, and that OSD is not marked as destroyed
-  cure: See whether osd.{id} still runs or holds data. If it is really gone and all PGs are active+clean, mark it with "ceph osd destroy", which keeps its ID and position; then start the operator again.
+  cure: See whether osd.{id} still runs or holds data. If it does, do not give its ID to the new disk.
+  risky:
+    loses: destroying an OSD deletes its keys and gives up its data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: If it is really gone, mark it with "ceph osd destroy", which keeps its ID and position; then start the operator again.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when osd.{id} is marked as destroyed'}
@@ -90,7 +105,10 @@ messages:
   says: 'skipping device "{device}": [{...}"Is being replaced"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is marked for replacement, so Ceph does not create an OSD on it
-  cure: Install the new disk. If this disk is to stay, clear the mark with "ceph-volume lvm zap --clear-replace-header", which works only on a disk that holds no OSD, and restart the operator.
+  cure: Install the new disk, and restart the operator.
+  risky:
+    loses: without --clear-replace-header "ceph-volume lvm zap" wipes the disk that it is given, so check the command and the serial number first
+    advice: If this disk is to stay and holds no OSD, clear the mark with "ceph-volume lvm zap --clear-replace-header" instead.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the new disk is in, or the mark is cleared'}
@@ -122,7 +140,10 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: 'the disk {device} holds a file system, so Ceph does not touch it'
-  cure: Check what is on it. If nothing on it is needed any more, and only then, wipe the disk and restart the operator, which prepares it.
+  cure: 'Check what is on it. If that is needed, give Ceph another disk: it uses only empty ones.'
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If nothing on the disk is needed any more, wipe it and restart the operator.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -133,10 +154,10 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: the disk {device} is attached by USB, and Ceph does not accept USB disks
-  cure: Attach the disk by SATA, SAS or NVMe. Where only USB is possible, as on small boards, create a logical volume on it and name that in spec.storage.nodes[].devices; such disks fail often under load.
+  cure: Attach the disk by SATA, SAS or NVMe. Where only USB is possible, as on small boards, and the disk is empty, create a logical volume on it and name that in spec.storage.nodes[].devices; such disks fail often under load.
   run:
   - {reads: 'lsblk -o NAME,SIZE,TRAN', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'when there is a logical volume on it, to name that in spec.storage.nodes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'when there is a logical volume on it, to name that in spec.storage.nodes', hazard: new-osds}
   seen: 'cephosd: skipping device "sda": ["id_bus"].'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-skipping-device-parent-bluestore-label
@@ -151,10 +172,13 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: the disk {device} has partitions, so Ceph does not use the whole disk
-  cure: Check what is on the partitions. To use one of them, name it in spec.storage.nodes[].devices of the CephCluster. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.
+  cure: Check what is on the partitions. To use an empty one, name it in spec.storage.nodes[].devices of the CephCluster.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If nothing on the disk is needed any more, wipe it and restart the operator.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a partition in spec.storage.nodes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a partition in spec.storage.nodes', hazard: new-osds}
   seen: 'cephosd: skipping device "sdb": ["Has partitions"].'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-skipping-device-read-only

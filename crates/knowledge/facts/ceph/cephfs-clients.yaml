@@ -3,11 +3,14 @@ messages:
   says: FAILED ceph_assert(g_conf()->mds_wipe_sessions)
   lasts: true
   means: the journal of the filesystem and the table of client sessions are inconsistent, so each MDS crashes while it replays the journal
-  cure: Save the journal first with cephfs-journal-tool journal export. Then set mds_wipe_sessions to true for the MDS; when one is active, remove the setting again. Clients lose their sessions, so restart the pods that use the filesystem.
+  cure: Save the journal with cephfs-journal-tool journal export, and stop the pods that use the filesystem. The MDS starts only after its table of client sessions is discarded.
+  risky:
+    loses: all clients lose their sessions and what they have not written yet, so unmount them and save the journal with "cephfs-journal-tool journal export" first
+    advice: Set mds_wipe_sessions to true for the MDS; when one is active, remove the setting again, as it applies to every filesystem. Then start the pods.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'first, with the affected rank'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_wipe_sessions true', if: 'when the copy is safe (all clients lose their sessions)'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_wipe_sessions true', if: 'when the copy is safe (all clients lose their sessions)'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mds mds_wipe_sessions', if: 'when an MDS is active'}
   seen: '/builddir/build/BUILD/ceph-18.2.4/src/mds/journal.cc: 1551: FAILED ceph_assert(g_conf()->mds_wipe_sessions)'
   source: https://rhokp.service.nutius.com/solutions/6994879/
@@ -17,7 +20,7 @@ messages:
   means: the Ceph user of this client has no caps on the filesystem {fs}
   cure: Give it caps with `ceph fs authorize {fs} client.NAME / rw`, or mount the filesystem that its key is for.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {fs} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {fs} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it', hazard: loosen-security}
   seen: 'mds.0 rejected us (client doesn''t have caps for FS "myfs")'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-client-session-non-allowable-root-denied
@@ -27,7 +30,7 @@ messages:
   cure: Mount the directory that the caps allow (look for path= in "ceph auth get"), or widen the mds cap of this user. For a CephClient do that in spec.caps.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user> | grep caps', if: 'to see the path that it may mount'}
-  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'for a CephClient, to widen spec.caps.mds'}
+  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'for a CephClient, to widen spec.caps.mds', hazard: loosen-security}
   seen: 'log_channel(cluster) log [WRN] : client session with non-allowable root ''/data'' denied (client.4152 10.0.0.7:0/123)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-client-subscribed-legacy-filesystem-but-none
@@ -55,9 +58,12 @@ messages:
   says: 'corrupt sessionmap'
   lasts: true
   means: 'the list of clients that the MDS keeps in the metadata pool is damaged'
-  cure: 'Fix inconsistent or inactive PGs of the metadata pool first. If it persists, unmount all clients, reset only this list with "cephfs-table-tool FILESYSTEM:RANK reset session", and then run "ceph mds repaired FILESYSTEM:RANK". Files are not touched by that. The filesystem must be offline during the reset: run "ceph fs fail" before it, and set joinable to true afterwards. "ceph health detail" names the damaged rank.'
+  cure: 'Fix inconsistent or inactive PGs of the metadata pool first. If it persists, unmount all clients and save the journal: this list must then be reset.'
+  risky:
+    loses: all clients lose their sessions and what they have not written yet, so unmount them and save the journal with "cephfs-journal-tool journal export" first
+    advice: Take the filesystem offline with "ceph fs fail", run "cephfs-table-tool FILESYSTEM:RANK reset session" and "ceph mds repaired FILESYSTEM:RANK", then set joinable to true. "ceph health detail" names the damaged rank.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'when the PGs of the metadata pool are healthy and all clients are unmounted, to take all ranks offline'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'when the PGs of the metadata pool are healthy and all clients are unmounted, to take all ranks offline', hazard: stop-io}
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:<rank> reset session', if: 'when no MDS is active, with the damaged rank from ceph health detail'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'then'}
@@ -88,7 +94,7 @@ messages:
   cure: Look in the health detail for a client that does not release its caps, and restart the pods on that node. If the MDS itself hangs, let the standby take over with "ceph mds fail".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<client>', if: 'to find node and volume of a client that is named'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if the MDS itself hangs, with the affected rank'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if the MDS itself hangs, with the affected rank', hazard: stop-io}
   seen: 'log_channel(cluster) log [WRN] : slow request 33.1 seconds old, received at 2025-03-01T08:00:00.000000+0000: client_request(client.5417:88 getattr pAsLsXsFs #0x10000000b1c) currently failed to xlock, waiting'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Locker.cc
 - id: ceph-denied-reconnect-attempt-mds
@@ -108,7 +114,7 @@ messages:
   cure: Name the right filesystem in the mount or StorageClass (fsName), or give the user caps on this one, too, with `ceph fs authorize FILESYSTEM client.NAME / rw`.
   look: ['StorageClass/{storageclass} parameters.fsName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it', hazard: loosen-security}
   seen: 'mds.0.server  dropping message not allowed for this fs_name: client_session(request_open)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-error-reading-sessionmap
@@ -116,12 +122,15 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'the MDS cannot read the list of its clients from the metadata pool, so it marks its rank as damaged'
-  cure: 'Get all PGs of the metadata pool active first, then run ceph mds repaired FS:RANK: a read that failed because OSDs were down succeeds now. Only if the object is really lost, export the journal with cephfs-journal-tool, reset the table with cephfs-table-tool FS:RANK reset session, and mark the rank as repaired. The filesystem must be offline during the reset: run "ceph fs fail" before it, and set joinable to true afterwards. "ceph health detail" names the damaged rank.'
+  cure: 'Get all PGs of the metadata pool active first, then run ceph mds repaired FS:RANK: a read that failed because OSDs were down succeeds now. The table needs a reset only if its object is really lost.'
+  risky:
+    loses: all clients lose their sessions and what they have not written yet, so unmount them and save the journal with "cephfs-journal-tool journal export" first
+    advice: Take the filesystem offline with "ceph fs fail", run "cephfs-table-tool FILESYSTEM:RANK reset session" and "ceph mds repaired FILESYSTEM:RANK", then set joinable to true. "ceph health detail" names the damaged rank.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active, with the affected rank'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'only if the object is really lost, first'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'then, with all clients unmounted, to take all ranks offline'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'then, with all clients unmounted, to take all ranks offline', hazard: stop-io}
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:<rank> reset session', if: 'when no MDS is active, with the damaged rank from ceph health detail'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'then'}
@@ -241,10 +250,13 @@ messages:
 - id: ceph-not-responding-mclientcaps-revoke
   says: '{client} isn''t responding to mclientcaps(revoke)'
   means: '{client} does not release its caps on a file, so others that want to use the file wait'
-  cure: 'Find its node with "ceph tell mds.FILESYSTEM:0 client ls" and the client ID. Restart the pods there that use CephFS. If it persists, evict the client with "client evict": what it has not yet written is lost. Newer kernels have fewer such bugs.'
+  cure: Find its node with "ceph tell mds.FILESYSTEM:0 client ls" and the client ID. Restart the pods there that use CephFS. Newer kernels have fewer such bugs.
+  risky:
+    loses: an evicted client loses what it has not written yet and must mount again, so try to stop its applications first
+    advice: If it persists, evict the client with "client evict".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<number>', if: 'with the number of {client}, to find its node'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<number>', if: 'if a restart of the pods there does not help'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<number>', if: 'if a restart of the pods there does not help'}
   seen: 'log_channel(cluster) log [WRN] : client.5417 isn''t responding to mclientcaps(revoke), ino 0x10000000b1c pending pAsLsXsFscr issued pAsLsXsFscrl, sent 61.5 seconds ago'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Locker.cc
 - id: ceph-oomkilled-in-mds
@@ -261,9 +273,12 @@ messages:
   says: 'preallocated inodes that are inconsistent with inotable'
   lasts: true
   means: the list of clients and the list of free inode numbers contradict each other, usually after only one of them was reset
-  cure: 'Unmount all clients. Then reset the list of clients with "cephfs-table-tool FILESYSTEM:RANK reset session", and let the rank start with "ceph mds repaired FILESYSTEM:RANK". Do not reset the inode table. The filesystem must be offline during the reset: run "ceph fs fail" before it, and set joinable to true afterwards. "ceph health detail" names the damaged rank.'
+  cure: 'Unmount all clients and save the journal: the list of clients must be reset. Do not reset the inode table.'
+  risky:
+    loses: all clients lose their sessions and what they have not written yet, so unmount them and save the journal with "cephfs-journal-tool journal export" first
+    advice: Take the filesystem offline with "ceph fs fail", run "cephfs-table-tool FILESYSTEM:RANK reset session" and "ceph mds repaired FILESYSTEM:RANK", then set joinable to true. "ceph health detail" names the damaged rank.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'when the PGs of the metadata pool are healthy and all clients are unmounted, to take all ranks offline'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'when the PGs of the metadata pool are healthy and all clients are unmounted, to take all ranks offline', hazard: stop-io}
   - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-table-tool {filesystem}:<rank> reset session', if: 'when no MDS is active, with the damaged rank from ceph health detail'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'then'}

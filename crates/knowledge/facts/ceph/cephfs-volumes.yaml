@@ -10,7 +10,7 @@ messages:
   says: 'Can''t resize the subvolume group. The new size ''{size}'' would be lesser than the current used size ''{used}'''
   lasts: true
   means: 'the volumes of this CephFilesystemSubVolumeGroup hold {used} bytes already, more than its quota {size} allows'
-  cure: 'Raise spec.quota of the CephFilesystemSubVolumeGroup above what is used, or delete volumes that nobody needs first.'
+  cure: Raise spec.quota of the CephFilesystemSubVolumeGroup above what is used.
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'with more than {used} bytes'}
   seen: 'failed to resize subvolume group "csi" in filesystem "myfs". . Error EINVAL: Can''t resize the subvolume group. The new size ''1073741824'' would be lesser than the current used size ''5368709120'''
@@ -65,7 +65,7 @@ messages:
 - id: ceph-not-ready-operation
   says: 'is not ready for operation'
   means: this CephFS volume is a clone that is still in progress, or that has failed
-  cure: 'Check its progress with `ceph fs clone status`. While it says pending or in-progress, wait. If it says failed, the reason is shown next to it: fix that, delete the new PVC and create it again; the source is not touched.'
+  cure: 'Check its progress with `ceph fs clone status`. While it says pending or in-progress, wait. If it says failed, the reason is shown next to it: fix that, then delete and recreate the new PVC, which is Pending and was never bound. Keep the source.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone status {filesystem} <subvolume> --group_name csi', if: 'with the subvolume that the line names'}
   seen: 'rados: ret=-11, Resource temporarily unavailable: "subvolume "csi-vol-0a1b" is not ready for operation "getpath""'
@@ -84,13 +84,19 @@ messages:
   says: 'section ''GLOBAL'' does not exist'
   lasts: true
   means: the file .meta of this CephFS volume is empty, as happens when the file system was full or the mgr exited while writing it
-  cure: The data is not touched. Free space if the pool is full. If the volume is new and unused, delete its PVC and recreate it. Otherwise mount the file system and write the file again, modeled on the .meta of another volume with its own path; copy the directory of the volume first.
+  cure: The data is not touched. Free space if the pool is full. Then mount the file system, copy the directory of the volume, and write the file again, modeled on the .meta of another volume with its own path.
+  risky:
+    loses: deleting a bound PVC deletes its files, so check first that the volume is empty
+    advice: If the volume is new and unused, you can delete its PVC and recreate it instead.
   seen: 'Error ENOENT: section ''GLOBAL'' does not exist'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/metadata_manager.py
 - id: ceph-subvolume-group-contains-retained-snapshots
   says: 'subvolume group {group} contains subvolume(s) or retained snapshots'
   means: the subvolume group {group} is to be deleted, and volumes or snapshots of deleted volumes are still in it
-  cure: List them with "ceph fs subvolume ls" for this group, and with "ceph fs subvolume snapshot ls" for each. Delete the PVCs and VolumeSnapshots that use them if nobody needs them; the group is then deleted automatically.
+  cure: List them with "ceph fs subvolume ls" for this group, and with "ceph fs subvolume snapshot ls" for each. Keep the group while any of them is needed.
+  risky:
+    loses: deleting a PVC or VolumeSnapshot deletes its files, so copy what is needed first
+    advice: If nobody needs them, delete the PVCs and VolumeSnapshots that use them; the group is then deleted automatically.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume ls {filesystem} --group_name {group}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume snapshot ls {filesystem} <subvolume> --group_name {group}', if: 'for each of them'}

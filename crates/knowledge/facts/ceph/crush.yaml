@@ -32,7 +32,10 @@ messages:
   says: 'can not change the size of an erasure-coded pool'
   lasts: true
   means: the pool is erasure coded, and the number of its chunks is fixed when it is created
-  cure: Set the pool in its CephBlockPool back to the erasureCoded values that it was created with. For another layout create a new pool, copy the data there, and only then retire the old one.
+  cure: Set the pool in its CephBlockPool back to the erasureCoded values that it was created with. For another layout create a new pool, and copy the data there.
+  risky:
+    loses: deleting a pool deletes all that it holds, so check the copy first
+    advice: Delete the old pool only when nothing uses it any more.
   look: ['CephBlockPool/{pool} spec.erasureCoded']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
@@ -42,7 +45,7 @@ messages:
   says: 'candidate had an ec {kind} mismatch'
   lasts: true
   means: a chunk of an object in an erasure-coded pool does not match its checksum ({kind}), usually due to a disk fault
-  cure: 'First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs.'
+  cure: First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line, once no failing disk holds it'}
   seen: '7.4s1 shard 5(1) soid 7:21b3c4d5:::rbd_data.7.9f1a.0000000000000007:head : candidate had an ec hash mismatch'
@@ -51,7 +54,10 @@ messages:
   says: 'cannot change to type {type}'
   lasts: true
   means: 'a pool of this name exists already, with the other type: a pool cannot change between replicated and erasure coded'
-  cure: Give the new pool another name and move the data there; or revert the resource to the type that the pool has. Delete the old pool only when nothing uses it any more.
+  cure: Revert the resource to the type that the pool has; or give the new pool another name and move the data there.
+  risky:
+    loses: deleting a pool deletes all that it holds, so check the copy first
+    advice: Delete the old pool only when nothing uses it any more.
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to put it back to the kind that the pool has'}
   seen: 'failed to create EC pool ec-pool. . Error EINVAL: pool ''ec-pool'' cannot change to type erasure'
@@ -118,7 +124,7 @@ messages:
   means: 'a filesystem changes its files in place, and this erasure-coded pool does not allow that yet'
   cure: 'Set allow_ec_overwrites of the pool to true, then add it again. Rook does so itself for pools under dataPools of the CephFilesystem.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data-pool> allow_ec_overwrites true', if: 'with the pool that the line names (it cannot be undone)'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <data-pool> allow_ec_overwrites true', if: 'with the pool that the line names (it cannot be undone)', hazard: irreversible}
   seen: 'Error EINVAL: pool ''ec-data'' (id ''7'') is an erasure-coded pool, with no overwrite support'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-error-einval-device-class-does-not-exist
@@ -167,7 +173,10 @@ messages:
   releases: 'ceph =20.2.0'
   lasts: true
   means: Ceph 20.2.0 miscounts the length of small objects when it recovers an erasure-coded pool, and the OSD then aborts
-  cure: Upgrade Ceph to 20.2.1 or later, and do not replace any OSD before that. If the operator does not start the upgrade because of the state of the cluster, set spec.skipUpgradeChecks of the CephCluster to true for this upgrade.
+  cure: Upgrade Ceph to 20.2.1 or later, and do not replace any OSD before that.
+  risky:
+    interrupts: Rook then restarts daemons without checking that Ceph can spare them, so I/O can stop, above all while PGs are not active+clean
+    advice: If the operator does not start the upgrade because of the state of the cluster, set spec.skipUpgradeChecks of the CephCluster to true for this upgrade only.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a version with the fix'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if the operator does not start the upgrade'}

@@ -3,7 +3,7 @@ messages:
   says: 'Cannot send after transport endpoint shutdown'
   weak: true
   means: Ceph has put this client on its blocklist, so nothing that it sends is accepted
-  cure: Find out why; a node that was fenced or an evicted client is listed there. Restart the pod or reboot the node, which gives it a new address entry. Remove an entry by hand only after the node was rebooted.
+  cure: Find out why; a node that was fenced or an evicted client is listed there. Restart the pod, or drain and reboot the node, which gives it a new address entry. Remove an entry by hand only after the node was rebooted.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'if only this client is listed'}
@@ -32,7 +32,7 @@ messages:
   says: 'Caught signal (Illegal instruction)'
   lasts: true
   means: 'the processor of this node, or the CPU type of the virtual machine, lacks instructions that the Ceph image uses'
-  cure: Set the CPU type of the virtual machine to host and power it off and on. On old or small hardware use an image that was built for it, or place the daemon on another node. The data is intact.
+  cure: Set the CPU type of the virtual machine to host, drain its node, and power it off and on. On old or small hardware use an image that was built for it, or place the daemon on another node. The data is intact.
   run:
   - {reads: 'grep -m1 "model name" /proc/cpuinfo', on: '{node}'}
   seen: '*** Caught signal (Illegal instruction) ** in thread 7f4b6c1fd700 thread_name:ceph-osd'
@@ -43,7 +43,7 @@ messages:
   means: SELinux on the node prevents the pod from writing to the directory under dataDirHostPath
   cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), so that Ceph pods may write there. The pods are recreated automatically. On OpenShift use operator-openshift.yaml, which has it.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)', hazard: loosen-security}
   - {reads: 'getenforce', on: '{node}'}
   seen: 'chown: changing ownership of ''/var/lib/ceph/mon/ceph-a'': Permission denied'
   source: https://github.com/rook/rook/issues/3485
@@ -52,7 +52,10 @@ messages:
   in: [rook-ceph]
   lasts: true
   means: the file system with {path} is read-only, usually because the kernel found an error on its disk and stopped writing to it
-  cure: Look in the kernel log of {node} for the error. Repair the file system that holds dataDirHostPath with fsck or xfs_repair while it is not mounted, or replace its disk. The data of the OSDs is on other disks.
+  cure: 'Look in the kernel log of {node} for the error, and copy dataDirHostPath to another disk while it can be read: it may hold the store of a mon. The data of the OSDs is on other disks.'
+  risky:
+    loses: a repair can discard damaged files, including the store of a mon, so keep that copy and check that the other mons have quorum
+    advice: Drain the node, and repair the file system with fsck or xfs_repair while it is not mounted, or replace its disk.
   run:
   - {reads: 'dmesg -T | grep -iE "remount|read-only|i/o error"', on: '{node}'}
   seen: 'chown: changing ownership of ''/var/lib/ceph/osd/ceph-1'': Read-only file system'
@@ -85,7 +88,7 @@ messages:
   means: ceph-exporter of Ceph 17 is unfinished and crashes, and this Rook version starts it anyway
   cure: Upgrade Rook to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18. No data is affected. Archive the crash reports afterwards.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after the upgrade'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after the upgrade', hazard: irreversible}
   seen: '"(DaemonMetricCollector::dump_asok_metrics()+0x4e4) [0x5655544a3e04]",'
   source: https://github.com/rook/rook/issues/11831
 - id: ceph-degraded-try-again-later
@@ -99,7 +102,10 @@ messages:
   says: ': expected clone {clone} {count} missing'
   lasts: true
   means: a snapshot of an object is listed, and its data is gone; the current data of the volume is not affected
-  cure: Delete the snapshot if nobody needs it; otherwise copy from it what can still be read. "ceph pg repair" does not bring the data back. If the scrub error persists, stop the OSDs of the PG one at a time and remove the entry with ceph-objectstore-tool, remove-clone-metadata.
+  cure: Find the snapshot that the line names, and copy from it what can still be read. "ceph pg repair" does not bring the data back.
+  risky:
+    loses: the snapshot is gone for good, and ceph-objectstore-tool changes the store directly, so export the PG with it first
+    advice: Delete the snapshot if nobody needs it. If the scrub error persists, stop the OSDs of the PG one at a time and remove the entry with ceph-objectstore-tool, remove-clone-metadata.
   seen: 'scrub 2.1a 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : expected clone 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:1b 1 missing'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/man/8/ceph-objectstore-tool.rst
 - id: ceph-failed-open-pid-file
@@ -141,7 +147,10 @@ messages:
   says: 'image is in a group - not'
   lasts: true
   means: the image belongs to a group, such as one that was created for a snapshot of several volumes, and cannot be deleted before it leaves the group
-  cure: 'Delete the VolumeGroupSnapshot or the group replication if nobody needs it. For a group that is left over, use "rbd group ls" and "rbd group image rm".'
+  cure: Find the group with "rbd group ls", and the VolumeGroupSnapshot or group replication that owns it. If nothing owns it, take the image out with "rbd group image rm".
+  risky:
+    loses: this deletes the snapshots or mirrored copies of all volumes in the group, so check what else is in it
+    advice: Delete the VolumeGroupSnapshot or the group replication if nobody needs it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group ls {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group image rm {pool}/<group> {pool}/<image>', if: 'for a group that is left over (the image stays)'}
@@ -191,7 +200,7 @@ messages:
   means: SELinux denies the crash collector access to its directory on the node
   cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged). Ceph itself works without the collector; only crash reports are missing.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)', hazard: loosen-security}
   - {reads: 'getenforce', on: '{node}'}
   seen: 'OSError: [Errno 13] Permission denied: ''/var/lib/ceph/crash'''
   source: https://github.com/rook/rook/issues/5031
@@ -200,10 +209,13 @@ messages:
   unless: 'failed with error 11'
   lasts: true
   means: the container runtime or kernel of this node is too old for the new Ceph image and prevents it from starting threads
-  cure: Upgrade Docker to 20.10.10, containerd or libseccomp on {node}, or its whole system (Ubuntu 18.04 is too old). Until then set spec.cephVersion.image back to v17.2.7 or v18.2.2, whose images are older, if you upgraded from there.
+  cure: Drain {node}, and upgrade Docker to 20.10.10, containerd or libseccomp there, or its whole system (Ubuntu 18.04 is too old).
+  risky:
+    interrupts: a mon or OSD that has run a newer major version does not start with an older one, so check "ceph versions" first
+    advice: Until then set spec.cephVersion.image back to v17.2.7 or v18.2.2, whose images are older, if you upgraded from there and no daemon has run a newer major version.
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.2"}}}''', if: 'if you come from Ceph 18.2.2 or an earlier 18'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.2"}}}''', if: 'if you come from Ceph 18.2.2 or an earlier 18, and no daemon has run 19'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.7"}}}''', if: 'if you come from Ceph 17, and no daemon has run 18'}
   seen: 'Thread::try_create(): pthread_create failed with error 1'
   source: https://github.com/ceph/ceph/pull/56932

@@ -44,7 +44,7 @@ messages:
   cure: Set spec.cephVersion.image of the CephCluster to v18.2.2 or later; the data is not affected. Until then there are no metrics on port 9283. Archive the crash reports afterwards.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a version with the fix'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that', hazard: irreversible}
   seen:
   - debug 2024-01-08T10:02:14.346+0000 7fb7ff998700 -1 mgr load Failed to construct class in 'prometheus'
   - 'ImportError: Module not found'
@@ -73,7 +73,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules enables rook, to set enabled to false'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable rook'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if all these reports are of the mgr'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if all these reports are of the mgr', hazard: irreversible}
   seen: '  File "/usr/share/ceph/mgr/orchestrator/_interface.py", line 675, in get_prometheus_access_info'
   source: https://github.com/rook/rook/issues/13380
 - id: ceph-metrics-stale-seconds
@@ -130,7 +130,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules enables rook, to set enabled to false'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable rook'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when a mgr is active again'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when a mgr is active again', hazard: irreversible}
   seen: '  File "/usr/share/ceph/mgr/orchestrator/_interface.py", line 395, in node_proxy_fullreport raise NotImplementedError()'
   source: https://github.com/rook/rook/issues/18124
 - id: ceph-not-all-arguments-converted-during-string-formatting
@@ -142,7 +142,7 @@ messages:
   cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.4 or newer. Archive the crash reports afterwards.'
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that', hazard: irreversible}
   seen: 'Module ''prometheus'' has failed: not all arguments converted during string formatting'
   source: https://github.com/rook/rook/issues/16887
 - id: ceph-password-too-weak

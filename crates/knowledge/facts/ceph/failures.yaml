@@ -44,12 +44,12 @@ failures:
   step: osd-start
   says: ['no disk found with OSD ID', 'with osd_fsid', 'failed to read label for']
   means: 'no disk of its node carries this OSD: gone, renamed, wiped or prepared again'
-  cure: look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD following Rook's procedure
+  cure: look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD following Rook's procedure once all PGs are active+clean without it
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk is back'}
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if it is gone for good'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere', hazard: lower-redundancy}
   lacks: []
   alone: true
   seen: no disk found with OSD ID 3
@@ -70,7 +70,10 @@ failures:
   step: osd-start
   says: ['mkfs failed, (17) File exists', '_read_fsid unparsable uuid']
   means: its directory holds leftovers from an earlier installation
-  cure: clean dataDirHostPath of that OSD on the host, only if no cluster needs what is in it, then restart the operator
+  cure: find out which cluster the directory of that OSD under dataDirHostPath belongs to; leave the directories of the monitors alone
+  risky:
+    loses: the directory may hold the data of an OSD of an earlier cluster, so move it away instead of deleting it
+    advice: if no cluster needs it, clear only the directory of that OSD, then restart the operator
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the directory is cleaned'}
   lacks: []
@@ -81,7 +84,7 @@ failures:
   step: osd-start
   says: ['_lock_fsid failed to lock']
   means: another process still holds its disk
-  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older one), or reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts automatically; no data is lost
+  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older of the two with its ID), or drain and reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts automatically; no data is lost
   run:
   - {reads: 'ps -o pid,lstart,args -C ceph-osd', on: '{node}'}
   - {disrupts: 'kill <pid>', on: '{node}', if: 'for the older of two processes of osd.{osd}'}
@@ -136,7 +139,7 @@ failures:
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]"', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if the disk is dead'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere', hazard: lower-redundancy}
   lacks: []
   alone: true
   seen: ' ** ERROR: osd init failed: (5) Input/output error'
@@ -145,10 +148,13 @@ failures:
   step: osd-start
   says: ['Corruption:']
   means: its database is damaged
-  cure: leave the OSD down while other replicas recover, then recreate it; repair it only if its data has no other replica
+  cure: leave the OSD down and its disk untouched while the other replicas recover
+  risky:
+    loses: the disk may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees, or copy it first
+    advice: then recreate the OSD; repair it only if its data has no other replica
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if every PG is active without it'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere', hazard: lower-redundancy}
   lacks: []
   alone: true
   seen: 'Corruption: error in middle of record'
@@ -160,7 +166,7 @@ failures:
   means: the kubelet keeps killing it, as its startup probe fails
   cure: 'Let the startup probe wait longer: failureThreshold 720 gives an OSD two hours to start, the default since Rook 1.9.3. The change makes Rook restart all OSDs. Do not delete the pod afterwards, as its startup would start over'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if all OSDs may restart, to raise failureThreshold in spec.healthCheck.startupProbe.osd'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"startupProbe":{"osd":{"probe":{"initialDelaySeconds":10,"periodSeconds":10,"timeoutSeconds":5,"failureThreshold":720}}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
   seen: 'Startup probe failed: ceph daemon health check failed with the following output'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
@@ -168,9 +174,12 @@ failures:
   step: osd-start
   says: ['admin_socket: invalid command']
   means: the kubelet keeps killing it, as its liveness probe fails while it is still starting
-  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD in mid-startup starts over'
+  cure: 'check in its log that it is still starting, as replaying its log can take long, and that spec.healthCheck.startupProbe.osd of the CephCluster is not disabled: that probe holds the liveness probe back'
+  risky:
+    interrupts: each change of a probe makes Rook restart all OSDs, and an OSD in mid-startup starts over, so check first that the PGs can spare another OSD
+    advice: if it never finishes, disable the liveness probe of the OSDs until they have started, then enable it again
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it never finishes starting, and all OSDs may restart, to disable spec.healthCheck.livenessProbe.osd'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":false}}}}}''', if: 'when all OSDs are up and the PGs are clean, as this restarts them again'}
   seen: 'Liveness probe failed: no valid command found; 10 closest matches: 0 1 2 abort assert config diff admin_socket: invalid command'
@@ -180,11 +189,11 @@ failures:
   says: ['Liveness probe failed']
   weak: true
   means: the kubelet keeps killing it, as its liveness probe fails
-  cure: 'Disable the liveness probe of the OSDs until they have started: replaying their log can take long. Then enable it again. Each of these changes makes Rook restart all OSDs, and an OSD in mid-startup starts over'
+  cure: 'find out why it does not answer: read its log from before the last restart, and look for a stalled disk or a CPU limit that throttles it'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":false}}}}}''', if: 'when all OSDs are up and the PGs are clean, as this restarts them again'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
+  - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
+  - {reads: 'kubectl rookdoctor diagnose'}
   seen: 'Liveness probe failed: ceph daemon health check failed with the following output'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: ceph-osd-ports-6-0-16
@@ -193,7 +202,7 @@ failures:
   means: lets several sockets of an OSD have the same port, so replies get lost
   cure: 'Boot the nodes, one by one, with another kernel: go back to the one before the last update, or on to a later version. Linux 6.0.16 to 6.0.18 have this bug. No OSD has to be recreated'
   run:
-  - {disrupts: 'rpm-ostree rollback --reboot', on: 'each node with this kernel', if: 'with CoreOS, one node at a time'}
+  - {disrupts: 'rpm-ostree rollback --reboot', on: 'each node with this kernel', if: 'with CoreOS, for one drained node at a time'}
   seen: '6.0.18-300.fc37.x86_64'
   source: https://github.com/coreos/fedora-coreos-tracker/issues/1393
 - id: ceph-gateway-start-failed-use-ssl-certificate
@@ -221,21 +230,30 @@ failures:
   step: osd-prepare
   says: ['an OSD was prepared on device']
   means: a device was prepared and ceph-volume does not report it
-  cure: look at the device on the host; wipe it only if nothing on it is needed
+  cure: look at the device on the host, and check whether `ceph osd tree` lists an OSD for it
+  risky:
+    loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
+    advice: wipe it only if nothing on it is needed
   seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-different-ceph-cluster
   step: osd-prepare
   says: ['a different ceph cluster']
   means: its device holds an OSD of another Ceph cluster
-  cure: wipe the device only if that cluster (fsid in the log) is really gone, or give the PVC another volume
+  cure: find out whether that cluster (fsid in the log) still exists, or is this one before a reinstall; if its data is needed, use another device
+  risky:
+    loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
+    advice: wipe the device only if that cluster is really gone
   seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-incomplete-prepare-consider-wiping
   step: osd-prepare
   says: ['(incomplete prepare? consider wiping the disks)']
   means: its device was only partly prepared
-  cure: wipe the device if no OSD ever ran on it, then delete the job and restart the operator
+  cure: check whether an OSD ever ran on the device; Rook can prepare it again only when it is empty
+  risky:
+    loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
+    advice: if no OSD ever ran on it, wipe the device, then delete the job and restart the operator
   seen: 'skipping since no instance of osd.4 is running on ceph cluster "1c0de000-0000-4000-8000-000000000001" (incomplete prepare? consider wiping the disks)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-failed-run-ceph-volume
@@ -257,7 +275,10 @@ failures:
   step: device-choice
   says: ['LVM detected', 'extents) on vgs']
   means: LVM is using the disk
-  cure: remove the volume group if nothing in it is needed, or choose another disk
+  cure: check with lvs what its volume group holds, or choose another disk
+  risky:
+    loses: removing a volume group deletes all its volumes, which may be OSDs or the system, so copy what is needed first
+    advice: remove the volume group if nothing in it is needed
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-id-bus
@@ -285,7 +306,10 @@ failures:
   step: device-choice
   says: ['GPT partition table is damaged', 'Invalid partition data!']
   means: only its beginning was wiped, and the copy of the partition table at its end is left
-  cure: run sgdisk --zap-all if nothing on the disk is needed
+  cure: check whether anything on the disk is still needed, or choose another disk
+  risky:
+    loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
+    advice: run sgdisk --zap-all if nothing on the disk is needed
   seen: 'Caution: invalid main GPT header, but valid backup; regenerating main header from backup! Invalid partition data!'
   source: https://github.com/rook/rook/issues/5365
 - id: ceph-device-choice-encrypted-osd-partition
@@ -299,7 +323,10 @@ failures:
   step: device-choice
   says: ['Used by ceph-disk']
   means: that word makes ceph-volume treat it as a ceph-disk disk
-  cure: give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage
+  cure: check that the partition is empty and that no older OSD uses it, for example as its journal
+  risky:
+    loses: Rook then overwrites the partition, so copy what is needed first
+    advice: give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage
   seen: 'I | cephosd: skipping device "sdb5": ["Used by ceph-disk"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-parent-bluestore-device-label
@@ -313,7 +340,10 @@ failures:
   step: device-choice
   says: [BlueStore, 'GPT', 'Has partitions', FileSystem]
   means: Rook uses only empty devices
-  cure: wipe it (an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels) if nothing on it is needed
+  cure: check what is on it and whether an OSD of any cluster uses it, or choose an empty disk
+  risky:
+    loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
+    advice: if nothing on it is needed, wipe it (an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels)
   seen: 'I | cephosd: skipping device "sdb": ["Has BlueStore device label"].'
   source: https://github.com/rook/rook/issues/9646
 - id: ceph-mon-start-store
@@ -337,10 +367,10 @@ failures:
   says: ['unable to bind to{...}Address already in use']
   name: bind
   means: another process holds its port on the node
-  cure: stop the process that holds port 3300 or 6789 on its node, or give that process another port; do not delete any monitor
+  cure: find the process that holds port 3300 or 6789 on its node; stop it only if nobody needs it, as it may be a monitor of another cluster; do not delete any monitor
   run:
   - {reads: 'ss -ltnp ''sport = :3300 or sport = :6789''', on: '{node}'}
-  - {disrupts: 'kill <pid>', on: '{node}', if: 'if nobody needs that process'}
+  - {disrupts: 'kill <pid>', on: '{node}', if: 'if nobody needs that process', hazard: stop-io}
   seen: 'Processor -- bind unable to bind to v2:192.168.60.13:3300/0: (98) Address already in use'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/AsyncMessenger.cc
 - id: ceph-mon-start-unable-bind-cannot-assign-requested

@@ -47,7 +47,7 @@ faults:
   if: ['Ceph health.checks.OSD_SCRUB_ERRORS', 'Setting osd_scrub_auto_repair = true', 'Setting osd_scrub_begin_hour > 0']
   explains: [CEPH005]
   means: damage that a scrub found is not repaired until the hours that osd_scrub_begin_hour allows, as this version restricts automatic repairs to them too
-  cure: Before any repair, check the disk with the bad replica, and replace it if it is failing. Start the repair by hand with "ceph pg repair" for each inconsistent PG, which works at any time. Ceph 20.2.3 and later repair at all hours.
+  cure: Before any repair, check the disk with the bad replica, and replace it if it is failing. Start the repair by hand with "ceph pg repair" for each inconsistent PG, which works at any time. Ceph 20.2.3 and later repair at all hours. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   source: https://github.com/ceph/ceph/pull/69160
@@ -56,7 +56,7 @@ faults:
   if: ['Ceph health.checks.SLOW_OPS', 'Setting osd_mclock_max_capacity_iops_ssd < 1000', 'Setting no osd_op_queue']
   explains: [OSD010]
   means: the scheduler slows an SSD down, as the OSD measured it at fewer than 1000 IOPS when it started, which Ceph before 20.2 trusts
-  cure: 'Measure the disk with fio while it is idle. If it can do more, set osd_mclock_max_capacity_iops_ssd of this OSD to the result. Ceph 20.2 and later do not accept so low a value.'
+  cure: Measure a spare disk of the same model with fio; never run a write test on the disk of an OSD. If it can do more, set osd_mclock_max_capacity_iops_ssd of this OSD to the result. Ceph 20.2 and later do not accept so low a value.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.<id> osd_mclock_max_capacity_iops_ssd <iops>', if: 'with the OSD that has the low value, and the result of fio'}
   source: https://ceph.io/en/news/blog/2025/v20-2-0-tentacle-released/
@@ -65,7 +65,7 @@ faults:
   if: ['Ceph health.checks.SLOW_OPS', 'Setting osd_mclock_max_capacity_iops_hdd < 50', 'Setting no osd_op_queue']
   explains: [OSD010]
   means: the scheduler slows a hard disk down, as the OSD measured it at fewer than 50 IOPS when it started, which Ceph before 20.2 trusts
-  cure: 'Measure the disk with fio while it is idle. If it can do more, set osd_mclock_max_capacity_iops_hdd of this OSD to the result; if it cannot, replace the disk. Ceph 20.2 and later do not accept so low a value.'
+  cure: Measure a spare disk of the same model with fio; never run a write test on the disk of an OSD. If it can do more, set osd_mclock_max_capacity_iops_hdd of this OSD to the result. Ceph 20.2 and later do not accept so low a value.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.<id> osd_mclock_max_capacity_iops_hdd <iops>', if: 'with the OSD that has the low value, and the result of fio'}
   source: https://ceph.io/en/news/blog/2025/v20-2-0-tentacle-released/

@@ -51,10 +51,13 @@ messages:
 - id: ceph-mds-client-late-release
   says: 'MDS_CLIENT_LATE_RELEASE'
   means: a CephFS client does not release a lock that others wait for, as its node or its network hangs
-  cure: Restart the pod or reboot the node of the named client. If that is impossible, evict the client; it then loses what it has not written yet and must mount again.
+  cure: Restart the pod of the named client, or drain and reboot its node.
+  risky:
+    loses: an evicted client loses what it has not written yet and must mount again, so try to stop its applications first
+    advice: If that is impossible, evict the client.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<client>', if: 'to find its node and volume'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'if its pod or node cannot be restarted'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'if its pod or node cannot be restarted'}
   seen: '[WRN] MDS_CLIENT_LATE_RELEASE: 1 clients failing to respond to capability release'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-late-release-many
@@ -153,21 +156,27 @@ messages:
 - id: ceph-mds-slow-request
   says: 'MDS_SLOW_REQUEST'
   means: 'requests of CephFS clients wait longer than mds_op_complaint_time: for slow OSDs, for another client, or for an MDS that hangs and no longer trims its journal'
-  cure: Fix the OSDs of the metadata pool if MDS_SLOW_METADATA_IO is reported too; remount or evict a client that is named for late release. If neither is, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over.
+  cure: Fix the OSDs of the metadata pool if MDS_SLOW_METADATA_IO is reported too; remount a client that is named for late release. If neither is, see what the blocked requests wait for with dump_blocked_ops.
+  risky:
+    loses: an evicted client loses what it has not written yet and must mount again, so try to stop its applications first
+    advice: Evict a named client that cannot be remounted. If the MDS itself hangs, restart it with "ceph mds fail NAME:RANK"; the rank is offline until the standby has replayed the journal.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'for a client that is named and cannot be remounted (it loses what it has not written)'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if neither OSDs nor a client are named, and an outage for the replay of the journal is acceptable, with the affected rank'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'for a client that is named and cannot be remounted (it loses what it has not written)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if neither OSDs nor a client are named, and an outage for the replay of the journal is acceptable, with the affected rank', hazard: stop-io}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell "mds.*" dump_blocked_ops'}
   seen: '[WRN] MDS_SLOW_REQUEST: 1 MDSs report slow requests'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-trim
   says: 'MDS_TRIM'
   means: the MDS journal grows faster than it can be written back, since the metadata pool is slow or a client is holding it up
-  cure: 'Fix slow or missing OSDs of the metadata pool, ideally on SSDs. Evict or remount a client that MDS_CLIENT_* names. If requests are blocked though the OSDs are healthy, restart the MDS with "ceph mds fail NAME:RANK", and the standby takes over. After heavy load alone it shrinks on its own. A restart is the last resort: the rank is offline until the standby has replayed the whole journal, which can take hours.'
+  cure: Fix slow or missing OSDs of the metadata pool, ideally on SSDs. Remount a client that MDS_CLIENT_* names. After heavy load alone the journal shrinks on its own.
+  risky:
+    loses: an evicted client loses what it has not written yet and must mount again, so try to stop its applications first
+    advice: 'Evict a named client that cannot be remounted. If requests are blocked though the OSDs are healthy, the last resort is "ceph mds fail NAME:RANK": the rank is offline until the standby has replayed the whole journal, which can take hours.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'for a client that is named and cannot be remounted (it loses what it has not written)'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if requests are blocked though the OSDs are healthy, and an outage for the replay of the whole journal is acceptable, with the affected rank'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it', if: 'if Ceph refuses that, and the long outage is still acceptable'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client evict id=<client>', if: 'for a client that is named and cannot be remounted (it loses what it has not written)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if requests are blocked though the OSDs are healthy, and an outage for the replay of the whole journal is acceptable, with the affected rank', hazard: stop-io}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it', if: 'if Ceph refuses that, and the long outage is still acceptable', hazard: stop-io}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: '[WRN] MDS_TRIM: 1 MDSs behind on trimming'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst

@@ -16,7 +16,7 @@ messages:
   cure: Write the caps of the named user again with `ceph auth caps`. For a user of a CephClient resource, correct spec.caps there, since Rook rewrites them.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<caps>'' osd ''<caps>''', if: 'with all caps that the user needs, unless a CephClient owns it'}
-  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'if a CephClient owns it'}
+  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'if a CephClient owns it', hazard: loosen-security}
   seen: '[ERR] AUTH_BAD_CAPS: 1 auth entities have invalid capabilities'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-auth-emergency-ciphers-set
@@ -36,7 +36,7 @@ messages:
   cure: Leave the CSI keys at type aes until all nodes run Linux 7.0 or newer, otherwise volumes no longer mount. Mute the warning until then with spec.healthCheck.muteHealthWarning of the CephCluster.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_CLIENT_KEY_TYPE":{"policy":"mute"}}}}}'''}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_CLIENT_KEY_TYPE --sticky', if: 'if this Rook version does not support the field'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_CLIENT_KEY_TYPE --sticky', if: 'if this Rook version does not support the field', hazard: loosen-security}
   seen: '[WRN] AUTH_INSECURE_CLIENT_KEY_TYPE: 4 auth client entities with insecure key types'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-global-id-reclaim
@@ -57,20 +57,26 @@ messages:
   says: 'AUTH_INSECURE_KEYS_ALLOWED'
   releases: 'ceph >=19.2.6'
   means: the mons still accept cephx keys of the old type aes, as older kernels need them; nothing is broken
-  cure: Mute the warning with spec.healthCheck.muteHealthWarning of the CephCluster. Restrict spec.security.cephx.allowedCiphers to aes256k only when every key is of that type, otherwise daemons and volumes lose access to the cluster.
+  cure: Mute the warning with spec.healthCheck.muteHealthWarning of the CephCluster while any key is of type aes, as clients with older kernels need it.
+  risky:
+    interrupts: daemons and volumes with a key of type aes lose access to the cluster, so check first that "ceph auth dump-keys" shows only aes256k
+    advice: When every key is of the new type, restrict spec.security.cephx.allowedCiphers to aes256k, which clears the warning.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_KEYS_ALLOWED":{"policy":"mute"}}}}}'''}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_ALLOWED --sticky', if: 'if this Rook version does not support the field'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_ALLOWED --sticky', if: 'if this Rook version does not support the field', hazard: loosen-security}
   seen: '[WRN] AUTH_INSECURE_KEYS_ALLOWED: Monitors are configured to allow auth using insecure key types'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-keys-creatable
   says: 'AUTH_INSECURE_KEYS_CREATABLE'
   releases: 'ceph >=19.2.6'
   means: the mons still create cephx keys of the old type aes when asked; nothing is broken
-  cure: Mute the warning with spec.healthCheck.muteHealthWarning of the CephCluster while clients with older kernels exist. It goes away when spec.security.cephx.allowedCiphers is aes256k only.
+  cure: Mute the warning with spec.healthCheck.muteHealthWarning of the CephCluster while any key is of type aes, as clients with older kernels need it.
+  risky:
+    interrupts: daemons and volumes with a key of type aes lose access to the cluster, so check first that "ceph auth dump-keys" shows only aes256k
+    advice: When every key is of the new type, restrict spec.security.cephx.allowedCiphers to aes256k, which clears the warning.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_KEYS_CREATABLE":{"policy":"mute"}}}}}'''}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_CREATABLE --sticky', if: 'if this Rook version does not support the field'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_KEYS_CREATABLE --sticky', if: 'if this Rook version does not support the field', hazard: loosen-security}
   seen: '[WRN] AUTH_INSECURE_KEYS_CREATABLE: Monitors are configured to allow creation of insecure key types'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-rotating-service-key-type
@@ -80,7 +86,7 @@ messages:
   cure: Wait two to three hours after the daemon keys were rotated; the warning then clears on its own. If the keys were never rotated, raise spec.security.cephx.daemon.keyGeneration of the CephCluster first.
   look: ['CephCluster spec.security.cephx.daemon']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'if the keys were never rotated'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'if the keys were never rotated, with Rook 1.19.10, 1.20.6 or newer and all daemons on the new Ceph'}
   seen: '[WRN] AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE: 4 rotating auth service keys using insecure key types'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-auth-insecure-service-key-type
@@ -106,7 +112,10 @@ messages:
 - id: ceph-blaum-roth-w-not-prime
   says: 'BLAUM_ROTH_W_IS_NOT_PRIME'
   means: an erasure-coded pool uses parameters that may lose data
-  cure: Recreate the pool with different parameters.
+  cure: 'Find the profile with "ceph osd erasure-code-profile ls" and "get". Create a new pool with a profile whose w + 1 is prime, and copy the data to it soon: recovery or backfill can corrupt the old pool.'
+  risky:
+    loses: deleting a pool deletes all that it holds, so check the copy first
+    advice: Delete the old pool only when nothing uses it any more.
   seen: '[WRN] BLAUM_ROTH_W_IS_NOT_PRIME: 1 or more EC profiles have a w value such that w+1 is not prime. This can result in data corruption'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-cephadm-manages-cluster-reports
@@ -200,7 +209,7 @@ messages:
   cure: Fail over to another mgr; the error then clears. Archive old reports, so that the list stays short. If it comes back, see which daemon keeps crashing.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when a mgr is active again'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when a mgr is active again', hazard: irreversible}
   seen: '[ERR] MGR_MODULE_ERROR: Module ''crash'' has failed: dictionary changed size during iteration'
   source: https://github.com/rook/rook/issues/12935
 - id: ceph-mon-clock-skew
@@ -282,7 +291,7 @@ messages:
   says: 'NVMEOF_GATEWAY_DELETING'
   weak: true
   means: 'an NVMe-oF gateway is being removed and its namespaces move to the others'
-  cure: Wait a few minutes. If the warning persists, start a gateway of the same group again, or delete its namespaces, since they have no other place to go.
+  cure: 'Wait a few minutes: the namespaces move automatically. If the warning persists, make sure that another gateway of the same group runs, and read its log. Do not delete the namespaces.'
   look: ['Pods {ns} app=rook-ceph-nvmeof']
   seen: '[WRN] NVMEOF_GATEWAY_DELETING: 1 gateway(s) are in deleting state; namespaces are automatically balanced across remaining gateways, this should take a few minutes.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/NVMeofGwMap.cc
@@ -317,7 +326,7 @@ messages:
   cure: Switch to newer tunables at a quiet time, since a lot of data will move. First check that no client is older than them.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables optimal', if: 'at a quiet time, if no client is too old'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables optimal', if: 'at a quiet time, if no client is too old', hazard: stop-io}
   seen: '[WRN] OLD_CRUSH_TUNABLES: crush map has legacy tunables (require firefly, min is hammer)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pending-creating-pgs
@@ -339,7 +348,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash info <id>', if: 'to read the newest report'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the daemon runs again and nothing repeats'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the daemon runs again and nothing repeats', hazard: irreversible}
   seen: '[WRN] RECENT_CRASH: 1 daemons have recently crashed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-recent-mgr-module-crash
@@ -348,7 +357,7 @@ messages:
   cure: Archive the reports with "ceph crash archive-all" if the module works again; that only clears the warning. Disable a module that keeps crashing in spec.mgr.modules of the CephCluster.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the module works again'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the module works again', hazard: irreversible}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it crashes again and again, to disable it in spec.mgr.modules'}
   seen: '[WRN] RECENT_MGR_MODULE_CRASH: 3 mgr modules have recently crashed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

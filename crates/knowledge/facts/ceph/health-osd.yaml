@@ -4,13 +4,13 @@ messages:
   means: all OSDs run {release}, but require_osd_release still names the previous release
   cure: Run "ceph osd require-osd-release {release}". Rook does it at the end of an upgrade, but misses OSDs that had just started, and Rook 1.9.0 does it only for octopus.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release {release}', if: 'if no OSD that is down still has the previous release (this cannot be undone)'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release {release}', if: 'if no OSD that is down still has the previous release (this cannot be undone)', hazard: irreversible}
   seen: '[WRN] OSD_UPGRADE_FINISHED: all OSDs are running tentacle or later but require_osd_release < tentacle'
   source: https://github.com/rook/rook/issues/17363
 - id: ceph-block-device-stalled-read-alert
   says: 'BLOCK_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s main disk stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
-  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single spike under load, the warning goes away after a day.
+  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single spike under load, the warning goes away after a day. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -19,20 +19,29 @@ messages:
 - id: ceph-bluefs-low-space
   says: 'BLUEFS_LOW_SPACE'
   means: the database of an OSD is running out of space
-  cure: Add OSDs or delete data, so that the disk falls below 85 %. Enlarge the metadata device when you recreate the OSD.
+  cure: Add OSDs or delete data, so that the disk falls below 85 %. A new OSD can be given a larger metadata device.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: To recreate an OSD, mark it out, wait until its data has moved, then remove it and create it again. Never do two at a time.
   seen: '[WRN] BLUEFS_LOW_SPACE: 1 OSD(s) have low BlueFS space'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluefs-osd-own-metadata
   says: '] BLUEFS_{what}:'
   weak: true
   means: 'an OSD''s own metadata has too little space'
-  cure: Give the OSD a larger metadata device, or recreate it while all PGs are active+clean.
+  cure: Give the OSD a larger metadata device. A new OSD can be given one from the start.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: To recreate an OSD, mark it out, wait until its data has moved, then remove it and create it again. Never do two at a time.
   seen: '[WRN] BLUEFS_AVAILABLE_SPACE: …'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluefs-spillover
   says: 'BLUEFS_SPILLOVER'
   means: the metadata device (DB) of an OSD is full, so its metadata goes to the slow disk; slower, but safe
-  cure: Give the OSD a larger metadata device (databaseSizeMB, metadataDevice) when you recreate it. Often `ceph tell osd.N compact` is enough, with the ID that the detail names. Mute the warning if the speed suffices.
+  cure: Often `ceph tell osd.N compact` is enough, with the ID that the detail names. Mute the warning if the speed suffices. A new OSD can be given a larger metadata device (databaseSizeMB, metadataDevice).
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: To recreate an OSD, mark it out, wait until its data has moved, then remove it and create it again. Never do two at a time.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} compact'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute BLUEFS_SPILLOVER --sticky', if: 'if it stays and the speed suffices'}
@@ -41,16 +50,22 @@ messages:
 - id: ceph-bluestore-disk-size-mismatch
   says: 'BLUESTORE_DISK_SIZE_MISMATCH'
   means: an OSD has recorded a size that differs from its disk's actual size; it may crash later
-  cure: Replace the OSD while it still runs. Mark it out, wait until `ceph osd safe-to-destroy` agrees, then remove it and let Rook recreate it. Never do two at a time.
+  cure: 'Move the data off the OSD while it still runs: mark it out if the others have room, and wait until `ceph osd safe-to-destroy` agrees. Never do two at a time.'
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: Then remove the OSD, wipe its disk and create it again.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'for one OSD at a time, if the others have room for its data'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'for one OSD at a time, if the others have room for its data', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'until it agrees'}
   seen: '[WRN] BLUESTORE_DISK_SIZE_MISMATCH: 1 OSD(s) have dangerous mismatch between BlueStore block device and free list sizes'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-fragmentation
   says: 'BLUESTORE_FRAGMENTATION'
   means: the free space of an OSD is heavily fragmented, which slows it down
-  cure: Keep the disk below 85 %. With a score above 0.9 recreate the OSD, after all PGs are active+clean without it.
+  cure: Keep the disk below 85 %. With a score above 0.9, plan to replace the OSD.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: To recreate an OSD, mark it out, wait until its data has moved, then remove it and create it again. Never do two at a time.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell "osd.*" bluestore allocator score block'}
   seen: '[WRN] BLUESTORE_FRAGMENTATION: 1 OSD(s)'
@@ -58,13 +73,16 @@ messages:
 - id: ceph-bluestore-free-fragmentation
   says: 'BLUESTORE_FREE_FRAGMENTATION'
   means: the free space of an OSD is heavily fragmented, which slows it down
-  cure: Keep the disk below 85 %. If the OSD is slow, recreate it, after all PGs are active+clean without it.
+  cure: Keep the disk below 85 %. If the OSD is slow, plan to replace it.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: To recreate an OSD, mark it out, wait until its data has moved, then remove it and create it again. Never do two at a time.
   seen: '[WRN] BLUESTORE_FREE_FRAGMENTATION: 2 OSD(s)'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-bluestore-legacy-statfs
   says: 'BLUESTORE_LEGACY_STATFS'
   means: an OSD was created before Ceph 14 and counts its usage in the old way; the figures of `ceph df` are not exact
-  cure: Recreate these OSDs one at a time, each after all PGs are active+clean, or silence the warning.
+  cure: Leave it. To silence it, set bluestore_warn_on_legacy_statfs to false.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_legacy_statfs false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_LEGACY_STATFS: 3 OSD(s) reporting legacy (not per-pool) BlueStore stats'
@@ -82,7 +100,7 @@ messages:
 - id: ceph-bluestore-no-per-pg-omap
   says: 'BLUESTORE_NO_PER_PG_OMAP'
   means: an OSD was created before Ceph 16 and keeps its metadata in the old layout; nothing is broken
-  cure: Leave it, or recreate the OSDs one at a time. To silence it, set bluestore_warn_on_no_per_pg_omap to false.
+  cure: Leave it. To silence it, set bluestore_warn_on_no_per_pg_omap to false.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_no_per_pg_omap false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_NO_PER_PG_OMAP: 1 OSD(s) reporting legacy (not per-pg) BlueStore omap'
@@ -90,7 +108,7 @@ messages:
 - id: ceph-bluestore-no-per-pool-omap
   says: 'BLUESTORE_NO_PER_POOL_OMAP'
   means: an OSD was created before Ceph 15 and keeps its metadata in the old layout; nothing is broken
-  cure: Leave it, or recreate the OSDs one at a time. To silence it, set bluestore_warn_on_no_per_pool_omap to false.
+  cure: Leave it. To silence it, set bluestore_warn_on_no_per_pool_omap to false.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global bluestore_warn_on_no_per_pool_omap false', if: 'to silence it'}
   seen: '[WRN] BLUESTORE_NO_PER_POOL_OMAP: 1 OSD(s) reporting legacy (not per-pool) BlueStore omap usage stats'
@@ -98,7 +116,7 @@ messages:
 - id: ceph-bluestore-slow-op-alert
   says: 'BLUESTORE_SLOW_OP_ALERT'
   means: an OSD recently had slow operations on its disk (bluestore_slow_ops_warn_threshold); the warning stays for bluestore_slow_ops_warn_lifetime
-  cure: Wait a day, or restart the OSD, if it was a single spike. Replace the disk if its latency in "ceph osd perf" is always above that of the others. On slow disks raise bluestore_slow_ops_warn_threshold.
+  cure: Wait a day, or restart the OSD, if it was a single spike. Replace the disk if its latency in "ceph osd perf" is always above that of the others. On slow disks raise bluestore_slow_ops_warn_threshold. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if it was a single peak, and all PGs are active+clean'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd bluestore_slow_ops_warn_threshold 10', if: 'on slow disks'}
@@ -108,7 +126,7 @@ messages:
 - id: ceph-bluestore-spurious-read-errors
   says: 'BLUESTORE_SPURIOUS_READ_ERRORS'
   means: an OSD read wrong data from its disk and got the right data on the second try
-  cure: Replace the disk if the errors continue. Before that rule out cable, controller and kernel of that node; memory pressure with swap is a known cause.
+  cure: Replace the disk if the errors continue. Before that rule out cable, controller and kernel of that node; memory pressure with swap is a known cause. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -117,7 +135,10 @@ messages:
 - id: ceph-db-device-stalled-read-alert
   says: 'DB_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s metadata disk (DB) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
-  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single spike under load, the warning goes away after a day.
+  cure: Check SMART values and the kernel log of the node for the named OSD. If errors grow, mark out every OSD that uses this disk, as far as the others have room. If it was a single spike under load, the warning goes away after a day.
+  risky:
+    loses: all OSDs that use this disk are lost with it, so wait until `ceph osd safe-to-destroy` agrees for each
+    advice: Then replace the disk and recreate these OSDs.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -129,20 +150,20 @@ messages:
   means: the SMART values of a disk indicate that it will fail soon
   cure: Mark the named OSD out, wait until all PGs are active+clean, then replace the disk.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the other OSDs have room for its data'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the other OSDs have room for its data', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is taken out'}
   seen: '[WRN] DEVICE_HEALTH: 1 device(s) expected to fail soon'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-device-health-toomany
   says: 'DEVICE_HEALTH_TOOMANY'
   means: so many disks are expected to fail soon that Ceph no longer marks them out automatically
-  cure: Add new disks, then replace the failing ones one at a time, each after all PGs are active+clean.
+  cure: Add new disks. Then mark the failing OSDs out one at a time, and replace each disk only when `ceph osd safe-to-destroy` agrees.
   seen: '[WRN] DEVICE_HEALTH_TOOMANY: Too many daemons are expected to fail soon'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-device-health-use
   says: 'DEVICE_HEALTH_IN_USE'
   means: a disk that is expected to fail was marked out but still holds PGs, as data is moving or has nowhere to go
-  cure: Wait while data moves. If nothing moves, make room on other OSDs or add some, then replace the disk.
+  cure: Wait while data moves. If nothing moves, make room on other OSDs or add some. Replace the disk only when `ceph osd safe-to-destroy` agrees.
   seen: '[WRN] DEVICE_HEALTH_IN_USE: 1 daemon(s) expected to fail soon and still contain data'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-backfillfull
@@ -165,7 +186,10 @@ messages:
 - id: ceph-osd-filestore
   says: 'OSD_FILESTORE'
   means: an OSD still uses Filestore, which Ceph 18 and newer cannot run
-  cure: Replace these OSDs with BlueStore OSDs, one at a time, before the upgrade to Ceph 18. Wait for active+clean between replacements.
+  cure: Do not upgrade to Ceph 18 until these OSDs are replaced with BlueStore OSDs.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: To recreate an OSD, mark it out, wait until its data has moved, then remove it and create it again. Never do two at a time.
   seen: '[WRN] OSD_FILESTORE: 3 OSD(s) are running Filestore'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-flags
@@ -225,7 +249,7 @@ messages:
   means: the CRUSH tree still holds an OSD that no longer exists, usually after a removal that stopped halfway
   cure: Remove the leftover entry from the CRUSH map. It holds no data, as the OSD is not in the OSD map.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm osd.{osd}', if: 'unless this OSD is to come back'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rm osd.{osd}', if: 'unless this OSD is to come back', hazard: lower-redundancy}
   seen: '[WRN] OSD_ORPHAN: 1 osds exist in the crush map but not in the osdmap'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-out-order-full
@@ -258,10 +282,13 @@ messages:
 - id: ceph-osd-scrub-errors
   says: 'OSD_SCRUB_ERRORS'
   means: a scrub found damaged or differing replicas; PG_DAMAGED names the PG
-  cure: 'First find the OSD with the bad replica with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong replica. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
+  cure: Before "ceph pg repair", find the OSD with the bad replica with "rados list-inconsistent-obj", and check its disk. Mark the OSD out if the disk is failing. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.
+  risky:
+    loses: without a checksum Ceph may keep the wrong replica, so save the object first if the replicas do not show which is right
+    advice: Run "ceph pg repair" for the PG once no failing disk holds it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad replica'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
   seen: '[ERR] OSD_SCRUB_ERRORS: 1 scrub errors'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-slow-ping-time-back
@@ -279,9 +306,9 @@ messages:
 - id: ceph-osd-too-many-repairs
   says: 'OSD_TOO_MANY_REPAIRS'
   means: 'an OSD had to repair more bad reads from its replicas than mon_osd_warn_num_repaired allows, so its disk may be failing'
-  cure: Replace the disk of the named OSD if its SMART values or the kernel log of the node show growing errors. If the errors had another cause that is gone, clear the counter.
+  cure: Replace the disk of the named OSD if its SMART values or the kernel log of the node show growing errors. If the errors had another cause that is gone, clear the counter. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the errors grow, and the others have room for its data'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the errors grow, and the others have room for its data', hazard: lower-redundancy}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell osd.{osd} clear_shards_repaired', if: 'if their reason is gone'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph device ls'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -291,12 +318,15 @@ messages:
   says: 'OSD_UNREACHABLE'
   releases: 'ceph >=19.2.0, ceph <19.2.3'
   means: an OSD's address is not in public_network; with IPv6 it is a false alarm of Ceph 19.2.0 to 19.2.2
-  cure: With IPv6, set spec.cephVersion.image to v19.2.3 or newer. With IPv4, correct spec.network.addressRanges.public, or remove public_network from rook-config-override, and restart the OSDs.
+  cure: With IPv6, set spec.cephVersion.image to v19.2.3 or newer. With IPv4, compare the addresses in `ceph osd dump` with spec.network.addressRanges.public and with public_network in rook-config-override.
+  risky:
+    interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
+    advice: If the setting is wrong, correct spec.network.addressRanges.public, or remove public_network from rook-config-override. Then restart the OSDs one node at a time, each when all PGs are active+clean.
   look: ['Setting public_network', 'CephCluster spec.network.addressRanges']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'with IPv6, to this version or a newer one'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with IPv4, to correct spec.network.addressRanges.public'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with IPv4, to correct spec.network.addressRanges.public', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network', hazard: stop-io}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
   source: https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst
 - id: ceph-osd-unreachable-ceph-18-2
@@ -323,24 +353,30 @@ messages:
   says: 'OSD_UNREACHABLE'
   releases: 'ceph =18.2.5'
   means: 'an OSD''s address is not in public_network; with IPv6 it is a false alarm of Ceph 18.2.5'
-  cure: 'With IPv6, set spec.cephVersion.image to v18.2.7 or newer. With IPv4, correct spec.network.addressRanges.public, or remove public_network from rook-config-override, and restart the OSDs.'
+  cure: With IPv6, set spec.cephVersion.image to v18.2.7 or newer. With IPv4, compare the addresses in `ceph osd dump` with spec.network.addressRanges.public and with public_network in rook-config-override.
+  risky:
+    interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
+    advice: If the setting is wrong, correct spec.network.addressRanges.public, or remove public_network from rook-config-override. Then restart the OSDs one node at a time, each when all PGs are active+clean.
   look: ['Setting public_network', 'CephCluster spec.network.addressRanges']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'with IPv6, to this version or a newer one'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with IPv4, to correct spec.network.addressRanges.public'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with IPv4, to correct spec.network.addressRanges.public', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network', hazard: stop-io}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
   source: https://github.com/ceph/ceph/blob/main/doc/releases/reef.rst
 - id: ceph-osd-unreachable-since-19-2-3
   says: 'OSD_UNREACHABLE'
   releases: 'ceph >=19.2.3'
   means: an OSD's address is not in public_network, so clients may not reach it although it is up
-  cure: Correct spec.network.addressRanges.public of the CephCluster, or remove public_network from rook-config-override, so that it matches the addresses of the OSDs. Then restart the OSDs, one node at a time.
+  cure: Compare the addresses in `ceph osd dump` with spec.network.addressRanges.public of the CephCluster and with public_network in rook-config-override. If only some nodes differ, fix the network of those nodes.
+  risky:
+    interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
+    advice: If the setting is wrong, correct spec.network.addressRanges.public, or remove public_network from rook-config-override. Then restart the OSDs one node at a time, each when all PGs are active+clean.
   look: ['Setting public_network', 'CephCluster spec.network.addressRanges']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.addressRanges.public'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd --field-selector spec.nodeName=<node>', if: 'then for one node after the other, each when all PGs are active+clean'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.addressRanges.public', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network', hazard: stop-io}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd --field-selector spec.nodeName=<node>', if: 'then for one node after the other, each when all PGs are active+clean', hazard: lower-redundancy}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-zone-down
@@ -360,7 +396,7 @@ messages:
 - id: ceph-slow-ops
   says: 'SLOW_OPS'
   means: 'requests wait longer than osd_op_complaint_time; a slow or dying disk, a hung OSD or the network holds them up'
-  cure: Restart the OSD that the message names, if it alone is named; the requests then proceed. Replace its disk if that comes back. If many OSDs are named, the common peer that is not named is the slow one, or the network.
+  cure: Restart the OSD that the message names, if it alone is named; the requests then proceed. Replace its disk if that comes back. If many OSDs are named, the common peer that is not named is the slow one, or the network. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if this OSD alone is named, and the others with its data are up'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -369,7 +405,10 @@ messages:
 - id: ceph-wal-device-stalled-read-alert
   says: 'WAL_DEVICE_STALLED_READ_ALERT'
   means: 'a read from an OSD''s journal disk (WAL) stalled recently (within bdev_stalled_read_warn_lifetime); the disk may be about to fail'
-  cure: Check SMART values and the kernel log of the node for the named OSD. Replace the disk if errors grow. If it was a single spike under load, the warning goes away after a day.
+  cure: Check SMART values and the kernel log of the node for the named OSD. If errors grow, mark out every OSD that uses this disk, as far as the others have room. If it was a single spike under load, the warning goes away after a day.
+  risky:
+    loses: all OSDs that use this disk are lost with it, so wait until `ceph osd safe-to-destroy` agrees for each
+    advice: Then replace the disk and recreate these OSDs.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}

@@ -25,10 +25,13 @@ messages:
 - id: ceph-large-omap-objects
   says: 'LARGE_OMAP_OBJECTS'
   means: one object holds very many keys, usually the index of an S3 bucket with too few shards
-  cure: Reshard the bucket ("radosgw-admin bucket reshard"), then deep-scrub the PG, since the warning clears only with the next deep scrub. The mon logs name pool and object in the line "Large omap object found".
+  cure: Find pool and object in the line "Large omap object found" of the mon logs. If it is a bucket index, the bucket needs more shards. The warning clears only with the next deep scrub.
+  risky:
+    interrupts: writes to the bucket wait while it is resharded, and before Ceph 18 resharding breaks its multisite sync, so choose a quiet time and check that first
+    advice: Reshard the bucket ("radosgw-admin bucket reshard"), then deep-scrub the PG.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket limit check --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'to find the bucket'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'with a shard for every 100000 objects'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'with a shard for every 100000 objects', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'after that'}
   seen: '[WRN] LARGE_OMAP_OBJECTS: 1 large omap objects'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -85,10 +88,13 @@ messages:
 - id: ceph-pg-damaged
   says: 'PG_DAMAGED'
   means: a scrub found replicas of an object that differ, usually due to a disk fault
-  cure: 'First find the OSD with the bad replica with "rados list-inconsistent-obj", and check its disk. Replace a failing disk, then run "ceph pg repair" for the PG: without a checksum Ceph may keep the wrong replica. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.'
+  cure: Before "ceph pg repair", find the OSD with the bad replica with "rados list-inconsistent-obj", and check its disk. Mark the OSD out if the disk is failing. If the PG is recovery_unfound, do not repair it but bring the missing OSD back.
+  risky:
+    loses: without a checksum Ceph may keep the wrong replica, so save the object first if the replicas do not show which is right
+    advice: Run "ceph pg repair" for the PG once no failing disk holds it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG that is named, to see which OSD has the bad replica'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'unless it is recovery_unfound, once no failing disk holds it'}
   seen: '[ERR] PG_DAMAGED: Possible data damage: 1 pg inconsistent'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pg-degraded
@@ -283,7 +289,7 @@ messages:
   cure: Correct spec.storage of the CephCluster so that it selects empty disks, then restart the operator. The log of the rook-ceph-osd-prepare pods names each disk that was skipped, and why.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when spec.storage selects empty disks'}
   seen: '[WRN] TOO_FEW_OSDS: OSD count 0 < osd_pool_default_size 3'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -300,7 +306,7 @@ messages:
   says: 'TOO_MANY_PGS'
   unless: 'POOL_TOO_MANY_PGS'
   means: each OSD carries more PGs than mon_max_pg_per_osd allows, so no new pool can be created
-  cure: Bring back OSDs that are out, or add some, since only OSDs that are in count. Otherwise lower pg_num of large pools or delete unused pools.
+  cure: Bring back OSDs that are out, or add some, since only OSDs that are in count. Otherwise lower pg_num of large pools.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd in osd.{osd}', if: 'for an OSD that is out and healthy'}

@@ -5,7 +5,7 @@ messages:
   means: a message between this node and the Ceph daemon at {address} arrived damaged; a NIC, its offloading or memory alters data
   cure: See whether one node appears in all such lines. Turn off checksum offloading of its NIC (ethtool -K) as a test, update its firmware, and test its memory.
   run:
-  - {changes: 'ethtool -K <interface> rx off tx off', on: '{node}', if: 'for a trial, if this node stands in all such lines'}
+  - {disrupts: 'ethtool -K <interface> rx off tx off', on: '{node}', if: 'for a trial, if this node stands in all such lines (its link may go down for a moment)', hazard: stop-io}
   seen: 'libceph: osd3 (1)10.0.0.13:6801 bad crc/signature'
   source: https://github.com/torvalds/linux/blob/v6.12/net/ceph/messenger_v1.c
 - id: ceph-libceph-bad-fsid-got
@@ -43,20 +43,26 @@ messages:
   says: 'libceph: secret too big'
   lasts: true
   means: the kernel of this node does not support the newer key type aes256k, so it cannot mount volumes with such a key
-  cure: 'Upgrade the nodes to Linux 7.0. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
+  cure: Upgrade the nodes to Linux 7.0. Until then the CSI keys must be of type aes, which takes a key rotation.
+  risky:
+    interrupts: Rook deletes the prior keys beyond keepPriorKeyCountMax, and volumes that were mounted with them lose access, so set it above priorKeyCount in status.cephx.csi
+    advice: 'In the same edit, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to allow aes in allowedCiphers, and set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax 1 or more'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to allow aes in allowedCiphers, and set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax above priorKeyCount in status.cephx.csi', hazard: stop-io}
   seen: 'libceph: secret too big 32'
   source: https://github.com/torvalds/linux/blob/v6.12/net/ceph/crypto.c
 - id: ceph-mount-adding-secret-key-invalid
   says: 'adding ceph secret key to kernel failed: Invalid argument'
   lasts: true
   means: the kernel of this node does not support the newer key type aes256k, so it cannot mount volumes with such a key
-  cure: 'Upgrade the nodes to Linux 7.0. Until then set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher. Mounted volumes keep working.'
+  cure: Upgrade the nodes to Linux 7.0. Until then the CSI keys must be of type aes, which takes a key rotation.
+  risky:
+    interrupts: Rook deletes the prior keys beyond keepPriorKeyCountMax, and volumes that were mounted with them lose access, so set it above priorKeyCount in status.cephx.csi
+    advice: 'In the same edit, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.security.cephx.csi']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to allow aes in allowedCiphers, and set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax 1 or more'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to allow aes in allowedCiphers, and set keyType aes, keyRotationPolicy KeyGeneration, a higher keyGeneration and keepPriorKeyCountMax above priorKeyCount in status.cephx.csi', hazard: stop-io}
   seen: 'adding ceph secret key to kernel failed: Invalid argument'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/secret.c
 - id: ceph-session-lost-hunting-new-mon

@@ -3,7 +3,10 @@ messages:
   says: 'is already in volume group'
   lasts: true
   means: the disk for a new OSD still belongs to an LVM volume group, usually from an OSD or a system that was there before
-  cure: Check with "pvs" and "lvs -o +lv_tags" on the node what the group holds, and whether its OSD is still in "ceph osd tree". Only if nobody needs it, remove the group with "vgremove" and "pvremove", and restart the operator.
+  cure: Check with "pvs" and "lvs -o +lv_tags" on the node what the group holds, and whether its OSD is still in "ceph osd tree". If it is needed, give Ceph another disk.
+  risky:
+    loses: '"vgremove" deletes all volumes of the group, also those on its other disks, so copy what is needed first'
+    advice: Only if nobody needs it, remove the group with "vgremove" and "pvremove", and restart the operator.
   run:
   - {reads: 'pvs; lvs -o +lv_tags', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
@@ -13,7 +16,10 @@ messages:
   says: 'Can''t convert {size} to free extents, only {count}'
   lasts: true
   means: the volume group for the new OSD, usually the one on the metadata device, has only {count} free extents, too few for the {size} requested
-  cure: Lower databaseSizeMB in spec.storage of the CephCluster so that the databases of all OSDs fit on the metadata device, or remove logical volumes of OSDs that no longer exist ("lvs" shows their tags). Then restart the operator.
+  cure: Lower databaseSizeMB in spec.storage of the CephCluster so that the databases of all OSDs fit on the metadata device. "lvs" shows whether removed OSDs still hold space there.
+  risky:
+    loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
+    advice: To free space, remove only the logical volumes of OSDs that no longer exist, then restart the operator.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
   run:
   - {reads: 'vgs; lvs -o lv_name,vg_name,lv_size,lv_tags', on: '{node}'}
@@ -67,17 +73,23 @@ messages:
   says: 'Cannot use {device}: device is partitioned'
   lasts: true
   means: the disk {device} has a partition table, so LVM does not use the whole disk
-  cure: Check what is on the partitions. To use one of them, name it in spec.storage.nodes[].devices of the CephCluster. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.
+  cure: Check what is on the partitions. To use an empty one, name it in spec.storage.nodes[].devices of the CephCluster.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If nothing on the disk is needed any more, wipe it and restart the operator.
   run:
   - {reads: 'lsblk {device}; wipefs {device}', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a partition in spec.storage.nodes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a partition in spec.storage.nodes', hazard: new-osds}
   seen: ' stderr: Cannot use /dev/sdb: device is partitioned'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/lib/cache/lvmcache.c
 - id: ceph-cannot-use-device-signature
   says: 'Cannot use {device}: device has a signature'
   lasts: true
   means: the disk {device} carries the signature of a file system, a RAID or something else, so LVM does not use it
-  cure: Check with "wipefs" (without options it changes nothing) what it is. If nothing on the disk is needed any more, and only then, wipe the disk and restart the operator.
+  cure: Check with "wipefs" (without options it changes nothing) what it is. If that is needed, give Ceph another disk.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If nothing on the disk is needed any more, wipe it and restart the operator.
   run:
   - {reads: 'lsblk {device}; wipefs {device}', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -90,7 +102,7 @@ messages:
   cure: Name the right disk or partition in spec.storage.nodes[].devices or metadataDevice of the CephCluster. An OSD needs at least 5 GiB.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: ' stderr: Cannot use /dev/sda4: device is too small (pv_min_size)'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/lib/cache/lvmcache.c
 - id: ceph-cannot-use-device-vg-lv-path-existing
@@ -100,17 +112,20 @@ messages:
   cure: Correct the name in spec.storage.nodes[].devices of the CephCluster; a path under /dev/disk/by-id stays the same after a restart of the node. A logical volume is written as /dev/group/volume.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'RuntimeError: Cannot use device (/dev/sdz). A vg/lv path or an existing device is needed'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/objectstore/lvmbluestore.py
 - id: ceph-could-not-complete-wipefs-device
   says: 'could not complete wipefs on device: {device}'
   lasts: true
   means: the disk {device} cannot be wiped, because something on the node still holds it
-  cure: 'First verify with "ceph-volume lvm list" and "ceph osd tree" that the disk belongs to no OSD that is needed. Then see with lsblk what holds it, and release that: unmount it, vgchange -an for LVM, dmsetup remove for an old mapping.'
+  cure: Verify with "ceph-volume lvm list" and "ceph osd tree" that the disk belongs to no OSD that is needed. Then see with lsblk what holds it.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: 'If nothing on it is needed, release it, so that the wipe can go on: unmount it, vgchange -an for LVM, dmsetup remove for an old mapping.'
   run:
   - {reads: 'lsblk {device}; dmsetup ls --tree', on: '{node}'}
-  - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'if a volume group holds it that no needed OSD uses'}
+  - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'if a volume group holds it that no needed OSD uses', hazard: stop-io}
   seen: 'RuntimeError: could not complete wipefs on device: /dev/sdc'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/zap.py
 - id: ceph-could-not-find-bluestore-osd-activate
@@ -125,7 +140,7 @@ messages:
   says: 'could not find {osd} with {...}fsid'
   in: [rook-ceph-osd]
   means: the logical volume of this OSD is not visible on its node; the disk is gone, or the volume was not activated after the boot
-  cure: Activate the logical volume on the node with "vgchange -ay" and restart the pod. If lsblk does not show the disk at all, repair or replace it. With empty tags in "lvs -o lv_name,lv_tags" its LVM data was damaged; replace the OSD.
+  cure: Activate the logical volume on the node with "vgchange -ay" and restart the pod. If lsblk does not show the disk at all, bring it back. With empty tags in "lvs -o lv_name,lv_tags" its LVM data was damaged, but its data may be intact. Replace the OSD only once all PGs are active+clean without it.
   run:
   - {changes: 'vgchange -ay', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the volume is active'}
@@ -147,10 +162,13 @@ messages:
   says: 'Device {device} excluded by a filter'
   lasts: true
   means: LVM rejects the disk {device}, because it has a partition table or belongs to a multipath device, or because lvm.conf excludes it
-  cure: Check with lsblk and wipefs (which only lists if no option is given) what is on the disk. If nothing is needed any more, wipe it. If it is one path of a multipath disk, name /dev/mapper/... instead. Otherwise correct filter and global_filter in /etc/lvm/lvm.conf of {node}.
+  cure: Check with lsblk and wipefs (which only lists if no option is given) what is on the disk. If it is one path of a multipath disk, name /dev/mapper/... instead. If it is empty, correct filter and global_filter in /etc/lvm/lvm.conf of {node}.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If nothing on the disk is needed any more, wipe it and restart the operator.
   run:
   - {reads: 'lsblk {device}; wipefs {device}; lvmconfig devices/filter devices/global_filter', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is one path of a multipath disk, to name that in spec.storage'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is one path of a multipath disk, to name that in spec.storage', hazard: new-osds}
   seen: ' stderr: Device /dev/sdb excluded by a filter.'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_11/tools/toollib.c
 - id: ceph-device-lists-not-disjoint
@@ -167,7 +185,10 @@ messages:
   says: 'device is an md component'
   lasts: true
   means: this disk belongs to a software RAID of the node, or still has the signature of an old one
-  cure: 'Check in /proc/mdstat whether an array uses it: if so, use another disk. Only if no array needs it and its data is not needed, remove the signature with mdadm --zero-superblock, and restart the operator.'
+  cure: 'Check in /proc/mdstat and with mdadm --examine whether an array uses it: if so, use another disk.'
+  risky:
+    loses: the disk leaves its array for good, also one that is only stopped, so copy what is needed first
+    advice: Only if no array needs it, remove the signature with mdadm --zero-superblock, and restart the operator.
   run:
   - {reads: 'cat /proc/mdstat', on: '{node}'}
   - {reads: 'mdadm --examine /dev/<disk>', on: '{node}', if: 'to see whose mark it carries'}
@@ -181,7 +202,7 @@ messages:
   cure: 'Name the whole device (/dev/mapper/mpathX) in spec.storage instead of the path. If the disk has only one path, put it on the blacklist of /etc/multipath.conf and reload multipathd.'
   run:
   - {reads: 'multipath -ll; lsblk', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the multipath device in spec.storage'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the multipath device in spec.storage', hazard: new-osds}
   seen: 'stderr: Cannot use /dev/sdb: device is a multipath component'
   source: https://sourceware.org/lvm2/
 - id: ceph-device-not-devices-file
@@ -228,7 +249,10 @@ messages:
 - id: ceph-gpt-headers-found-they-must-removed
   says: 'GPT headers found, they must be removed on: {device}'
   means: '{device} has a partition table, and ceph-volume puts logical volumes only on disks without one'
-  cure: Check with lsblk whether the disk has partitions that hold anything. If it is confirmed empty, remove the table on the node (sgdisk --zap-all) and restart the operator; otherwise give Ceph another disk. A disk that is already a metadataDevice must not be touched.
+  cure: Check with lsblk whether the disk has partitions that hold anything; if so, give Ceph another disk. A disk that is already a metadataDevice must not be touched.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If it is confirmed empty, remove the table on the node (sgdisk --zap-all) and restart the operator.
   run:
   - {reads: 'lsblk -f {device}', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the table is removed'}
@@ -249,7 +273,10 @@ messages:
   says: 'Insufficient suitable allocatable extents'
   lasts: true
   means: 'the LVM volume group has too little usable space for the new logical volume, or its disk is no longer in the group'
-  cure: 'Check the free space with vgs. If the volume is a database (osd-db), lower databaseSizeMB in spec.storage for the new OSD, or give it another metadataDevice. Volumes of purged OSDs still take up space: remove them only after you have compared their ids with "ceph osd tree".'
+  cure: Check the free space with vgs. If the volume is a database (osd-db), lower databaseSizeMB in spec.storage for the new OSD, or give it another metadataDevice. Volumes of purged OSDs still take up space.
+  risky:
+    loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
+    advice: To free space, remove only the logical volumes of OSDs that no longer exist, then restart the operator.
   run:
   - {reads: 'vgs; lvs -o +lv_tags', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to lower databaseSizeMB or name another metadataDevice'}
@@ -276,7 +303,10 @@ messages:
   says: 'RuntimeError: skipping {volume}, it is already prepared'
   lasts: true
   means: the logical volume {volume} carries the tags of an OSD that was created on it before
-  cure: Look in its tags for the id of the OSD and the fsid of the cluster. If that OSD still exists, no action is needed. If it comes from a cluster that is gone, remove the logical volume and create a new one, then restart the operator.
+  cure: Look in its tags for the id of the OSD and the fsid of the cluster. If that OSD still exists, no action is needed.
+  risky:
+    loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
+    advice: If it comes from a cluster that is gone, remove the logical volume and create a new one, then restart the operator.
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_tags', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when there is a new logical volume'}
@@ -287,7 +317,10 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: the disk {device} belongs to an LVM volume group that has no free space, usually that of an existing OSD
-  cure: 'Check with "lvs" what the volume group holds. A logical volume named osd-block-... is an OSD: nothing is wrong then. If it belongs to a cluster that is gone, remove the volume group and wipe the disk, then restart the operator.'
+  cure: 'Check with "lvs" what the volume group holds. A logical volume named osd-block-... is an OSD: nothing is wrong then.'
+  risky:
+    loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
+    advice: If it belongs to a cluster that is gone, remove the volume group and wipe the disk, then restart the operator.
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_size,lv_tags; vgs', on: '{node}'}
   seen: 'cephosd: skipping device "sdb": ["Insufficient space (<10 extents) on vgs", "LVM detected", "locked"].'
@@ -348,7 +381,10 @@ messages:
   weak: true
   lasts: true
   means: the volume group on which the new OSD or its database is to be placed has no free space at all, and ceph-volume fails on that
-  cure: Check with "vgs" for a group without free space on the disk or on its metadata device. Remove logical volumes there that belong to OSDs which no longer exist, or name another metadataDevice. Then restart the operator.
+  cure: Check with "vgs" for a group without free space on the disk or on its metadata device. Name another disk or metadataDevice, then restart the operator.
+  risky:
+    loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
+    advice: To free space, remove only the logical volumes of OSDs that no longer exist, then restart the operator.
   run:
   - {reads: 'vgs; lvs -o lv_name,vg_name,lv_size,lv_tags', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name another metadataDevice'}

@@ -3,7 +3,10 @@ messages:
   says: 'all MDS daemons must be inactive/failed before removing filesystem'
   lasts: true
   means: the filesystem is still being served, so it cannot be removed
-  cure: 'Let Rook do it: delete the CephFilesystem, once no volume on it is needed. It stops the MDS itself. If you must do it by hand, `ceph fs fail` comes first; removing the filesystem destroys its files.'
+  cure: Check that this filesystem is meant to go, and that no volume on it is needed. Do not stop its MDS before that.
+  risky:
+    loses: deleting a filesystem destroys the files of all its volumes and snapshots, so copy what is needed first
+    advice: 'Then delete the CephFilesystem: Rook stops the MDS itself. By hand, `ceph fs fail` comes first.'
   seen: 'Error EINVAL: all MDS daemons must be inactive/failed before removing filesystem. See `ceph fs fail`.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-assert-journaler-readable
@@ -91,7 +94,10 @@ messages:
   says: corrupt journal event at
   lasts: true
   means: the journal of the filesystem holds an entry that the MDS cannot read, so it stops before it serves anyone
-  cure: If the Ceph image was changed to an older version, set the newer one again. Otherwise save the journal first with cephfs-journal-tool journal export, then recover its dentries and follow Ceph's guide for CephFS disaster recovery. Never reset the journal without that copy.
+  cure: If the Ceph image was changed to an older version, set the newer one again. Otherwise save the journal with cephfs-journal-tool journal export. Never reset the journal without that copy.
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Then follow Ceph's guide for CephFS disaster recovery, which begins with recovering the dentries.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image was rolled back, with the newest version that ran here'}
@@ -107,7 +113,7 @@ messages:
   cure: 'Fix inconsistent PGs of the metadata pool first, and restart the MDS. If it persists, save the list with "cephfs-journal-tool --journal=purge_queue journal export", and ask for help before it is reset: the space of its files would stay in use.'
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'when the PGs of the metadata pool are healthy, with the affected rank'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'if it stays, to take all ranks offline, as the tool refuses an active one'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs fail {filesystem}', if: 'if it stays, to take all ranks offline, as the tool refuses an active one', hazard: stop-io}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> --journal=purge_queue journal export /tmp/journal.bin', if: 'then'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} joinable true', if: 'then'}
@@ -138,7 +144,10 @@ messages:
   says: 'error reading table object ''{table}'''
   lasts: true
   means: 'the MDS cannot read its table {table} in the metadata pool, and marks the filesystem as damaged'
-  cure: Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run "ceph mds repaired"; often that is enough. Reset a table only if its object is really lost, following Ceph's guide for CephFS disaster recovery.
+  cure: Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run "ceph mds repaired"; often that is enough.
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Reset a table only if its object is really lost, following Ceph's guide for CephFS disaster recovery.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank'}
   seen: 'log_channel(cluster) log [ERR] : error reading table object ''mds0_inotable'' -2 ((2) No such file or directory)'
@@ -232,11 +241,14 @@ messages:
   says: 'health warnings which could extend recovery: MDS_TRIM or MDS_CACHE_OVERSIZED'
   lasts: true
   means: the operator has to restart an MDS, and Ceph refuses to stop it while its journal or its cache is too large, since the next one would take a long time to start
-  cure: 'Let the journal shrink first: see with "ceph health detail" which clients hold it up, and give the MDS more memory if the cache is too large. The operator then continues automatically. If it cannot wait, fail the MDS by hand with --yes-i-really-mean-it, and expect a filesystem outage.'
+  cure: 'Let the journal shrink first: see with "ceph health detail" which clients hold it up, and give the MDS more memory if the cache is too large. The operator then continues automatically.'
+  risky:
+    interrupts: the filesystem is offline until the next MDS has replayed the whole journal, which can take hours, so choose a quiet time
+    advice: If it cannot wait, fail the MDS by hand with --yes-i-really-mean-it.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if the cache is too large, to raise the memory limit'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it', if: 'if it cannot wait, and a break of the filesystem is bearable, with the affected rank'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it', if: 'if it cannot wait, and a break of the filesystem is bearable, with the affected rank', hazard: stop-io}
   seen: 'Error EPERM: MDS has one of two health warnings which could extend recovery: MDS_TRIM or MDS_CACHE_OVERSIZED. MDS failover is not recommended since it might cause unexpected file system unavailability. If you wish to proceed, pass --yes-i-really-mean-it'
   source: https://github.com/ceph/ceph/pull/56066
 - id: ceph-insufficent-standby-mds-daemons-stop-active-gids
@@ -308,9 +320,12 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: the MDS aborts rather than write a damaged entry of a directory, a known bug after many snapshots; what is on disk is intact
-  cure: Let the standby take over. If it stops at the same entry, stop the clients that use the directory named in the line, set mds_abort_on_newly_corrupt_dentry to false until the MDS is active, and then scrub the filesystem with repair. Set it back afterwards.
+  cure: Let the standby take over. If it stops at the same entry, stop the clients that use the directory named in the line, and save the journal with cephfs-journal-tool journal export.
+  risky:
+    loses: the MDS then writes the damaged entry, and that file can become unreadable, so check that it has a backup
+    advice: Set mds_abort_on_newly_corrupt_dentry to false until the MDS is active, and then scrub the filesystem with repair. Set it back afterwards.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_abort_on_newly_corrupt_dentry false', if: 'if the standby stops at the same entry, and the clients of that directory are stopped'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_abort_on_newly_corrupt_dentry false', if: 'if the standby stops at the same entry, and the clients of that directory are stopped'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 scrub start / recursive,repair', if: 'when the MDS is active'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mds mds_abort_on_newly_corrupt_dentry', if: 'afterwards'}
   seen: 'log_channel(cluster) log [ERR] : MDS abort because newly corrupt dentry to be committed: [dentry #0x1/volumes/csi/x [3f,head] auth]'
@@ -327,7 +342,10 @@ messages:
   says: 'object missing on disk; some files may be lost'
   lasts: true
   means: the contents of a directory are missing from the metadata pool, usually after objects were marked lost or a pool was restored
-  cure: 'Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound: often the directory is then back. Only if it is really lost, recover its files with cephfs-data-scan, as Ceph''s guide for CephFS disaster recovery describes.'
+  cure: 'Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound: often the directory is then back.'
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Only if it is really lost, recover its files with cephfs-data-scan, as Ceph's guide for CephFS disaster recovery describes.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 damage ls'}
   seen: 'log_channel(cluster) log [ERR] : dir 0x10000000abc object missing on disk; some files may be lost (/volumes/csi/x)'
@@ -336,16 +354,22 @@ messages:
   says: 'One or more file system health warnings are present. Modifying'
   lasts: true
   means: 'the operator has to change the number of active MDS (max_mds), as in each update, and Ceph refuses that while the filesystem has a health warning'
-  cure: Clear the warnings that "ceph health detail" shows for the MDS; the operator then continues automatically. If the update itself is meant to fix them, set max_mds by hand once, with --yes-i-really-mean-it.
+  cure: Clear the warnings that "ceph health detail" shows for the MDS; the operator then continues automatically.
+  risky:
+    interrupts: one MDS takes over the load of all ranks while the filesystem is unhealthy, which can stall it, so give it enough memory first
+    advice: If the update itself is meant to fix them, set max_mds by hand once, with --yes-i-really-mean-it.
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} max_mds 1 --yes-i-really-mean-it', if: 'only if the update itself is meant to fix the warnings', hazard: stop-io}
   seen: 'Error EPERM: One or more file system health warnings are present. Modifying the file system setting variable "max_mds" may not help troubleshoot or recover from these warnings and may further destabilize the system.'
   source: https://github.com/ceph/ceph/pull/59420
 - id: ceph-pool-use-cephfs
   says: 'pool ''{pool}'' is in use by CephFS'
   lasts: true
   means: 'pool {pool} still belongs to a filesystem, so Ceph does not delete it'
-  cure: Delete the CephFilesystem first if its files are no longer needed. To remove only a data pool, move the files stored in it, then run "ceph fs rm_data_pool"; the first data pool can never be removed.
+  cure: Keep the pool while files are stored in it; "ceph fs ls" shows its filesystem. The metadata pool and the first data pool can never be removed from a filesystem.
+  risky:
+    loses: 'the files in a removed data pool, or all files of a deleted filesystem, are gone, so copy them first: renaming a file does not move it to another pool'
+    advice: To remove only an empty data pool, run "ceph fs rm_data_pool". Delete the CephFilesystem only if none of its files is needed.
   seen: 'Error EBUSY: pool ''myfs-data0'' is in use by CephFS'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-reason-disk-quota-exceeded

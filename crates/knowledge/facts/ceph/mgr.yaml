@@ -48,7 +48,7 @@ messages:
   means: 'the manager may not read the pods of the cluster, as its module rook needs to'
   cure: 'Apply common.yaml of your Rook version again, or upgrade the chart rook-ceph-cluster: both hold the Role rook-ceph-mgr and its bindings. Nothing but `ceph orch` and the dashboard pages about hosts needs it.'
   run:
-  - {changes: 'kubectl apply -f common.yaml', if: 'without Helm, with the file of your Rook version and namespace'}
+  - {changes: 'kubectl apply -f common.yaml', if: 'without Helm, with the file of your Rook version and namespace', hazard: loosen-security}
   seen: 'Available: No (Cannot reach Kubernetes API: (403) Reason: Forbidden'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/module.py
 - id: ceph-caught-signal-segmentation-fault
@@ -133,7 +133,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules enables rook, to set enabled to false'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable rook', if: 'unless you upgrade Rook'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards, if all these reports are of the mgr'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'afterwards, if all these reports are of the mgr', hazard: irreversible}
   seen: 'KeyError: ''exporter'''
   source: https://github.com/rook/rook/issues/12073
 - id: ceph-main-db-version-newer-than-module
@@ -156,7 +156,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules enables rook, to set enabled to false'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module disable rook'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if all these reports are of the mgr'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if all these reports are of the mgr', hazard: irreversible}
   seen: mgr module rook crashed in daemon mgr.a on host node1 at 2026-10-21T05:47:03.318262Z
   source: https://github.com/rook/rook/commit/8a15dd486
 - id: ceph-mgrdbnot-ready
@@ -188,7 +188,10 @@ messages:
 - id: ceph-module-devicehealth-failed-table-device-already
   says: 'Module ''devicehealth'' has failed: table Device already exists'
   means: the small database of the mgr in pool .mgr is only partly created; only the history of disk health is in it
-  cure: Fail over to another mgr. If the error comes back, nothing but a new pool .mgr helps; confirm first that only the modules of the mgr use it (application mgr).
+  cure: Fail over to another mgr.
+  risky:
+    loses: deleting the pool .mgr deletes what the mgr modules keep there, such as the history of disk health, so confirm first that nothing else uses it (application mgr)
+    advice: If the error comes back, nothing but a new pool .mgr helps.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   seen: 'Module ''devicehealth'' has failed: table Device already exists'
@@ -328,7 +331,7 @@ messages:
   means: '"ceph orch apply osd" names certain hosts, which the module for Rook cannot do'
   cure: 'List the nodes and their disks under spec.storage of the CephCluster instead.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'The Rook orchestrator only supports a host_pattern of * for placements'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/rook_cluster.py
 - id: ceph-oomkilled-in-mgr
@@ -382,7 +385,7 @@ messages:
   cure: Delete the pod of the mgr, if it does not come back on its own. Ceph 16.2.11, 17.2.4 and newer do not crash there. Archive the crash report afterwards.
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'if the mgr does not come back by itself'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when it runs'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when it runs', hazard: irreversible}
   seen: 'src/mgr/DaemonServer.cc: 2928: FAILED ceph_assert(pending_service_map.epoch > service_map.epoch)'
   source: https://github.com/ceph/ceph/pull/45984
 - id: ceph-pg-no-primary-osd
@@ -400,7 +403,7 @@ messages:
   says: 'pg_num adjustment on {pool} to {count} failed'
   weak: true
   means: the autoscaler wants {count} placement groups for the pool {pool}, and the mons refuse; the reason follows in the message
-  cure: 'If the line mentions mon_max_pg_per_osd, there are too many pools for these OSDs: add OSDs or delete pools that nobody needs. Otherwise do what the reason says.'
+  cure: 'If the line mentions mon_max_pg_per_osd, there are too many PGs for these OSDs: add OSDs, or lower pg_num of other pools. Otherwise do what the reason says.'
   look: ['Setting mon_max_pg_per_osd']
   seen: 'mgr[pg_autoscaler] pg_num adjustment on replicapool to 128 failed: (-34, '''', ''pool id 3 pg_num 128 size 3 for this pool would result in 262 cumulative PGs per OSD'')'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/pg_autoscaler/module.py
@@ -409,7 +412,7 @@ messages:
   means: 'this OSD still holds data of the placement groups that are named, so it may not be destroyed yet'
   cure: 'Mark the OSD out and wait until all PGs are active+clean; its data is then elsewhere. If PGs stay on it, no other OSD may take them: add one in the same failure domain and device class. Do not force it.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'with the OSD that is to go'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'with the OSD that is to go', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.<id>', if: 'until it agrees'}
   seen: 'Error EBUSY: OSD(s) 3 have 40 pgs currently mapped to them.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
@@ -424,7 +427,10 @@ messages:
   says: 'PGs are or would become offline'
   weak: true
   means: an OSD may not be stopped or updated now, since some data would then have too few replicas
-  cure: 'Bring all PGs to active+clean first; the upgrade or drain continues automatically. If it never does, a pool has as many replicas as min_size requires, or size 1: raise its size, or allow the interruption with continueUpgradeAfterChecksEvenIfNotHealthy.'
+  cure: 'Bring all PGs to active+clean first; the upgrade or drain continues automatically. If it never does, a pool has as many replicas as min_size requires, or size 1: raise its size.'
+  risky:
+    interrupts: I/O to these PGs stops while each OSD restarts, and stays stopped if one does not come back, so choose a quiet time
+    advice: Or set continueUpgradeAfterChecksEvenIfNotHealthy for this update only.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'if a CephBlockPool has too few replicas, with three hosts or more'}

@@ -25,7 +25,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>', if: 'when the fencing is over and the node was rebooted'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'for a whole range'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'for a whole range', hazard: unfence}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-rbd-mirror', if: 'then'}
   seen: 'rbd::mirror::ClusterWatcher:0x55c7af185ef0 read_pool_peers: could not tell whether mirroring was enabled for replicapool : (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/ceph/ceph-csi/issues/6142
@@ -53,9 +53,12 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: the mirror cannot reach the monitors of the second cluster, or they reject its key
-  cure: Open ports 3300 and 6789 and those of the OSDs (6800 to 7568) to the second cluster; its mons need addresses that are reachable from here, usually host networking. If the key was rotated there, exchange the bootstrap token again.
+  cure: Open ports 3300 and 6789 and those of the OSDs (6800 to 7568) to the second cluster; its mons need addresses that are reachable from here. If the key was rotated there, exchange the bootstrap token again.
+  risky:
+    interrupts: Rook does not support a change of the network provider in a running cluster, and it can stop the cluster, so prefer a network that joins both
+    advice: Host networking also gives the mons reachable addresses; choose it when a cluster is created.
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of the second cluster', if: 'if firewalld closes them'}
+  - {changes: 'firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph', on: 'each host of the second cluster', if: 'if firewalld closes them'}
   seen: 'rbd::mirror::PoolReplayer: init_rados: error connecting to remote peer uuid: 3f1c cluster: site-b client: client.rbd-mirror-peer: (110) Connection timed out'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc
 - id: ceph-error-mounting-remote-filesystem
@@ -82,7 +85,10 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: the snapshot from which mirroring of this image was to resume is gone in the other cluster, so the copy can no longer be continued
-  cure: 'Make sure that the other cluster has the valid data and is primary. Then recreate the copy here with `rbd mirror image resync POOL/IMAGE` in the toolbox of this cluster: it discards what this side has.'
+  cure: Make sure that the other cluster has the valid data and is primary. The image must then be copied again in full.
+  risky:
+    loses: a resync deletes the copy in the cluster where it runs, with all that was written only there, so save it with "rbd export" first
+    advice: Then recreate the copy here with `rbd mirror image resync POOL/IMAGE` in the toolbox of this cluster.
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x5581 scan_remote_mirror_snapshots: failed to locate remote start snapshot: snap_id=812'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-failed-open-local-parent-pool-2
@@ -92,7 +98,7 @@ messages:
   means: 'the image is a clone of one in pool {pool}, and this cluster has no such pool'
   cure: 'Mirror pool {pool} too: create it here under the same name and enable mirroring for it on both sides. Or flatten the image on the primary (rbd flatten), so that it needs no parent.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored', hazard: irreversible}
   seen: 'rbd::mirror::image_replayer::CreateImageRequest: 0x5581 validate_parent: failed to open local parent pool golden-images: (2) No such file or directory'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/CreateImageRequest.cc
 - id: ceph-failed-ping-remote-mirror-peer-1
@@ -153,23 +159,32 @@ messages:
   says: 'image {image} is not in snapshot mirror mode'
   lasts: true
   means: 'image {image} is mirrored by its journal, so snapshots on a schedule do not apply to it'
-  cure: Remove the schedule of this image, or disable its mirroring and enable it again in snapshot mode, which copies it again.
+  cure: 'Remove the schedule of this image: mirroring by journal needs none.'
+  risky:
+    loses: disabling the mirroring of an image deletes its copy in the other cluster, so make sure that the primary image is the one to keep
+    advice: To mirror by snapshots instead, disable its mirroring and enable it again in snapshot mode. There is no second copy until it has been copied again.
   seen: 'Error EINVAL: image csi-vol-0a1b is not in snapshot mirror mode'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rbd_support/schedule.py
 - id: ceph-image-watchers-not-removing
   says: 'image has watchers - not removing'
   means: 'a client still has the image open: a node that maps it, a mirror daemon, or one that died less than half a minute ago'
-  cure: See with "rbd status" and the image which address it is. Stop the pod that uses the volume there. If that node is dead for good, block its address with "ceph osd blocklist add", then delete. A blocklist entry expires after one hour unless you give a time in seconds.
+  cure: See with "rbd status" and the image which address it is, and whether that client still needs the image. If it does not, stop the pod that uses the volume there.
+  risky:
+    loses: the deletion then removes the image with its data, and a blocked client loses what it has not written, so make sure that the image is meant to go
+    advice: If that node is dead for good, block its address with "ceph osd blocklist add", then repeat the deletion. A blocklist entry expires after one hour unless you give a time in seconds.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/<image>', if: 'to see who has it open'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'only if that node is dead for good, with a time that outlasts the repair (else one hour)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'only if that node is dead for good, with a time that outlasts the repair (else one hour)', hazard: stop-io}
   seen: 'librbd::image::PreRemoveRequest: 0x5581 check_image_watchers: image has watchers - not removing'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/PreRemoveRequest.cc
 - id: ceph-images-mirroring-enabled
   says: 'images with mirroring enabled'
   lasts: true
   means: mirroring of the pool is to be switched off while individual images are still mirrored
-  cure: 'List them with "rbd mirror pool status --verbose". Delete their VolumeReplication objects, or disable each with "rbd mirror image disable"; the pool then follows.'
+  cure: List them with "rbd mirror pool status --verbose". If their copies are still needed, leave mirroring of the pool on.
+  risky:
+    loses: disabling the mirroring of an image deletes its copy in the other cluster, so make sure that the primary image is the one to keep
+    advice: Otherwise delete their VolumeReplication objects, or disable each with "rbd mirror image disable"; the pool then follows.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status {pool} --verbose'}
   seen: 'librbd::api::Mirror: mode_set: failed to disable mirror mode: there are still images with mirroring enabled'
@@ -178,7 +193,10 @@ messages:
   says: 'has invalid metadata in remote snapshot'
   in: [rook-ceph-fs-mirror]
   means: the second cluster has snapshots of the mirrored directory that the mirror did not create, usually from a schedule of its own, so nothing more is copied
-  cure: Remove spec.mirroring.snapshotSchedules for this path from the CephFilesystem of the second cluster, then delete the snapshots named in the line there. The mirror continues automatically.
+  cure: Remove spec.mirroring.snapshotSchedules for this path from the CephFilesystem of the second cluster. The mirror continues only when the snapshots named in the line are gone there.
+  risky:
+    loses: these snapshots exist only in the second cluster, so copy what is needed from them first
+    advice: Delete them there; the mirror continues automatically.
   run:
   - {changes: 'kubectl -n <namespace> edit cephfilesystem <name>', if: 'in the second cluster, to take the path out of spec.mirroring.snapshotSchedules'}
   seen: 'cephfs::mirror::PeerReplayer(afc319ba) build_snap_map: snap_path=//.snap/scheduled-2026-01-04-09_00_00_UTC has invalid metadata in remote snapshot'
@@ -191,7 +209,7 @@ messages:
   cure: Add a directory to mirror to the filesystem, or upgrade Ceph to 18.2.5 or newer. Archive the crash reports afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} <path>', if: 'with the directory that is to be mirrored'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that', hazard: irreversible}
   seen: 'KeyError: ''directory_count'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-local-image-does-not-support-journaling
@@ -211,17 +229,23 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: this copy of an image comes from a different mirror cluster than the one that is connected now
-  cure: 'Request a new copy with "rbd mirror image resync POOL/IMAGE", once the image in the connected cluster is confirmed to be the right one: this deletes the copy here.'
+  cure: Find out which cluster this copy came from, and whether the image in the connected cluster is the right one. If it is, the image must be copied again in full.
+  risky:
+    loses: a resync deletes the copy in the cluster where it runs, with all that was written only there, so save it with "rbd export" first
+    advice: Then recreate the copy here with `rbd mirror image resync POOL/IMAGE` in the toolbox of this cluster.
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: scan_local_mirror_snapshots: local image linked to unknown peer: 7d3f1c2b'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-mirror-peers-still-registered
   says: 'mirror peers still registered'
   lasts: true
   means: mirroring of the pool is to be switched off while another cluster is still registered as its peer
-  cure: Disable mirroring of the images first. Then remove the peer with "rbd mirror pool peer remove" (list it with "rbd mirror pool info"), and remove spec.mirroring from the CephBlockPool.
+  cure: List the peer with "rbd mirror pool info". If the copies in that cluster are still needed, leave mirroring of the pool on.
+  risky:
+    loses: disabling the mirroring of an image deletes its copy in the other cluster, so make sure that the primary image is the one to keep
+    advice: Otherwise disable mirroring of the images first. Then remove the peer with "rbd mirror pool peer remove", and remove spec.mirroring from the CephBlockPool.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when no image is mirrored any more'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'when no image is mirrored any more', hazard: lower-redundancy}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":null}}''', if: 'after that'}
   seen: 'librbd::api::Mirror: mode_set: mirror peers still registered'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
@@ -238,10 +262,13 @@ messages:
   says: 'mirroring is enabled on one or more children'
   lasts: true
   means: 'mirroring of an image is to be switched off while clones of it are still mirrored'
-  cure: 'Disable mirroring of the clones first (find them with "rbd children"), or flatten them with "rbd flatten".'
+  cure: Find the clones with "rbd children". To keep them mirrored, flatten them with "rbd flatten", if the pool has room.
+  risky:
+    loses: disabling the mirroring of an image deletes its copy in the other cluster, so make sure that the primary image is the one to keep
+    advice: If their copies are not needed, disable mirroring of the clones instead.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/<image>', if: 'to find the clones'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<clone>', if: 'for each of them, if the pool has room'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<clone>', if: 'for each of them, if the pool has room', hazard: irreversible}
   seen: 'librbd::api::Mirror: image_disable: mirroring is enabled on one or more children'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-multiple-peers-not-currently-supported
@@ -253,7 +280,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'for the peer of a cluster that is gone'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'for the peer of a cluster that is gone', hazard: lower-redundancy}
   seen: 'librbd::api::Mirror: peer_bootstrap_import: multiple peers are not currently supported'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
 - id: ceph-not-mirror-image-mode
@@ -271,7 +298,10 @@ messages:
   says: 'peer mirrorred by: (cluster_id: {cluster_id}, fs_id: {fs_id})'
   lasts: true
   means: 'the filesystem of the second cluster is already the target of another mirror, of cluster {cluster_id}'
-  cure: Remove the peer on the side that no longer mirrors. If that cluster does not exist any more, remove the attribute ceph.mirror.info from the root directory of the target filesystem (setfattr -x).
+  cure: Find out whether cluster {cluster_id} still mirrors to this filesystem, or its copies there are needed. If so, use another filesystem as the target.
+  risky:
+    loses: the new mirror overwrites directories of the same path, which may be the last copy of that cluster, so copy them first
+    advice: Otherwise remove the peer on the side that no longer mirrors. If that cluster does not exist any more, remove the attribute ceph.mirror.info from the root directory of the target filesystem (setfattr -x).
   seen: 'Error EEXIST: peer mirrorred by: (cluster_id: 8de7f4ab-2d7e-4f0e-a4d3-1b2c3d4e5f60, fs_id: 1)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: ceph-remote-image-does-not-contain-mirror-snapshots
@@ -299,9 +329,12 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: 'an image was written in both clusters after a failover, so the mirror does not know which copy is right'
-  cure: Decide which cluster has the right data. In the other one demote the image ("rbd mirror image demote") and request a new copy ("rbd mirror image resync"); what was written there is lost. During a planned move the message can go away on its own.
+  cure: Decide which cluster has the right data, and stop the applications that use the image in the other one. During a planned move the message can go away on its own.
+  risky:
+    loses: a resync deletes the copy in the cluster where it runs, with all that was written only there, so save it with "rbd export" first
+    advice: In the cluster with the wrong data, demote the image ("rbd mirror image demote") and request a new copy ("rbd mirror image resync").
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image demote {pool}/<image>', if: 'in the cluster with the wrong data'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image demote {pool}/<image>', if: 'in the cluster with the wrong data', hazard: stop-io}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: split-brain detected: failed to find matching non-primary snapshot in remote image'
   source: https://github.com/ceph/ceph-csi/issues/3209
 - id: ceph-tracked-path
@@ -310,7 +343,7 @@ messages:
   means: '{other} is mirrored already, and of two nested directories only one can be'
   cure: Mirror either the outer directory or the inner ones. Remove {other} first with `ceph fs snapshot mirror remove`, if you want {path} instead.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror remove {filesystem} {other}', if: 'if you want {path} instead'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror remove {filesystem} {other}', if: 'if you want {path} instead', hazard: lower-redundancy}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} {path}', if: 'after that'}
   seen: 'Error EINVAL: /volumes/csi/csi-vol-0a1b is a subtree of tracked path /volumes/csi'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/dir_map/policy.py
@@ -325,7 +358,10 @@ messages:
   says: 'unable to connect to remote cluster'
   lasts: true
   means: the mirroring daemon cannot reach the monitors of the other cluster, or is rejected there
-  cure: 'Let the pods reach ports 3300 and 6789 of the monitors in that cluster: Service addresses are only known inside their own cluster, so both need host network, or a network that joins them. The log of the pod rook-ceph-rbd-mirror shows which of the two it is.'
+  cure: 'Let the pods reach ports 3300 and 6789 of the monitors in that cluster: Service addresses are only known inside their own cluster, so they need a network that joins both. The log of the pod rook-ceph-rbd-mirror shows whether it is cut off or rejected.'
+  risky:
+    interrupts: Rook does not support a change of the network provider in a running cluster, and it can stop the cluster, so prefer a network that joins both
+    advice: Host networking also gives the mons reachable addresses; choose it when a cluster is created.
   look: ['CephCluster spec.network.provider', 'Pods {ns} app=rook-ceph-rbd-mirror']
   seen: 'Callouts: unable to connect to remote cluster'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/PoolReplayer.cc

@@ -17,7 +17,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'this OSD belongs to the cluster {mine}, and the mons that it reaches belong to {theirs}'
-  cure: Find out which cluster is the right one before anything is deleted. If the disk is left over from a former cluster that nobody needs, clean it as Rook describes under "Cleaning up a Cluster". If the cluster was set up again by mistake, restore its mons from dataDirHostPath.
+  cure: Find out which cluster is the right one before anything is deleted. If the cluster was set up again by mistake, restore its mons from dataDirHostPath.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If the disk is left over from a former cluster that nobody needs, clean only this disk, as Rook describes under "Cleaning up a Cluster".
   seen: 'ERROR: bad fsid?  i have 1b5ebe13-50af-432f-b9c9-b9577507bd19 and inc has 7f0d2c5e-11aa-4f35-9a59-2f6c4b8c1f10'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-because-osd-lacks-ceph-feature-server
@@ -34,7 +37,7 @@ messages:
   means: the OSD runs a version that is more than two major versions ahead of require_osd_release, so the mons do not let it in
   cure: Raise the value one step at a time, first to the version that the OSDs ran before the upgrade, with "ceph osd require-osd-release". The OSDs then come up on their own. Do not skip major versions in an upgrade.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release <release>', if: 'with the version that the OSDs ran before the upgrade'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release <release>', if: 'with the version that the OSDs ran before the upgrade', hazard: irreversible}
   seen: 'cluster [INF] disallowing boot of umbrella+ OSD osd.3 v2:10.0.0.3:6802/1234 because require_osd_release < squid'
   source: https://github.com/ceph/ceph/pull/68608
 - id: ceph-cannot-set-require-min-compat-client-connected
@@ -70,7 +73,10 @@ messages:
   - 'rocksdb: submit_transaction_sync error: Corruption'
   in: [rook-ceph-mon]
   means: the store of this mon is damaged on its disk; the other mons have the same data
-  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is intact.
+  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum bring back the other mons first.
+  risky:
+    loses: restoring quorum from one mon discards the others, and what only they have stored, so copy the directories of all mons first
+    advice: If they cannot come back, restore quorum from a mon that is intact, following Rook's disaster recovery guide.
   run:
   - {reads: 'dmesg -T', on: '{node}'}
   seen:
@@ -86,7 +92,10 @@ messages:
   in: ['rook-ceph-mon']
   lasts: true
   means: 'the store of this mon is damaged on its disk; the other mons have the same data'
-  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum restore it from a mon that is intact.
+  cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum bring back the other mons first.
+  risky:
+    loses: restoring quorum from one mon discards the others, and what only they have stored, so copy the directories of all mons first
+    advice: If they cannot come back, restore quorum from a mon that is intact, following Rook's disaster recovery guide.
   run:
   - {reads: 'dmesg -T', on: '{node}'}
   seen:
@@ -149,7 +158,7 @@ messages:
 - id: ceph-error-eperm-not-all-mons
   says: 'Error EPERM: not all mons are {release}'
   means: the cluster is to be marked as upgraded to {release}, and a mon on an earlier version still belongs to it
-  cure: Upgrade or remove the mon that "ceph mon versions" shows with an earlier version. All mons must be in quorum, then the mark follows.
+  cure: Upgrade the mon that "ceph mon versions" shows with an earlier version. All mons must be in quorum, then the mark follows.
   look: ['Pods {ns} app=rook-ceph-mon']
   seen: 'Error EPERM: not all mons are squid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
@@ -174,7 +183,7 @@ messages:
   means: SELinux on the node keeps the monitor out of its directory although its pod is privileged, because it does not run as root
   cure: Set ROOK_CEPH_MON_RUN_AS_ROOT to "true" in the Deployment of the Rook operator (1.17.6 or later; monRunAsRoot in newer charts). Do not delete anything in the directory.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_CEPH_MON_RUN_AS_ROOT=true', if: 'with SELinux (the monitors restart and run as root)'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_CEPH_MON_RUN_AS_ROOT=true', if: 'with SELinux (the monitors restart and run as root)', hazard: loosen-security}
   - {reads: 'getenforce', on: '{node}'}
   seen: 'ceph-mon: error opening mon data directory at ''/var/lib/ceph/mon/ceph-a'': (13) Permission denied'
   source: https://github.com/rook/rook/pull/15846
@@ -232,7 +241,7 @@ messages:
   in: [rook-ceph-mon, mon]
   lasts: true
   means: this version rejects the filesystem map, which an older version wrote without what the check expects
-  cure: Set mon_mds_skip_sanity to true for the monitors in the ConfigMap rook-config-override (section [mon]), then delete the pod of this monitor. Remove the setting again when all monitors and MDS run the new version. Going back to the previous image also helps.
+  cure: Set mon_mds_skip_sanity to true for the monitors in the ConfigMap rook-config-override (section [mon]), then delete the pod of this monitor. Remove the setting again when all monitors and MDS run the new version.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'when [mon] has mon_mds_skip_sanity = true'}
@@ -281,7 +290,10 @@ messages:
   says: 'id {id} already in use and does not match uuid {uuid}'
   lasts: true
   means: a new disk is to become osd.{id}, and an OSD with another disk still has that ID
-  cure: If the old osd.{id} is to be replaced, mark it with "ceph osd destroy" after "ceph osd safe-to-destroy" agrees; the ID is then free. If it still serves data, do not give the new disk an ID.
+  cure: See whether the old osd.{id} still runs or holds data. If it does, do not give the new disk an ID.
+  risky:
+    loses: destroying an OSD deletes its keys and gives up its data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: If the old osd.{id} is to be replaced, mark it with "ceph osd destroy"; the ID is then free.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {id}'}
   seen: 'Error EINVAL: id 3 already in use and does not match uuid 8c3272ec-5983-4709-bcc7-69b83fa1bbc0'
@@ -341,7 +353,7 @@ messages:
   cure: 'Delete the Deployment of this mon if the others have quorum and the ConfigMap rook-ceph-mon-endpoints does not list it: it is a leftover. If it is listed, Rook replaces it after 10 minutes. Without a quorum change nothing and follow the disaster recovery guide.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-mon-{mon}', if: 'if the others have quorum and the ConfigMap does not list it'}
+  - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-mon-{mon}', if: 'if the others have quorum and the ConfigMap does not list it', hazard: lower-redundancy}
   seen: 'mon.d@-1(probing) e7 not in monmap and have been in a quorum before; must have been removed'
   source: https://github.com/rook/rook/issues/1897
 - id: ceph-oomkilled-in-mon
@@ -360,7 +372,7 @@ messages:
   means: SELinux on the node, or a wrong owner, keeps the mon out of its directory under dataDirHostPath
   cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged); the mon pods are then recreated. Without SELinux see who owns the directory on the node; it is user 167.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux', hazard: loosen-security}
   - {reads: 'getenforce; ls -ldnZ /var/lib/rook/mon-{mon}/data', on: '{node}'}
   seen: 'ceph-mon: error opening mon data directory at ''/var/lib/ceph/mon/ceph-a'': (13) Permission denied'
   source: https://github.com/rook/rook/issues/3371
@@ -418,7 +430,7 @@ messages:
   means: '{osd} is still running, and Ceph removes only OSDs that are down'
   cure: 'Mark it out and wait until "ceph osd safe-to-destroy" agrees. Then scale its Deployment to 0 and run the removal again.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out {osd}', if: 'if it is to go, and the others have room for its data'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out {osd}', if: 'if it is to go, and the others have room for its data', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {osd}'}
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-<id> --replicas=0', if: 'when that agrees, with the number of {osd}'}
   seen: 'Error EBUSY: osd.3 is still up; must be down before removal.'
@@ -505,11 +517,14 @@ messages:
   says: 'wrong peer, want {wanted}/0, got {got}/0'
   lasts: true
   means: the kernel of this node asked for the monitor {wanted} and found {got} there; the socket load balancing of Cilium causes that on kernels before 5.8
-  cure: Upgrade the kernel of the nodes to 5.8 or newer. Until then, if kube-proxy runs in the cluster, turn off the socket load balancing of Cilium (Helm value socketLB.enabled, in old versions enable-host-reachable-services in ConfigMap cilium-config) and restart its pods.
+  cure: Upgrade the kernel of the nodes to 5.8 or newer.
+  risky:
+    interrupts: without kube-proxy, Services stop working when the socket load balancing is off, so check first that it runs on every node
+    advice: Until then turn off the socket load balancing of Cilium (Helm value socketLB.enabled, in old versions enable-host-reachable-services in ConfigMap cilium-config) and restart its pods.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'kubectl -n kube-system patch configmap cilium-config --type merge -p ''{"data":{"enable-host-reachable-services":"false"}}''', if: 'without Helm, on an old Cilium, and only if kube-proxy runs'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset cilium', if: 'after that'}
+  - {changes: 'kubectl -n kube-system patch configmap cilium-config --type merge -p ''{"data":{"enable-host-reachable-services":"false"}}''', if: 'without Helm, on an old Cilium, and only if kube-proxy runs', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset cilium', if: 'after that', hazard: stop-io}
   seen: 'libceph: wrong peer, want 10.42.1.5:6789/0, got 10.43.8.20:6789/0'
   source: https://github.com/rook/rook/issues/4752
 - id: ceph-you-run-mkfs

@@ -7,7 +7,7 @@ messages:
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption (append any options that are set already, after a comma)'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption (append any options that are set already, after a comma)'}
   seen: 'libceph: mon0 (1)172.30.129.111:3300 socket closed (con state V1_BANNER)'
   source: https://github.com/rook/rook/issues/8464
 - id: ceph-3300-socket-closed-con-state-connecting
@@ -45,7 +45,7 @@ messages:
   means: the daemon may not write its admin socket on the node, usually because SELinux forbids it; the probe that queries it then kills the daemon
   cure: 'With SELinux set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator. Without it look at the exporter directory under dataDirHostPath on {node}: the user ceph (167) must be able to write there.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux', hazard: loosen-security}
   - {changes: 'chown 167:167 /var/lib/rook/exporter', on: '{node}', if: 'without it, if the directory has another owner'}
   - {reads: 'getenforce; ls -ldnZ /var/lib/rook/exporter', on: '{node}'}
   seen: 'AdminSocketConfigObs::init: failed: AdminSocket::bind_and_listen: failed to bind the UNIX domain socket to ''/run/ceph/ceph-mon.a.asok'': (13) Permission denied'
@@ -100,11 +100,14 @@ messages:
 - id: ceph-failed-ceph-assert-addr-mons-count-0
   says: 'FAILED ceph_assert(addr_mons.count(a) == 0)'
   means: two mons are listed with the same address, so every Ceph program stops when it reads the list
-  cure: Stop the operator, remove the mon that no longer exists from the key data of ConfigMap rook-ceph-mon-endpoints, and start the operator again. The mon pods and the monmap show which one that is.
+  cure: Compare the key data of ConfigMap rook-ceph-mon-endpoints with the mon pods and the monmap, to find the mon that no longer exists. Its entry must be removed.
+  risky:
+    interrupts: Rook removes a mon that is missing from this list, which can cost the quorum, so save the ConfigMap first
+    advice: Stop the operator, remove only that mon from the key data, and start the operator again.
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
+  - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'when you know which of the two mons no longer exists'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', hazard: stop-io, if: 'when the operator has stopped, to remove only that mon'}
   - {changes: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=1', if: 'when the mon that no longer exists is taken out'}
   seen: '/ceph-19.2.2/src/mon/MonMap.h: 224: FAILED ceph_assert(addr_mons.count(a) == 0)'
   source: https://github.com/rook/rook/issues/16067
@@ -112,22 +115,28 @@ messages:
   says: 'Failed to pick cluster address'
   in: [rook-ceph-osd]
   means: the pod has no address in the cluster network that Ceph is told to use
-  cure: Correct spec.network.addressRanges.cluster or the network attachment, and remove cluster_network from rook-config-override, so that it matches the addresses that the pods really have.
+  cure: Compare the addresses of the pod with spec.network.addressRanges.cluster, and with cluster_network in rook-config-override. If daemons on other nodes run, fix the interface or network attachment of this node.
+  risky:
+    interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
+    advice: If the setting is wrong for all nodes, correct spec.network.addressRanges.cluster, and remove cluster_network from rook-config-override.
   look: ['CephCluster spec.network.addressRanges.cluster', 'Setting cluster_network']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.addressRanges.cluster'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has cluster_network'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.addressRanges.cluster is wrong for all nodes', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has a cluster_network that is wrong for all nodes', hazard: stop-io}
   seen: 'debug 2026-08-03T14:28:18.158+0000 7f236496e540 -1 Failed to pick cluster address.'
   source: https://github.com/rook/rook/issues/11642
 - id: ceph-failed-pick-public-address
   says: 'Failed to pick public address'
   in: [rook-ceph]
   means: the pod has no address in the public network that Ceph is told to use
-  cure: Correct spec.network.addressRanges.public or the network attachment, and remove public_network from rook-config-override, so that it matches the addresses that the pods really have.
+  cure: Compare the addresses of the pod with spec.network.addressRanges.public, and with public_network in rook-config-override. If daemons on other nodes run, fix the interface or network attachment of this node.
+  risky:
+    interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
+    advice: If the setting is wrong for all nodes, correct spec.network.addressRanges.public, and remove public_network from rook-config-override.
   look: ['CephCluster spec.network.addressRanges.public', 'Setting public_network']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.addressRanges.public'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.addressRanges.public is wrong for all nodes', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has a public_network that is wrong for all nodes', hazard: stop-io}
   seen: 'debug 2026-08-03T14:28:18.158+0000 7f236496e540 -1 Failed to pick public address.'
   source: https://github.com/rook/rook/issues/12670
 - id: ceph-handle-probe-ignoring-fsid
@@ -135,16 +144,19 @@ messages:
   in: [rook-ceph-mon]
   lasts: true
   means: a mon of another cluster ({theirs}) talks to this one, as it has its address or was started from the directory of a former cluster
-  cure: Compare fsid in Secret rook-ceph-mon with the id in the line. Stop the mon that belongs to the other cluster. Only on nodes where a former cluster was deleted for good, clean dataDirHostPath following Rook's teardown guide.
+  cure: Compare fsid in Secret rook-ceph-mon with the id in the line, and find the mon that belongs to the other cluster. Stop it only if that cluster is gone, or keeps its quorum without it.
+  risky:
+    loses: dataDirHostPath also holds the mon stores of this cluster, so copy it first
+    advice: If the former cluster was deleted for good, move only the directory of that mon away.
   run:
-  - {disrupts: 'kubectl -n <namespace> scale deployment <its-mon> --replicas=0', if: 'for the mon that belongs to the other cluster'}
+  - {disrupts: 'kubectl -n <namespace> scale deployment <its-mon> --replicas=0', if: 'for the mon of the other cluster, if that cluster is gone or keeps its quorum without it', hazard: lower-redundancy}
   seen: 'mon.a@0(probing) e3 handle_probe ignoring fsid 2e220e3f-e216-40b2-910d-b8f43d3606af != 3b3d279c-05ec-42e2-ab6e-28adcbfc3ce5'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-healthy-false-internal-heartbeat-failed
   says: 'is_healthy false -- internal heartbeat failed'
   in: [rook-ceph-osd]
   means: the worker threads of this OSD hang, usually on a stalled disk or for lack of CPU, so it does not report itself as up
-  cure: 'Look in the kernel log of {node} for errors and resets of its disk, and replace the disk if there are any. If there are none, see whether the CPU limit of the OSD throttles it, or whether other load keeps the disk busy.'
+  cure: Look in the kernel log of {node} for errors and resets of its disk, and replace the disk if there are any. If there are none, see whether the CPU limit of the OSD throttles it, or whether other load keeps the disk busy. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   look: ['CephCluster spec.resources.osd']
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -180,7 +192,7 @@ messages:
   says: hit suicide timeout
   lasts: true
   means: a request inside the daemon hung for minutes, so it aborted; for an OSD the disk, its controller or the node is at fault
-  cure: Look at the kernel log of {node} for resets and I/O errors, and compare the latency of this OSD with the others. Reboot the node if its disk hangs, and replace the disk if it recurs.
+  cure: Look at the kernel log of {node} for resets and I/O errors, and compare the latency of this OSD with the others. Drain and reboot the node if its disk hangs. If it recurs, replace the disk once all PGs are active+clean without it.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -227,7 +239,7 @@ messages:
   cure: 'If the others have quorum, delete the Deployment of this mon if ConfigMap rook-ceph-mon-endpoints does not list it; if it does, Rook replaces it after 10 minutes. Without a quorum change nothing and follow the disaster recovery guide.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete {workload}', if: 'if the others have quorum and the ConfigMap does not list it'}
+  - {disrupts: 'kubectl -n {object_ns} delete {workload}', if: 'if the others have quorum and the ConfigMap does not list it', hazard: lower-redundancy}
   seen: 'no public_addr or public_network specified, and mon.d not present in monmap or ceph.conf'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_mon.cc
 - id: ceph-reporters-different-after
@@ -244,17 +256,20 @@ messages:
   says: 'tick checking mon for new map'
   in: [rook-ceph-osd]
   means: the OSD runs, but the mons have not let it into the cluster yet, so it counts as down; addresses that differ from what its peers expect are the usual reason
-  cure: Unset the flag noup if the lines around it name it. With IPv6 or dual stack set spec.network.ipFamily or dualStack of the CephCluster to what the nodes have, and restart the OSDs. After an upgrade compare require_osd_release in "ceph osd dump" with the release of the OSDs.
+  cure: Unset the flag noup if the lines around it name it. With IPv6 or dual stack compare spec.network.ipFamily and dualStack of the CephCluster with what the nodes have. After an upgrade compare require_osd_release in "ceph osd dump" with the release of the OSDs.
+  risky:
+    interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
+    advice: If ipFamily or dualStack fits no node, correct it, and restart the OSDs one at a time.
   look: ['CephCluster spec.network.ipFamily', 'CephCluster spec.network.dualStack']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup', if: 'if the flag is set, and the maintenance is over'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.ipFamily or dualStack do not fit the nodes'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.ipFamily or dualStack do not fit the nodes', hazard: stop-io}
   seen: 'debug 2026-02-20T11:55:18.407+0000 7f207ea7b700  1 osd.2 1216 tick checking mon for new map'
   source: https://github.com/rook/rook/issues/10548
 - id: ceph-unable-bind-any-port-range
   says: 'unable to bind to {addr} on any port in range'
   means: the daemon cannot listen on its address; the address is not on this node any more, or other processes use all its ports
-  cure: 'Delete the pod if the line ends with "Cannot assign requested address": its address has changed. With "Address already in use" stop what uses the ports 6800 to 7568 of the node, such as daemons of an older cluster.'
+  cure: 'Delete the pod if the line ends with "Cannot assign requested address": its address has changed. With "Address already in use" find what uses the ports 6800 to 7568 of the node, such as daemons of an older cluster, and stop it if nobody needs it.'
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after "Cannot assign requested address"'}
   - {reads: 'ss -ltnp ''sport >= :6800 and sport <= :7568''', on: '{node}', if: 'after "Address already in use"'}
@@ -267,16 +282,19 @@ messages:
   cure: Revert the change to spec.network.provider in the CephCluster, if there was one, or give the node its former address. If the new one is wanted, let Rook fail over the mons one by one while the others have quorum. If all mons lost their addresses, do not delete them; follow the disaster recovery guide.
   look: ['CephCluster spec.network.provider', 'ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.provider was changed, to revert that'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.provider was changed, to revert that', hazard: stop-io}
   seen: 'Processor -- bind unable to bind to v2:10.0.0.7:3300/0: (99) Cannot assign requested address'
   source: https://github.com/rook/rook/issues/6206
 - id: ceph-unable-find-any-ipv6-address-networks
   says: 'unable to find any IPv6 address in networks'
   means: the pod has no IPv6 address in the network that Ceph is told to use, so the daemon cannot start
-  cure: Set spec.network.ipFamily of the CephCluster to the family that the pods really have, and spec.network.addressRanges to their range.
+  cure: Compare the addresses of the pod with spec.network.ipFamily and spec.network.addressRanges of the CephCluster. If daemons on other nodes run, give this node its IPv6 address in that network.
+  risky:
+    interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
+    advice: If the settings fit no node, set ipFamily to the family that the pods really have, and addressRanges to their range.
   look: ['CephCluster spec.network.ipFamily', 'CephCluster spec.network.addressRanges']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: stop-io, if: 'if ipFamily or addressRanges fits no node'}
   seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
   source: https://github.com/rook/rook/issues/12670
 - id: ceph-unable-parse-network
@@ -286,8 +304,8 @@ messages:
   cure: Write it in the form 10.0.0.0/24, in spec.network.addressRanges of the CephCluster, or in public_network and cluster_network of the ConfigMap rook-config-override, wherever it is set. Then delete the pods of the daemons that do not start.
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it', hazard: stop-io}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for each daemon that does not start'}
   seen: 'unable to parse network: 10.99.0.0'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/common/pick_address.cc
@@ -299,8 +317,8 @@ messages:
   cure: Write the address and prefix length, such as 10.0.0.0/24, under network.addressRanges of the CephCluster, or where public_network and cluster_network were set by hand. Several are separated by commas.
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global public_network <cidr>', if: 'if it was set by hand in Ceph (or cluster_network)'}
   seen: 'unable to parse network: 10.0.0.0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/pick_address.cc
@@ -324,7 +342,7 @@ messages:
   cure: 'See which ports the addresses have: 3300 is for v2 and 6789 for v1. Correct an address that was written by hand, as in the ConfigMap rook-ceph-mon-endpoints or for an external cluster, and enable v2 on the monitors (ceph mon enable-msgr2).'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address there has the wrong port'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address there has the wrong port', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon enable-msgr2', if: 'if the monitors do not listen on 3300'}
   seen: '_handle_peer_banner peer v2:10.0.0.11:6789/0 is using msgr V1 protocol'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/ProtocolV2.cc

@@ -3,7 +3,10 @@ messages:
   says: 'cannot set permissions: Operation not permitted'
   lasts: true
   means: the filesystem that holds dataDirHostPath or the PVC does not let a daemon change the permissions of its own files, as NFS, CIFS or VM shared folders do
-  cure: 'Put dataDirHostPath (or the PVC of the mons) on a local filesystem such as ext4 or XFS. Where a mon has data already, let Rook fail over the mons one by one.'
+  cure: In a new cluster, put dataDirHostPath (or the PVC of the mons) on a local filesystem such as ext4 or XFS. Do not change the path once a mon has data.
+  risky:
+    loses: the mons find no store in a new dataDirHostPath or PVC, and the cluster is lost with all of them, so copy their directories first and move one mon at a time
+    advice: 'In a cluster with data, keep the path: mount a local filesystem there node by node, and let Rook fail over each mon while the others have quorum.'
   look: ['CephCluster spec.dataDirHostPath']
   seen: 'what():  filesystem error: cannot set permissions: Operation not permitted [/var/lib/ceph/mon/ceph-a/store.db]'
   source: https://github.com/ceph/ceph-container/issues/2142
@@ -12,11 +15,14 @@ messages:
   in: [rook-ceph]
   lasts: true
   means: 'the container cannot chown {path} to the user ceph: the directory is on NFS or another network file system, or the pod lacks permission to do it'
-  cure: Put dataDirHostPath of the CephCluster on a local disk. If it is local, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), as OpenShift and SELinux need it, and look for a policy that drops capabilities from the pods.
+  cure: Check that dataDirHostPath is on a local disk; do not change the path once a mon has data. If it is local, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), as OpenShift and SELinux need it, and look for a policy that drops capabilities from the pods.
+  risky:
+    loses: the mons find no store in a new dataDirHostPath or PVC, and the cluster is lost with all of them, so copy their directories first and move one mon at a time
+    advice: 'In a cluster with data, keep the path: mount a local filesystem there node by node, and let Rook fail over each mon while the others have quorum.'
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {reads: 'df -T /var/lib/rook', on: '{node}'}
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'if it is local'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'if it is local', hazard: loosen-security}
   seen: 'chown: changing ownership of ''/var/log/ceph'': Operation not permitted'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: ceph-client-session-duplicated-uuid-denied
@@ -94,7 +100,7 @@ messages:
   means: 'the change is saved, but Rook does not restart the NFS servers for it'
   cure: 'Restart the Deployments of the CephNFS at a time when its clients can wait for a minute.'
   run:
-  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-nfs', if: 'when the clients can wait for a minute'}
+  - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-nfs', if: 'when the clients can wait for a minute', hazard: stop-io}
   seen: 'NFS-Ganesha Config Added Successfully (Manual Restart of NFS Pods required)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/utils.py
 - id: ceph-noorchestrator-no-orchestrator-configured
@@ -107,7 +113,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch set backend rook', if: 'when the module rook runs'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'then', hazard: irreversible}
   seen: 'orchestrator._interface.NoOrchestrator: No orchestrator configured (try `ceph orch set backend`)'
   source: https://github.com/rook/rook/issues/11316
 - id: ceph-rados-cluster-grace-enforcing-ret
@@ -130,7 +136,7 @@ messages:
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export info <cephnfs> <pseudo-path>', if: 'to see the directory and user of the export'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'if one of them is gone (the files stay)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'if one of them is gone (the files stay)', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo-path> --fsname {filesystem} --path {path}', if: 'then, when the directory exists'}
   seen: 'nfs-ganesha-1[main] create_export :FSAL :CRIT :Unable to mount Ceph cluster for /volumes/csi/x : Permission denied'
   source: https://github.com/nfs-ganesha/nfs-ganesha/blob/V6.5/src/FSAL/FSAL_CEPH/main.c
@@ -141,7 +147,7 @@ messages:
   means: the NFS server cannot open the object store behind an export, usually because its user or bucket was deleted
   cure: 'Delete the export ("ceph nfs export rm") and create it again with a user that exists. One such export keeps the whole NFS server from starting.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'for that export (the objects stay)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'for that export (the objects stay)', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create rgw --cluster-id <cephnfs> --pseudo-path <pseudo-path> --bucket <bucket> --user-id <user>', if: 'after that'}
   seen: 'nfs-ganesha-1[main] rgw_fsal_create_export :FSAL :CRIT :Unable to mount RGW cluster for /bkt4exp.'
   source: https://github.com/rook/rook/issues/11592

@@ -18,7 +18,7 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   means: 'a request to the disk takes longer than osd_op_thread_timeout; the disk is slow, overloaded or failing'
-  cure: Compare the latency of this OSD with the others. If it alone is slow, check and replace its disk. If all are slow, lower recovery or scrubbing, or the load.
+  cure: Compare the latency of this OSD with the others. If it alone is slow, check and replace its disk. If all are slow, lower recovery or scrubbing, or the load. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'heartbeat_map reset_timeout ''OSD::osd_op_tp thread 0x7fecdd428640'' had timed out after 15.000000954s'

@@ -24,7 +24,10 @@ messages:
   says: 'Cannot format device {device} in use'
   lasts: true
   means: 'the disk {device} is mounted or held open by another program, so it cannot be encrypted for an OSD'
-  cure: 'Check with "lsblk" and "fuser" what uses it: a mount, LVM, a RAID or an earlier OSD. Free the disk if that is not needed any more, or name another one.'
+  cure: 'Check with "lsblk" and "fuser" what uses it: a mount, LVM, a RAID or an earlier OSD. If that is needed, name another disk.'
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: Otherwise free the disk; Rook then formats it.
   run:
   - {reads: 'lsblk {device}; fuser -v {device}', on: '{node}'}
   seen: ' stderr: Cannot format device /dev/sdb in use.'
@@ -44,7 +47,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'no disk of this node carries the OSD that should start here: it is gone, has moved, or is encrypted and still locked'
-  cure: Check with lsblk whether the disk is there. If it is, restart the operator, which writes its current path into the Deployment. If it is gone, repair or replace it; purge the OSD only when all PGs are active+clean without it.
+  cure: Check with lsblk whether the disk is there. If it is, restart the operator, which writes its current path into the Deployment. If it is not, check its cable, slot or path.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: If the disk is gone for good, purge the OSD and replace it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the disk is there'}
@@ -54,7 +60,10 @@ messages:
   says: 'dm-crypt key already exists and does not match'
   lasts: true
   means: the mons still keep the encryption key of an earlier OSD with the same identity
-  cure: Do not delete the key while a disk is encrypted with it. If the old OSD is gone for good, purge it with "ceph osd purge"; its key is removed as well. Then let the operator create the new one.
+  cure: Find out whether the disk of the earlier OSD still exists. Do not delete the key while a disk is encrypted with it.
+  risky:
+    loses: a purge removes the key, and without it the old disk can never be read again, so wait until `ceph osd safe-to-destroy` agrees
+    advice: If the old OSD is gone for good, purge it with "ceph osd purge". Then let the operator create the new one.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the old OSD is removed'}
   seen: 'Error EEXIST: dm-crypt key already exists and does not match'
@@ -79,10 +88,10 @@ messages:
   says: 'doesn''t have BlueStore signature'
   lasts: true
   means: 'the encrypted disk was opened, and there is no OSD inside: another disk took its name, or its beginning was overwritten'
-  cure: 'Compare the serial number of the disk with that of the OSD, and name disks by /dev/disk/by-id in spec.storage. Do not format it before you know which disk it is. If it was really overwritten, replace the OSD.'
+  cure: Compare the serial number of the disk with that of the OSD, and name disks by /dev/disk/by-id in spec.storage. Do not format it before you know which disk it is. If it was really overwritten, replace the OSD once all PGs are active+clean without it.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disks by /dev/disk/by-id in spec.storage'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the disks by /dev/disk/by-id in spec.storage', hazard: new-osds}
   seen: 'RuntimeError: /dev/sdb doesn''t have BlueStore signature.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/objectstore/raw.py
 - id: ceph-error-while-checking-cryptsetup-version
@@ -140,10 +149,13 @@ messages:
   says: 'failed to pick con mode from client''s [2] and our [1]'
   lasts: true
   means: 'a client insists on encryption, but this daemon offers none'
-  cure: Set spec.network.connections.encryption.enabled of the CephCluster to true, or remove ms_mode=secure from the mount options of the client or StorageClass.
+  cure: Remove ms_mode=secure from the mount options of the client or StorageClass, if its traffic may go unencrypted. Otherwise the whole cluster needs encryption.
+  risky:
+    interrupts: 'all daemons restart and then refuse clients without encryption, so such mounts hang: check for Linux 5.11 or newer, and unmount them first'
+    advice: Set spec.network.connections.encryption.enabled of the CephCluster to true.
   look: ['CephCluster spec.network.connections', 'StorageClass/{storageclass} mountOptions']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":true}}}}}''', if: 'if all nodes have Linux 5.11 or newer (all daemons restart)'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":true}}}}}''', if: 'if all nodes have Linux 5.11 or newer, and no volume is mounted without encryption (all daemons restart)', hazard: stop-io}
   seen: 'AuthRegistry(0x55d0c8a1e140) failed to pick con mode from client''s [2] and our [1]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/AuthRegistry.cc
 - id: ceph-raw-device-might-already-use-dmcrypt-osd
@@ -151,7 +163,10 @@ messages:
   in: [rook-ceph-osd-prepare]
   lasts: true
   means: the volume {device} still carries the encryption header of an earlier OSD, so no new one is created on it
-  cure: 'If an OSD of this cluster used this volume, its data may be intact: bring back that OSD and its key instead. If the volume comes from a cluster that is gone, delete its PVC, or wipe it, and restart the operator.'
+  cure: 'Find out whose OSD was on this volume. If it was one of this cluster, its data may be intact: bring back that OSD and its key.'
+  risky:
+    loses: deleting the PVC or wiping the volume destroys the OSD on it, so make sure that no cluster needs its data
+    advice: If the volume comes from a cluster that is gone, delete its PVC, or wipe it, and restart the operator.
   seen: '--> Raw device /mnt/set1-data-0abcde might already be in use for a dmcrypt OSD, skipping.'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/arg_validators.py
 - id: ceph-use-already-mapped-mounted

@@ -24,7 +24,10 @@ messages:
   says: 'bad crc32c{...}osd_superblock'
   in: [rook-ceph-osd]
   means: the superblock of this OSD is damaged on its disk, usually due to a power cut or a failing disk, so it can never start
-  cure: 'Rebuild this OSD: when all PGs are active+clean without it, purge it following Rook''s procedure, wipe the disk, and restart the operator. Replace the disk if SMART or the kernel log show errors. While PGs are down, keep it untouched.'
+  cure: This OSD must be rebuilt. Keep its disk untouched until all PGs are active+clean without it. Check SMART and the kernel log to see whether the disk can be used again.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: Then purge the OSD following Rook's procedure, wipe its disk, and restart the operator, which recreates it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -82,7 +85,10 @@ messages:
   in: ['rook-ceph-osd']
   lasts: true
   means: this OSD has lost one of the cluster maps that it had stored, usually due to a power loss or a disk without a safe cache
-  cure: 'Let the PGs recover from the other OSDs first, if they can. If this OSD is needed, stop it with `kubectl rook-ceph maintenance start`, fetch the missing map with `ceph osd getmap` and write it with ceph-objectstore-tool, --op set-osdmap. Otherwise replace the OSD when `ceph osd safe-to-destroy` agrees.'
+  cure: 'Let the PGs recover from the other OSDs first, if they can, and replace the OSD when `ceph osd safe-to-destroy` agrees. If PGs need this OSD, keep its disk: the map can be written back.'
+  risky:
+    loses: an offline repair rewrites the store of the OSD and can damage it further, so copy the disk first if PGs depend on it
+    advice: Stop it with `kubectl rook-ceph maintenance start`, fetch the missing map with `ceph osd getmap` and write it with ceph-objectstore-tool, --op set-osdmap.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if this OSD is needed, with the plugin rook-ceph'}
@@ -152,9 +158,12 @@ messages:
   says: 'currently waiting for rw locks'
   weak: true
   means: 'many clients write to the same object, and each has to wait for the one before'
-  cure: The line shows which object it is, and whose. Bucket indexes need more shards ("radosgw-admin bucket reshard"); a database on one volume needs faster disks. If a single slow OSD holds it up, look at that one.
+  cure: The line shows which object it is, and whose. Bucket indexes need more shards; a database on one volume needs faster disks. If a single slow OSD holds it up, look at that one.
+  risky:
+    interrupts: writes to the bucket wait while it is resharded, and before Ceph 18 resharding breaks its multisite sync, so choose a quiet time and check that first
+    advice: For a bucket index run "radosgw-admin bucket reshard".
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the object is the index of a bucket'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket reshard --bucket=<bucket> --num-shards=<count> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'if the object is the index of a bucket', hazard: stop-io}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'log_channel(cluster) log [WRN] : slow request osd_op(client.4152.0:77 2.1a) initiated 2025-03-01T08:00:00.000000+0000 currently waiting for rw locks'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/PrimaryLogPG.cc
@@ -197,7 +206,7 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   means: the OSD process crashed with a segmentation fault; the Ceph image v18.2.4 does so on arm64 nodes
-  cure: 'If it began with an upgrade, set spec.cephVersion.image of the CephCluster back to the previous version, or to one that fixes it: on arm64 nodes v18.2.2 or v18.2.7. If a single OSD crashes this way, check the memory of its node. The disk is healthy.'
+  cure: 'If it began with an upgrade, set spec.cephVersion.image of the CephCluster to a version that fixes it: on arm64 nodes v18.2.7. Never go back to an older major version. If a single OSD crashes this way, check the memory of its node. The disk is healthy.'
   look: ['CephCluster spec.cephVersion.image', 'Node status.nodeInfo.architecture']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'if it began with v18.2.4 on arm64'}
@@ -236,7 +245,10 @@ messages:
   says: failed to load OSD map for epoch
   lasts: true
   means: this OSD has lost one of the cluster maps that it had stored, usually due to a power loss or a disk without a safe cache
-  cure: Let the PGs recover from the other OSDs first, if they can. If this OSD is needed, stop it with `kubectl rook-ceph maintenance start`, fetch the missing map with `ceph osd getmap` and write it with ceph-objectstore-tool, --op set-osdmap. Otherwise replace the OSD when `ceph osd safe-to-destroy` agrees.
+  cure: 'Let the PGs recover from the other OSDs first, if they can, and replace the OSD when `ceph osd safe-to-destroy` agrees. If PGs need this OSD, keep its disk: the map can be written back.'
+  risky:
+    loses: an offline repair rewrites the store of the OSD and can damage it further, so copy the disk first if PGs depend on it
+    advice: Stop it with `kubectl rook-ceph maintenance start`, fetch the missing map with `ceph osd getmap` and write it with ceph-objectstore-tool, --op set-osdmap.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if this OSD is needed, with the plugin rook-ceph'}
@@ -290,7 +302,10 @@ messages:
   releases: 'ceph >=18'
   lasts: true
   means: 'this OSD still uses FileStore, which Ceph no longer has since Reef'
-  cure: 'Roll the image back only if no mon has run the newer version; Ceph cannot be downgraded. Set spec.cephVersion.image of the CephCluster back to Quincy, so that the OSD runs again. Replace all FileStore OSDs there with new ones, one at a time, and upgrade only then.'
+  cure: 'Stop the upgrade, and keep the disk of this OSD untouched: its data is intact. If the mons already run the new version, replace the OSD once all PGs are active+clean without it.'
+  risky:
+    interrupts: a mon or OSD that has run a newer major version does not start with an older one, so check "ceph versions" first
+    advice: Only if no mon has run Reef, set spec.cephVersion.image of the CephCluster back to Quincy. Replace the FileStore OSDs there one at a time, each when `ceph osd safe-to-destroy` agrees, and upgrade only then.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'only if no mon has run Reef yet'}
@@ -300,7 +315,10 @@ messages:
   says: 'invalid op_file_update_inc, new extents miss end of file'
   lasts: true
   means: 'the log of this OSD''s database has a gap, so the OSD cannot read which pieces of the disk belong to it'
-  cure: The disk itself may be healthy. Leave the OSD down while the other replicas recover. When all PGs are active+clean, purge the OSD, wipe its disk and restart the operator, which recreates it. While PGs are inactive, leave the disk untouched.
+  cure: This OSD must be rebuilt, though the disk itself may be healthy. Leave the OSD down and its disk untouched until all PGs are active+clean without it.
+  risky:
+    loses: an OSD that is purged or wiped may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees
+    advice: Then purge the OSD following Rook's procedure, wipe its disk, and restart the operator, which recreates it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'bluefs _replay invalid op_file_update_inc, new extents miss end of file fnode=file(ino 0 size 0x0 mtime 0.000000 allocated 0 alloc_commit 0 extents [])'
@@ -329,7 +347,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: this OSD was removed from Ceph (purged), but its Deployment is still there and keeps restarting it
-  cure: 'If it was meant to be removed, delete its Deployment; the operator does not do that. If its disk is to be reused, wipe it only when all PGs are active+clean, then let the operator create a new OSD. If it was removed by mistake while PGs are not active, leave the disk untouched: its data may be needed.'
+  cure: 'If it was meant to be removed, delete its Deployment; the operator does not do that. If it was removed by mistake while PGs are not active, leave the disk untouched: its data may be needed.'
+  risky:
+    loses: the disk may hold the last replica of some data, so wait until all PGs are active+clean
+    advice: To reuse the disk, wipe it, then let the operator create a new OSD.
   run:
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if it was meant to go'}
   seen: 'osd.3 1216 map says i do not exist.  shutting down.'
@@ -349,7 +370,7 @@ messages:
   says: 'missing primary copy of {object}, will try copies on'
   weak: true
   means: the disk of an OSD could not read an object, and Ceph uses another replica instead
-  cure: Check the SMART data and kernel log of the node of the OSD that logged this line. Replace the disk if such lines recur; a single one is repaired automatically.
+  cure: Check the SMART data and kernel log of the node of the OSD that logged this line. Replace the disk if such lines recur; a single one is repaired automatically. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -369,7 +390,10 @@ messages:
 - id: ceph-mkfs-failed-17-file-exists
   says: 'mkfs failed, (17) File exists'
   means: the directory or disk for the new OSD still holds remnants of an earlier attempt or an older cluster
-  cure: Clean the disk and dataDirHostPath following Rook's teardown guide if they are left over from a deleted cluster, then restart the operator. If "ceph osd tree" still lists an OSD on this disk, leave it.
+  cure: 'Find out which cluster the remnants belong to. If "ceph osd tree" still lists an OSD on this disk, leave it. Do not clear dataDirHostPath as a whole: it also holds the stores of the mons.'
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If they are left over from a deleted cluster, clean only this disk and the directory of this OSD, then restart the operator.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the leftover is cleaned'}
   seen: 'bluestore(/var/lib/rook/osd17) mkfs failed, (17) File exists'
@@ -421,7 +445,7 @@ messages:
   weak: true
   lasts: true
   means: Ceph measured an impossible speed of {iops} IOPS for the disk of an OSD and plans with a default instead, so recovery may be far too slow or starve clients
-  cure: Measure the disk with fio and set osd_mclock_max_capacity_iops_ssd (or _hdd) of this OSD to the result. To speed up a recovery that is under way, set osd_mclock_profile to high_recovery_ops, and remove it again afterwards.
+  cure: Measure a spare disk of the same model with fio; never run a write test on the disk of an OSD. Set osd_mclock_max_capacity_iops_ssd (or _hdd) of this OSD to the result. To speed up a recovery that is under way, set osd_mclock_profile to high_recovery_ops, and remove it again afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} osd_mclock_max_capacity_iops_ssd <iops>', if: 'with the result of fio, for an SSD'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.{osd} osd_mclock_max_capacity_iops_hdd <iops>', if: 'for a hard disk'}
@@ -436,7 +460,7 @@ messages:
   means: the OSD needed longer than osd_fast_shutdown_timeout to stop, and this version counts that as a crash
   cure: Its data is intact, and it restarts automatically. Upgrade Ceph to 17.2.8, 18.2.5 or later, which only log it. Archive the crash report afterwards.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the OSD runs again'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the OSD runs again', hazard: irreversible}
   seen: 'src/osd/OSD.cc: 4340: FAILED ceph_assert(end_time - start_time_func < cct->_conf->osd_fast_shutdown_timeout)'
   source: https://github.com/ceph/ceph/pull/53530
 - id: ceph-osd-id-my
@@ -497,7 +521,10 @@ messages:
   says: 'OSD::mkfs: have meta collection but no superblock'
   lasts: true
   means: the creation of this OSD was interrupted halfway, and what is left on the disk cannot be resumed
-  cure: 'Make sure with "ceph osd tree" that this OSD was never up. Then wipe the disk and restart the operator, which prepares it again. If the OSD once held data, its superblock is lost: replace it once all PGs are active+clean without it. Do not wipe anything if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
+  cure: 'Check with "ceph osd tree" whether this OSD was ever up. If it once held data, its superblock is lost: replace it once all PGs are active+clean without it. Do not wipe anything if Ceph has forgotten OSDs that once ran: the monitors have then lost their store.'
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: If it was never up, wipe the disk and restart the operator, which prepares it again.
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
@@ -524,7 +551,10 @@ messages:
   says: 'provided cluster fsid {new} != superblock''s {old}'
   lasts: true
   means: the disk that is to become an OSD holds one from another Ceph cluster ({old})
-  cure: Find out whether the cluster {old} still exists, or whether this is the same cluster that was set up again. If its data may be needed, remove the disk from spec.storage and keep it. Only if nobody needs it, clean the disk following Rook's teardown guide; the operator then uses it.
+  cure: Find out whether the cluster {old} still exists, or whether this is the same cluster that was set up again. If its data may be needed, remove the disk from spec.storage and keep it.
+  risky:
+    loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
+    advice: Only if nobody needs it, clean this disk following Rook's teardown guide; the operator then uses it.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if its data may be needed, to take the disk out of spec.storage'}
   seen: 'provided cluster fsid 3b6ca5a0-d894-47a0-9c12-d23dfc654e32 != superblock''s 704fb784-0d99-4655-8f69-5950b186390c'
@@ -544,7 +574,7 @@ messages:
   - '_txc_state_proc slow aio_wait, txc = {txc}, latency = {seconds>10}s'
   in: [rook-ceph-osd]
   means: 'the disk of this OSD stalls: one access took {seconds} seconds'
-  cure: 'Compare its latency with the other OSDs. If it alone is slow, look at the SMART data and the kernel log of its node, and replace the disk. If all are slow, they are overloaded or lack a write cache with power-loss protection.'
+  cure: Compare its latency with the other OSDs. If it alone is slow, look at the SMART data and the kernel log of its node, and replace the disk. If all are slow, they are overloaded or lack a write cache with power-loss protection. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
@@ -557,7 +587,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: this OSD was last run with a version before Octopus, and the new version no longer converts its snapshot records
-  cure: Its data is intact. Set spec.cephVersion.image of the CephCluster back to a Reef version, let every OSD start once with it, and then upgrade.
+  cure: 'Stop the upgrade, and keep the disk of this OSD untouched: its data is intact. If the mons already run the new version, replace the OSD once all PGs are active+clean without it.'
+  risky:
+    interrupts: a mon or OSD that has run a newer major version does not start with an older one, so check "ceph versions" first
+    advice: Only if no mon has run a newer release than Reef, set spec.cephVersion.image of the CephCluster back to Reef, let every OSD start once with it, and then upgrade.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'only if no mon has run a newer release than Reef'}
@@ -567,7 +600,7 @@ messages:
   says: 'had suicide timed out after'
   in: [rook-ceph-osd]
   means: a request to the disk hung for minutes, so the OSD aborted; the disk, its controller or the node is at fault
-  cure: Reboot the node if its disk hangs (lsblk does not return, or the kernel log shows resets and I/O errors). Replace the disk if it recurs.
+  cure: Drain and reboot the node if its disk hangs (lsblk does not return, or the kernel log shows resets and I/O errors). If it recurs, replace the disk once all PGs are active+clean without it.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk hangs, before the reboot'}

@@ -23,7 +23,7 @@ messages:
 - id: ceph-candidate-read-error
   says: 'candidate had a read error'
   means: the disk of one OSD could not return an object during a scrub; the other replicas are intact
-  cure: 'First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs.'
+  cure: First check the disk of the OSD that is named as shard, and replace it if it is failing. Then run "ceph pg repair" for the PG at the beginning of the line, which rebuilds the object from the other OSDs. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'with the PG at the beginning of the line, once no failing disk holds it'}
   seen: 'log_channel(cluster) log [ERR] : 8.1f shard 4 soid 8:fe5a1e32:::rbd_data.1:head : candidate had a read error'
@@ -91,10 +91,13 @@ messages:
   says: 'data_digest 0x{one} != data_digest 0x{other} from'
   lasts: true
   means: a deep scrub found that the replicas of an object hold different data, usually because one disk has altered it
-  cure: '"rados list-inconsistent-obj" with the PG id shows which replica differs from the others. Repair the PG with "ceph pg repair" and its id if only one does. If two replicas are left and none has a checksum, look at the object first, as Ceph may pick the wrong one. Check the disk that had the bad replica.'
+  cure: '"rados list-inconsistent-obj" with the PG id shows which replica differs from the others. Check the disk that has it, before any repair.'
+  risky:
+    loses: without a checksum Ceph may keep the wrong replica, so save the object first if the replicas do not show which is right
+    advice: Repair the PG with "ceph pg repair" and its id if only one replica differs.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
   seen: 'log_channel(cluster) log [ERR] : 2.1a shard 3 soid 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head : data_digest 0x5c1f7d2a != data_digest 0x91b0a2f4 from auth oi 2:58e3a9c1:::rbd_data.1f2a.0000000000000041:head'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-exceeds-max-mon-pg-per-osd
@@ -102,7 +105,7 @@ messages:
   - 'which exceeds max {n} (mon_max_pg_per_osd'
   - 'exceeds the mon_max_pg_per_osd value of'
   means: no new pool can be created, since the OSDs would carry more PGs than mon_max_pg_per_osd allows
-  cure: Add OSDs, or bring back those that are out. Otherwise delete pools that nobody uses, or lower pg_num of large ones. As a stopgap raise mon_max_pg_per_osd to 300.
+  cure: Add OSDs, or bring back those that are out. Otherwise lower pg_num of large pools. As a stopgap raise mon_max_pg_per_osd to 300.
   look: ['Setting mon_max_pg_per_osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mon_max_pg_per_osd 300', if: 'as a stopgap, if it is lower'}
@@ -118,7 +121,10 @@ messages:
   says: 'failed to pick suitable object info'
   lasts: true
   means: scrub found no replica of the object whose own metadata is intact, so "ceph pg repair" has nothing to start from
-  cure: Check with "rados list-inconsistent-obj" what is wrong with each replica. Read the object with "rados get" and write it back with "rados put" if its data is good; otherwise restore it from a backup. Never delete all replicas.
+  cure: Check with "rados list-inconsistent-obj" what is wrong with each replica. Save the object with "rados get", and see whether its data is good. Never delete all replicas.
+  risky:
+    loses: '"rados put" overwrites all replicas, and any write since the copy was made, so stop the clients of the object first'
+    advice: Write it back with "rados put" if its data is good; otherwise restore it from a backup.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados -p <pool> get <object> - > object.bin', if: 'to save the object and see whether its data is good'}
@@ -172,7 +178,10 @@ messages:
   lasts: true
   refuted_by: ['OSDs up']
   means: 'an OSD that may hold the newest data of PG {pg} is down, so the others do not serve the PG without it'
-  cure: 'Start that OSD: the query output names it under "blocked_by" or "down_osds_we_would_probe". Mark it as lost only if its disk is destroyed for good, since its last writes are then gone.'
+  cure: 'Start that OSD: the query output names it under "blocked_by" or "down_osds_we_would_probe".'
+  risky:
+    loses: the last writes of an OSD that is marked lost are gone, so try to save its disk first
+    advice: Mark it as lost only if its disk is destroyed for good.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg {pg} query'}
@@ -182,7 +191,10 @@ messages:
   says: 'PG needs upgrade, but on-disk data is too old'
   lasts: true
   means: this OSD still holds data in a form that only older Ceph versions can convert, because one was skipped in the upgrade
-  cure: Set spec.cephVersion.image of the CephCluster back to the previous version, wait until all OSDs are up and all PGs are active+clean there, and then upgrade by no more than two versions at once. Delete nothing on the disk.
+  cure: 'Stop the upgrade, and keep the disk of this OSD untouched: its data is intact. If the mons already run the new version, replace the OSD once all PGs are active+clean without it.'
+  risky:
+    interrupts: a mon or OSD that has run a newer major version does not start with an older one, so check "ceph versions" first
+    advice: Only if no mon has run the new version, set spec.cephVersion.image of the CephCluster back to the previous one. When all PGs are active+clean there, upgrade by no more than two versions at once.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the previous version, if the mons can still run it'}
