@@ -107,8 +107,7 @@ pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, origin: Origin) -> Resu
                 patch(facts, plan, object, [before, &after], is_rollback)?;
             }
             (Act::Create { .. }, _) if pause::around(&steps, at).iter().any(|pause| pause.end == at) => {}
-            (Act::Delete { object, saved: Some(_) }, _) if is_action(Write::Delete(named(object))) => {
-            }
+            (Act::Delete { object, saved: Some(_) }, _) if is_action(Write::Delete(named(object))) => {}
             (Act::Create { object, whole }, _) if is_action(Write::Create(named(object), whole.clone())) => {
                 if let Some(role) = whole["roleRef"]["name"].as_str() {
                     plan.add_hazard(Accept::LoosenSecurity, say!("{} grants the role {}", object, role));

@@ -174,7 +174,9 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
     section(&mut page, &say!("First"), &runbook.before, lang);
     for (at, step) in runbook.steps.iter().enumerate() {
         // A change keeps the `#` that its line has.
-        let is_comment = step.command != step.bare_command && step.command.starts_with('#') && step.declaration.effect != Effect::Reads;
+        let is_comment = step.command != step.bare_command
+            && step.command.starts_with('#')
+            && step.declaration.effect != Effect::Reads;
         instruction(&mut page, at + 1, step, if is_comment { "# " } else { "" }, lang);
     }
     section(&mut page, &say!("Stop when"), &runbook.stop_when, lang);

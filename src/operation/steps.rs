@@ -60,7 +60,10 @@ pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
 
 /// The same for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
-    procedure_of(finding, |it| if check.code == "NODE009" { it.may_be_applied() } else { may_apply(check, finding, it) })
+    procedure_of(
+        finding,
+        |it| if check.code == "NODE009" { it.may_be_applied() } else { may_apply(check, finding, it) },
+    )
 }
 
 fn procedure_of(finding: &Finding, may_apply: impl Fn(&Command) -> bool) -> Procedure {

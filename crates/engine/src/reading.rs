@@ -47,10 +47,10 @@ mod trust;
 
 use std::collections::BTreeSet;
 
+use crate::actions;
 use crate::check::confidence::is_looked_for;
 use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, RuledOut, Severity, Support};
 use crate::facts::{Fact, Facts, Gap, both};
-use crate::actions;
 use crate::needs;
 use crate::reads::Reads;
 use crate::shell::Command;

@@ -68,7 +68,8 @@ impl Terms {
 pub fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
     let is_word = |word: &&mut String| !word.starts_with('-') && !word.contains(char::is_control);
     let is_named = |it: &Object| {
-        (!it.name.is_empty() || matches!(write, Write::OpenEditor(_))) && (!it.ns.is_empty() || !it.kind.is_namespaced())
+        (!it.name.is_empty() || matches!(write, Write::OpenEditor(_)))
+            && (!it.ns.is_empty() || !it.kind.is_namespaced())
     };
     let is_well_formed = write.clone().words().iter().all(is_word) && write.object().is_none_or(is_named);
     catalog::ALL.iter().filter(|_| is_well_formed).find_map(|action| (action.terms)(write, is_rollback))

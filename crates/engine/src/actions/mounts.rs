@@ -60,7 +60,11 @@ pub(super) fn of(facts: &Facts<'_>, plugin: &PodSpec, node: Option<&str>, driver
         let class = classes.iter().find(|class| class.metadata.name == volume.spec.storage_class_name);
         let why = not_by_kernel(volume, class).or_else(|| without_kernel_client(volume, driver, plugin, oldest))?;
         let mounter = volume.spec.csi.volume_attributes.get("mounter");
-        Some(if mounter.is_some_and(|it| ["fuse", "rbd-nbd"].contains(&it.as_str())) { hang(why) } else { Mounts::MayHang(why) })
+        Some(if mounter.is_some_and(|it| ["fuse", "rbd-nbd"].contains(&it.as_str())) {
+            hang(why)
+        } else {
+            Mounts::MayHang(why)
+        })
     });
     Ok(in_pod.unwrap_or(Mounts::Survive))
 }
@@ -101,8 +105,7 @@ fn without_kernel_client(
     plugin: &PodSpec,
     node: Option<&NodeRow>,
 ) -> Option<Text> {
-    let forced =
-        plugin.containers.iter().any(|container| container.flag("--forcecephkernelclient") == Some("true"));
+    let forced = plugin.containers.iter().any(|container| container.flag("--forcecephkernelclient") == Some("true"));
     let kernel = node.and_then(|node| minor(&node.kernel));
     if !driver.ends_with("cephfs.csi.ceph.com") || forced || kernel.is_some_and(|kernel| kernel >= QUOTAS) {
         return None;

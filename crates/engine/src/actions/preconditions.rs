@@ -61,7 +61,10 @@ fn osds_can_stop(facts: &Facts<'_>, ids: &[String]) -> Result<Option<bool>, Gap>
 
 fn mon_can_stop(facts: &Facts<'_>, id: &str) -> Result<Option<bool>, Gap> {
     let pods = facts.mon_pods()?;
-    if !pods.is_empty() && id.bytes().all(|it| it.is_ascii_lowercase()) && is_stopped(pods, &format!("rook-ceph-mon-{id}")) {
+    if !pods.is_empty()
+        && id.bytes().all(|it| it.is_ascii_lowercase())
+        && is_stopped(pods, &format!("rook-ceph-mon-{id}"))
+    {
         return Ok(Some(true));
     }
     let is_known = pods.iter().any(|row| row.is_of_deployment(&format!("rook-ceph-mon-{id}")));

@@ -154,7 +154,8 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
         });
     }
     fix.extend(remedy.commands.iter().cloned());
-    let is_complete = has_cure(remedy) && remedy.steps.iter().all(|it| it.edited().is_none() && it.placeholders().is_empty());
+    let is_complete =
+        has_cure(remedy) && remedy.steps.iter().all(|it| it.edited().is_none() && it.placeholders().is_empty());
     is_complete.then(|| Cause {
         reason: format!("{} {}", check.code, finding.summary.template),
         places: at.clone(),

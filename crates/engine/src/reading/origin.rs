@@ -26,8 +26,7 @@ fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> O
     let network = &facts.ceph_cluster().ok()?.spec.all["network"];
     if has_word(&network["addressRanges"].to_string(), &option.value) {
         // Nothing records the right range.
-        let is_of_cluster =
-            |it: &&Command| it.edited().is_some_and(|it| it.is(Resource::CephCluster));
+        let is_of_cluster = |it: &&Command| it.edited().is_some_and(|it| it.is(Resource::CephCluster));
         let place = "spec.network.addressRanges";
         let summary = say!("{} {} is set in {}: correct it there, if it is wrong", option.name, option.value, place);
         return Some((summary, vec![remedy.steps.iter().find(is_of_cluster)?.clone()]));

@@ -40,7 +40,8 @@ pub fn apply(release: &str, ns: &str, operator_ns: &str) -> Vec<String> {
 
 /// The same for one file.
 pub fn apply_file(file: &str, release: &str, ns: &str, operator_ns: &str) -> String {
-    Upgrade::Manifest { file: file.into(), version: release.into(), ns: ns.into(), operator_ns: operator_ns.into() }.command()
+    Upgrade::Manifest { file: file.into(), version: release.into(), ns: ns.into(), operator_ns: operator_ns.into() }
+        .command()
 }
 
 /// Upgrades the chart of the operator.

@@ -20,7 +20,7 @@ messages:
   means: the Ceph user of this client has no caps on the filesystem {fs}
   cure: Give it caps with `ceph fs authorize {fs} client.NAME / rw`, or mount the filesystem that its key is for.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {fs} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {fs} client.<csi user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it', hazard: loosen-security}
   seen: 'mds.0 rejected us (client doesn''t have caps for FS "myfs")'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-client-session-non-allowable-root-denied
@@ -29,7 +29,7 @@ messages:
   means: the user of a CephFS client may not mount the directory {root}, since its caps on the MDS name another path
   cure: Mount the directory that the caps allow (look for path= in "ceph auth get"), or widen the mds cap of this user. For a CephClient do that in spec.caps.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user> | grep caps', if: 'to see the path that it may mount'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user> | grep caps', if: 'to see the path that it may mount'}
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'for a CephClient, to widen spec.caps.mds', hazard: loosen-security}
   seen: 'log_channel(cluster) log [WRN] : client session with non-allowable root ''/data'' denied (client.4152 10.0.0.7:0/123)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
@@ -114,7 +114,7 @@ messages:
   cure: Name the right filesystem in the mount or StorageClass (fsName), or give the user caps on this one, too, with `ceph fs authorize FILESYSTEM client.NAME / rw`.
   look: ['StorageClass/{storageclass} parameters.fsName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<csi user> / rw', if: 'if the user is to have this filesystem too, and no CephClient owns it', hazard: loosen-security}
   seen: 'mds.0.server  dropping message not allowed for this fs_name: client_session(request_open)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Server.cc
 - id: ceph-error-reading-sessionmap

@@ -153,7 +153,7 @@ messages:
     advice: Delete the VolumeGroupSnapshot or the group replication if nobody needs it.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group ls {pool}'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group image rm {pool}/<group> {pool}/<image>', if: 'for a group that is left over (the image stays)'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd group image rm {pool}/<group> {pool}/<rbd image>', if: 'for a group that is left over (the image stays)'}
   seen: 'librbd::api::Trash: move: image is in a group - not moving to trash'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/squid.rst
 - id: ceph-no-valid-command-found-closest-matches

@@ -73,7 +73,7 @@ failures:
   cure: find out which cluster the directory of that OSD under dataDirHostPath belongs to; leave the directories of the monitors alone
   risky:
     loses: the directory may hold the data of an OSD of an earlier cluster, so move it away instead of deleting it
-    advice: if no cluster needs it, clear only the directory of that OSD, then restart the operator
+    advice: If no cluster needs it, clear only the directory of that OSD, then restart the operator
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the directory is cleaned'}
   lacks: []
@@ -151,7 +151,7 @@ failures:
   cure: leave the OSD down and its disk untouched while the other replicas recover
   risky:
     loses: the disk may hold the last replica of some data, so wait until `ceph osd safe-to-destroy` agrees, or copy it first
-    advice: then recreate the OSD; repair it only if its data has no other replica
+    advice: Then recreate the OSD; repair it only if its data has no other replica
   run:
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-osd-{osd} --replicas=0', if: 'if every PG is active without it'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'then, so that Ceph copies its data elsewhere', hazard: lower-redundancy}
@@ -177,7 +177,7 @@ failures:
   cure: 'check in its log that it is still starting, as replaying its log can take long, and that spec.healthCheck.startupProbe.osd of the CephCluster is not disabled: that probe holds the liveness probe back'
   risky:
     interrupts: each change of a probe makes Rook restart all OSDs, and an OSD in mid-startup starts over, so check first that the PGs can spare another OSD
-    advice: if it never finishes, disable the liveness probe of the OSDs until they have started, then enable it again
+    advice: If it never finishes, disable the liveness probe of the OSDs until they have started, then enable it again
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it never finishes starting, and all OSDs may restart, to disable spec.healthCheck.livenessProbe.osd'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"livenessProbe":{"osd":{"disabled":true}}}}}''', if: 'or without an editor, if all OSDs may restart, which Rook does after this change'}
@@ -233,7 +233,7 @@ failures:
   cure: look at the device on the host, and check whether `ceph osd tree` lists an OSD for it
   risky:
     loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
-    advice: wipe it only if nothing on it is needed
+    advice: Wipe it only if nothing on it is needed
   seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-different-ceph-cluster
@@ -243,7 +243,7 @@ failures:
   cure: find out whether that cluster (fsid in the log) still exists, or is this one before a reinstall; if its data is needed, use another device
   risky:
     loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
-    advice: wipe the device only if that cluster is really gone
+    advice: Wipe the device only if that cluster is really gone
   seen: 'skipping osd.3: "f4a0ae55-0b96-4304-a4cc-2f2f3d13a341" belonging to a different ceph cluster "1c0de000-0000-4000-8000-000000000001"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-incomplete-prepare-consider-wiping
@@ -253,7 +253,7 @@ failures:
   cure: check whether an OSD ever ran on the device; Rook can prepare it again only when it is empty
   risky:
     loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
-    advice: if no OSD ever ran on it, wipe the device, then delete the job and restart the operator
+    advice: If no OSD ever ran on it, wipe the device, then delete the job and restart the operator
   seen: 'skipping since no instance of osd.4 is running on ceph cluster "1c0de000-0000-4000-8000-000000000001" (incomplete prepare? consider wiping the disks)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: ceph-osd-prepare-failed-run-ceph-volume
@@ -278,7 +278,7 @@ failures:
   cure: check with lvs what its volume group holds, or choose another disk
   risky:
     loses: removing a volume group deletes all its volumes, which may be OSDs or the system, so copy what is needed first
-    advice: remove the volume group if nothing in it is needed
+    advice: Remove the volume group if nothing in it is needed
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-id-bus
@@ -309,7 +309,7 @@ failures:
   cure: check whether anything on the disk is still needed, or choose another disk
   risky:
     loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
-    advice: run sgdisk --zap-all if nothing on the disk is needed
+    advice: Run sgdisk --zap-all if nothing on the disk is needed
   seen: 'Caution: invalid main GPT header, but valid backup; regenerating main header from backup! Invalid partition data!'
   source: https://github.com/rook/rook/issues/5365
 - id: ceph-device-choice-encrypted-osd-partition
@@ -326,7 +326,7 @@ failures:
   cure: check that the partition is empty and that no older OSD uses it, for example as its journal
   risky:
     loses: Rook then overwrites the partition, so copy what is needed first
-    advice: give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage
+    advice: Give the partition a label without the word ceph (sgdisk --change-name), and name its new path in spec.storage
   seen: 'I | cephosd: skipping device "sdb5": ["Used by ceph-disk"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: ceph-device-choice-parent-bluestore-device-label
@@ -343,7 +343,7 @@ failures:
   cure: check what is on it and whether an OSD of any cluster uses it, or choose an empty disk
   risky:
     loses: wiping erases all that is on the device, so check its serial number and copy what is needed first
-    advice: if nothing on it is needed, wipe it (an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels)
+    advice: If nothing on it is needed, wipe it (an SSD with blkdiscard; other disks with sgdisk --zap-all and dd over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels)
   seen: 'I | cephosd: skipping device "sdb": ["Has BlueStore device label"].'
   source: https://github.com/rook/rook/issues/9646
 - id: ceph-mon-start-store

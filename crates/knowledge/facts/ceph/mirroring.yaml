@@ -98,7 +98,7 @@ messages:
   means: 'the image is a clone of one in pool {pool}, and this cluster has no such pool'
   cure: 'Mirror pool {pool} too: create it here under the same name and enable mirroring for it on both sides. Or flatten the image on the primary (rbd flatten), so that it needs no parent.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored', hazard: irreversible}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<rbd image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored', hazard: irreversible}
   seen: 'rbd::mirror::image_replayer::CreateImageRequest: 0x5581 validate_parent: failed to open local parent pool golden-images: (2) No such file or directory'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/CreateImageRequest.cc
 - id: ceph-failed-ping-remote-mirror-peer-1
@@ -173,7 +173,7 @@ messages:
     loses: the deletion then removes the image with its data, and a blocked client loses what it has not written, so make sure that the image is meant to go
     advice: If that node is dead for good, block its address with "ceph osd blocklist add", then repeat the deletion. A blocklist entry expires after one hour unless you give a time in seconds.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/<image>', if: 'to see who has it open'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd status {pool}/<rbd image>', if: 'to see who has it open'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist add <address> <seconds>', if: 'only if that node is dead for good, with a time that outlasts the repair (else one hour)', hazard: stop-io}
   seen: 'librbd::image::PreRemoveRequest: 0x5581 check_image_watchers: image has watchers - not removing'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/PreRemoveRequest.cc
@@ -221,7 +221,7 @@ messages:
   look: ['CephBlockPool/{pool} spec.mirroring.mode']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'to mirror by snapshots'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature enable {pool}/<image> journaling', if: 'or, to keep the journal'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature enable {pool}/<rbd image> journaling', if: 'or, to keep the journal'}
   seen: 'rbd::mirror::image_replayer::journal::PrepareReplayRequest: local image does not support journaling'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/journal/PrepareReplayRequest.cc
 - id: ceph-local-image-linked-unknown-peer
@@ -267,7 +267,7 @@ messages:
     loses: disabling the mirroring of an image deletes its copy in the other cluster, so make sure that the primary image is the one to keep
     advice: If their copies are not needed, disable mirroring of the clones instead.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/<image>', if: 'to find the clones'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd children {pool}/<rbd image>', if: 'to find the clones'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<clone>', if: 'for each of them, if the pool has room', hazard: irreversible}
   seen: 'librbd::api::Mirror: image_disable: mirroring is enabled on one or more children'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Mirror.cc
@@ -311,7 +311,7 @@ messages:
   cure: Create a first snapshot on the cluster with the primary image, with "rbd mirror image snapshot", and set a schedule (spec.mirroring.snapshotSchedules of the CephBlockPool).
   look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image snapshot {pool}/<image>', if: 'in the cluster with the primary image'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image snapshot {pool}/<rbd image>', if: 'in the cluster with the primary image'}
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'there, to set spec.mirroring.snapshotSchedules'}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x55f3e7d2cd00 scan_remote_mirror_snapshots: remote image does not contain mirror snapshots'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
@@ -334,7 +334,7 @@ messages:
     loses: a resync deletes the copy in the cluster where it runs, with all that was written only there, so save it with "rbd export" first
     advice: In the cluster with the wrong data, demote the image ("rbd mirror image demote") and request a new copy ("rbd mirror image resync").
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image demote {pool}/<image>', if: 'in the cluster with the wrong data', hazard: stop-io}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image demote {pool}/<rbd image>', if: 'in the cluster with the wrong data', hazard: stop-io}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: split-brain detected: failed to find matching non-primary snapshot in remote image'
   source: https://github.com/ceph/ceph-csi/issues/3209
 - id: ceph-tracked-path

@@ -34,7 +34,7 @@ messages:
     loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
     advice: If nobody needs them, delete them; the image is then deleted too.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<image>', if: 'with the image that is named'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<rbd image>', if: 'with the image that is named'}
   seen: 'librbd::api::Image: remove: image has snapshots - not removing'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/api/Image.cc
 - id: ceph-locked-external-mechanism
@@ -46,8 +46,8 @@ messages:
     loses: two writers corrupt the image, so make sure that the holder has stopped
     advice: If it left the lock behind, remove the lock with "rbd lock rm".
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>', if: 'to see who holds it'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock-id>'' <locker>', if: 'if that program is no longer at work on the image', hazard: unfence}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<rbd image>', if: 'to see who holds it'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<rbd image> ''<lock-id>'' <locker>', if: 'if that program is no longer at work on the image', hazard: unfence}
   seen: 'rbd: rbd0: locked by external mechanism, cookie backup-01'
   source: https://github.com/torvalds/linux/blob/v6.12/drivers/block/rbd.c
 - id: ceph-module-experienced-error-cannot-handle-commands
@@ -64,7 +64,7 @@ messages:
   means: 'the volume is locked, and the client that locked it does not answer, as it has just died or lost its network'
   cure: 'Wait half a minute: the lock is then taken over. If it persists, this client may lack the cap to block others: its key needs mon "profile rbd".'
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user> | grep caps', if: 'if it goes on, with the user of the node'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user> | grep caps', if: 'if it goes on, with the user of the node'}
   seen: 'rbd: rbd0: no lock owners detected'
   source: https://github.com/torvalds/linux/blob/v6.12/drivers/block/rbd.c
 - id: ceph-parent-snapshot-must-protected

@@ -287,7 +287,7 @@ messages:
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CSIADDONS']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'from Rook 1.20, for each Driver, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'from Rook 1.20, for each Driver, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"deployCsiAddons":false}}}''', if: 'and if the OperatorConfig switches it on', hazard: stop-io}
   seen: 'failed to create/update csiaddonsnode object: unable to retrieve the complete list of server APIs: csiaddons.openshift.io/v1alpha1: no matches for csiaddons.openshift.io/v1alpha1, Resource='
   source: https://github.com/rook/rook/issues/17662
@@ -327,7 +327,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <pod with csi-addons on that node>', if: 'if only this node has no CSIAddonsNode, unless ceph-fuse or rbd-nbd is in use there', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"true"}}''', if: 'if none has one, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'if none has one, from Rook 1.20, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"deployCsiAddons":true}}''', if: 'if none has one, from Rook 1.20, unless ceph-fuse or rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   seen: 'Failed to make node request: node Client not found for "worker-1" nodeID'
   source: https://github.com/rook/rook/issues/14094
 - id: csi-panic-runtime-error-index-out-range-1

@@ -37,8 +37,8 @@ messages:
   cure: Give the user the caps for this file system and path with "ceph fs authorize <filesystem> client.<user> <path> rw", or mount the path that "ceph auth get" allows. Rook's own user client.csi-cephfs-node may mount everything.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.rootPath']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<user> <path> rw', if: 'if it shall have this path', hazard: loosen-security}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs authorize {filesystem} client.<csi user> <path> rw', if: 'if it shall have this path', hazard: loosen-security}
   seen: 'ceph-fuse[5668]: ceph mount failed with (1) Operation not permitted'
   source: https://docs.ceph.com/en/latest/cephfs/client-auth/
 - id: csi-ceph-mount-failed-110-connection-timed-out
@@ -329,8 +329,8 @@ messages:
   cure: Restart rook-ceph-operator, which repairs its own CSI users. Give a user of your own (name= in the message) mds "allow rw", osd "allow rw tag cephfs *=*" and mon "allow r", and repeat the caps that it has, as ceph auth caps replaces all. After a restore or an import put its key into the secret again.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the user is one of Rook''s'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the caps of a user of your own'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rw tag cephfs *=*''', if: 'if it lacks caps, repeating the others that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the key and the caps of a user of your own'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw'' osd ''allow rw tag cephfs *=*''', if: 'if it lacks caps, repeating the others that it has'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userKey":"<key>"}}''', if: 'after a restore or an import'}
   seen: 'mount error 13 = Permission denied'
   source: https://github.com/ceph/ceph-csi/issues/4086

@@ -214,8 +214,8 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <metadata pool> cephfs metadata {filesystem}', if: 'for CephFS'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <data pool> cephfs data {filesystem}', if: 'and for each of its data pools'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for RBD, to see the caps that the user has'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating the other caps that it needs'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for RBD, to see the caps that the user has'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating the other caps that it needs'}
   seen: 'failed to provision volume with StorageClass "cephfs": rpc error: code = Internal desc = rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/5195
 - id: csi-rados-ret-18-invalid-cross-device-link

@@ -5,8 +5,8 @@ messages:
   cure: Give the user mgr "allow rw" besides its other caps with "ceph auth caps", which replaces all caps at once. Rook's own user client.csi-rbd-provisioner has them; restart rook-ceph-operator if they were changed.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the user is one of Rook''s'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of a user of your own'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other caps that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of a user of your own'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other caps that it has'}
   seen: 'access denied to Ceph MGR-based rbd commands on cluster ID (rook-ceph)'
   source: https://github.com/ceph/ceph-csi/issues/5132
 - id: csi-accessing-datasource-not-allowed
@@ -32,7 +32,7 @@ messages:
   cure: Do not run fsck. Grow the image back to at least the size of the file system with "rbd resize --size" in the toolbox (blocks times 4 KiB), then mount it. Data beyond the end of a shrunk image is lost; restore that from a backup.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName', 'PersistentVolume/{pv} spec.capacity.storage']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd resize {pool}/<image> --size <size>', if: 'with at least {blocks} times 4 KiB'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd resize {pool}/<rbd image> --size <size>', if: 'with at least {blocks} times 4 KiB'}
   seen: 'EXT4-fs (rbd0): bad geometry: block count 2621440 exceeds size of device (1310720 blocks)'
   source: https://github.com/torvalds/linux/blob/v6.12/fs/ext4/super.c
 - id: csi-clone-snapshot-already-progress
@@ -190,7 +190,7 @@ messages:
   cure: Make the image independent of its parents with "rbd flatten <pool>/<image>" in the toolbox; this copies data and may take a long time. The pod then mounts it automatically. The data is intact.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<image>', if: 'if the pool has room for the copy', hazard: irreversible}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten {pool}/<rbd image>', if: 'if the pool has room for the copy', hazard: irreversible}
   seen: 'rbd: parent chain is too long (17)'
   source: https://github.com/ceph/ceph-csi/issues/4013
 - id: csi-pvc-datasource-currently-being-deleted
@@ -209,7 +209,7 @@ messages:
   cure: 'Install kernel 5.4 or later on the node; 3.10 of CentOS 7 supports few features. Or set imageFeatures: layering in the StorageClass for new volumes, and disable the other features on old images with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: sysfs write failed rbd: map failed: (95) Operation not supported'

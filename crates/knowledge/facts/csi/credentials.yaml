@@ -42,7 +42,7 @@ messages:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
-  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
+  - {reads: 'ceph auth get client.<csi user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-13, Permission denied'
@@ -87,7 +87,7 @@ messages:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name'
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   run:
-  - {reads: 'ceph auth get client.<user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
+  - {reads: 'ceph auth get client.<csi user>', on: 'a host of Ceph', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'with that key'}
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for the pod of the driver that fails, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
@@ -98,7 +98,7 @@ messages:
   cure: Write the user without the prefix client. (admin, not client.admin), with the key from "ceph auth get", not encoded twice. Give it the caps that ceph-csi documents. Rook's own secrets are rook-csi-rbd-provisioner and rook-csi-cephfs-provisioner; name them in the StorageClass.
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the key and the caps of the user'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the key and the caps of the user'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"userID":"<user>","userKey":"<key>"}}''', if: 'for a secret of your own'}
   seen: 'rpc error: code = InvalidArgument desc = failed to get connection: connecting failed: rados: ret=-1, Operation not permitted'
   source: https://github.com/ceph/ceph-csi/issues/4563
@@ -118,8 +118,8 @@ messages:
   cure: 'Give the user osd "profile rbd pool=<pool>" with "ceph auth caps", which replaces all caps at once; add namespace=<name> if it works in a RADOS namespace. In a custom configuration radosNamespace must be set under rbd: ceph-csi 3.10 and later ignore it anywhere else. Then restart the provisioner pods.'
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.clusterID']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'repeating the other caps that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd pool={pool}''', if: 'repeating the other caps that it has'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-1, Operation not permitted'
   source: 'https://github.com/ceph/ceph-csi/issues/4388'
@@ -152,10 +152,10 @@ messages:
     advice: Until the user has these caps, remove the old lock with "rbd lock rm".
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other caps that it has'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<image>', if: 'until then, to see who owns the lock'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<image> ''<lock id>'' <locker>', if: 'if that owner is dead for certain', hazard: unfence}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'repeating the other caps that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock ls {pool}/<rbd image>', if: 'until then, to see who owns the lock'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd lock rm {pool}/<rbd image> ''<lock id>'' <locker>', if: 'if that owner is dead for certain', hazard: unfence}
   seen: 'rbd: rbd0: failed to blocklist client3363889: -13'
   source: https://github.com/ceph/ceph-csi/issues/5150
 - id: csi-failed-find-secret-namespace-error-secrets
@@ -345,8 +345,8 @@ messages:
   means: the Ceph user of the node plugin lacks caps, often the cap needed to blocklist the dead owner of an exclusive lock
   cure: Give the user mon "profile rbd" and osd "profile rbd". Rook's own user client.csi-rbd-node has them. If the kernel log says "failed to blocklist client", only images with the feature exclusive-lock are affected.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
   seen: 'rbd: sysfs write failed rbd: map failed: (13) Permission denied'
   source: https://github.com/ceph/ceph-csi/issues/5150
 - id: csi-rejected-us-non-allowable-root
@@ -355,8 +355,8 @@ messages:
   means: 'the Ceph user may not mount {path}: its MDS caps are limited to another directory'
   cure: Give the user in the message mds "allow rw path=/volumes/csi", or "allow rw", with "ceph auth caps", which replaces all caps at once. Rook's own user client.csi-cephfs-node has them.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*''', if: 'repeating the other caps that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*''', if: 'repeating the other caps that it has'}
   seen: 'client.6071113 mds.0 rejected us (non-allowable root ''/volumes/csi/csi-vol-1'')'
   source: 'https://github.com/rook/rook/issues/4494'
 - id: csi-resolved-not-valid-namespace-name

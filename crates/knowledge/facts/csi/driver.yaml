@@ -18,9 +18,9 @@ messages:
     advice: Remove the old csi-* DaemonSets if both layouts run.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_LIVENESS":"false"}}''', if: 'for a port of liveness, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"liveness":null}}''', if: 'for a port of liveness, from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"liveness":null}}''', if: 'for a port of liveness, from Rook 1.20', hazard: stop-io}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_PORT":"<port>"}}''', if: 'for port 9070, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"hostNetwork":false}}}''', if: 'for port 9070, from Rook 1.20, if pods reach Ceph without the host network', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"controllerPlugin":{"hostNetwork":false}}}''', if: 'for port 9070, from Rook 1.20, if pods reach Ceph without the host network', hazard: stop-io}
   - {reads: 'ss -ltnp', on: '{node}'}
   seen: 'failed to listen on address 192.0.2.11:9081: listen tcp 192.0.2.11:9081: bind: address already in use'
   source: https://github.com/rook/rook/issues/16473
@@ -255,7 +255,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for the daemons of Ceph'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for the discovery, and for CSI up to Rook 1.19', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'for CSI from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'for CSI from Rook 1.20', hazard: stop-io}
   seen: 'failed to create rook-discover daemon set. DaemonSet.apps "rook-discover" is invalid: spec.template.spec.tolerations[0].key: Invalid value: "node.ocs.openshift.io/storage=true": name part must consist of alphanumeric characters'
   source: 'https://github.com/rook/rook/issues/3697'
 - id: csi-unmarshal-failed-raw-buffer-response

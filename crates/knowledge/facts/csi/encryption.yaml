@@ -284,7 +284,7 @@ messages:
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'blkid <device>', on: '{node}', if: 'to see what it is'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'if it should be ext4, first'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<rbd image>@before-repair', if: 'if it should be ext4, first'}
   - {destroys: 'e2fsck -b 32768 <device>', on: 'the node that maps it', if: 'then, while it is not mounted, and only if blkid shows neither crypto_LUKS nor another file system'}
   seen: 'resize2fs: Bad magic number in super-block while trying to open /dev/rbd0'
   source: https://github.com/tytso/e2fsprogs/blob/v1.47.2/lib/ext2fs/ext2_err.et.in

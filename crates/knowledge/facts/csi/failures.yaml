@@ -54,7 +54,7 @@ failures:
   cure: if the node has no ceph-fuse or rbd-nbd mounts, restart the driver's node plugin there, which then registers again; if none runs there, let it tolerate the taints of the node
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
-    advice: then delete its node plugin pod, and uncordon the node
+    advice: Then delete its node plugin pod, and uncordon the node
   lacks: [Registered]
   seen: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers
   source: https://github.com/rook/rook/issues/12219
@@ -174,7 +174,7 @@ failures:
   cure: 'fix what does not answer: monitors without quorum, inactive PGs, or the network between the plugin and the OSDs. If all is healthy again and it still hangs, restart the plugin, which keeps the lock of a call that never finished; a node plugin only if the node has no ceph-fuse or rbd-nbd mounts'
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
-    advice: then delete its node plugin pod, and uncordon the node
+    advice: Then delete its node plugin pod, and uncordon the node
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   source: https://github.com/ceph/ceph-csi/issues/2104
 - id: csi-file-access-lost-and-found
@@ -246,7 +246,7 @@ failures:
   cure: 'first make sure that Ceph serves all data again: an error may be no more than a read that failed. If it persists, stop the application, take a snapshot of the volume, and start it again: the kubelet checks an ext4 file system at mount time. For xfs, xfs_repair -n reports the damage'
   risky:
     loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
-    advice: then repair an xfs file system with xfs_repair
+    advice: Then repair an xfs file system with xfs_repair
   seen: 'open /data/x: structure needs cleaning'
   source: https://github.com/golang/go/blob/go1.26.8/src/syscall/zerrors_linux_amd64.go
 - id: csi-file-access-locked

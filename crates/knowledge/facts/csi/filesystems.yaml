@@ -67,7 +67,7 @@ messages:
     advice: Then run "xfs_repair <device>".
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<rbd image>@before-repair', if: 'when all pods of the volume are stopped'}
   - {reads: 'xfs_repair -n <device>', on: 'the node that maps it', if: 'with the image mapped, mounted once and unmounted'}
   - {destroys: 'xfs_repair <device>', on: 'the node that maps it', if: 'when you have read what it would change'}
   seen:
@@ -86,8 +86,8 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
-  - {changes: 'rbd map {pool}/<image>', on: 'the direct-mount pod', if: 'then, in the direct-mount pod of Rook'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<rbd image>@before-repair', if: 'when all pods of the volume are stopped'}
+  - {changes: 'rbd map {pool}/<rbd image>', on: 'the direct-mount pod', if: 'then, in the direct-mount pod of Rook'}
   - {destroys: 'e2fsck -f <device>', on: 'the direct-mount pod', if: 'there, for the device that this prints'}
   - {disrupts: 'rbd unmap <device>', on: 'the direct-mount pod', if: 'and before the pods start again'}
   seen: '/dev/rbd1: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY. (i.e., without -a or -p options)'
@@ -104,8 +104,8 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName'
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.pool'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<image>@before-repair', if: 'when all pods of the volume are stopped'}
-  - {changes: 'rbd map {pool}/<image>', on: 'the direct-mount pod', if: 'then, in the direct-mount pod of Rook'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap create {pool}/<rbd image>@before-repair', if: 'when all pods of the volume are stopped'}
+  - {changes: 'rbd map {pool}/<rbd image>', on: 'the direct-mount pod', if: 'then, in the direct-mount pod of Rook'}
   - {destroys: 'e2fsck -f <device>', on: 'the direct-mount pod', if: 'there, for the device that this prints'}
   - {disrupts: 'rbd unmap <device>', on: 'the direct-mount pod', if: 'and before the pods start again'}
   seen: 'EXT4-fs (rbd0): warning: mounting fs with errors, running e2fsck is recommended'

@@ -24,7 +24,7 @@ messages:
   run:
   - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-literal=config.json=''{}'''}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'instead, if no volume is encrypted, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'instead, if no volume is encrypted, from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'instead, if no volume is encrypted, from Rook 1.20', hazard: stop-io}
   seen: 'MountVolume.SetUp failed for volume "rook-ceph-csi-kms-config" : configmap "rook-ceph-csi-kms-config" not found'
   source: https://github.com/rook/rook/issues/11454
 - id: csi-configuration-option-not-set

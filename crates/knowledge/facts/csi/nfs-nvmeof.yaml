@@ -7,7 +7,7 @@ messages:
   means: the CSI controller is set to run two replicas, each on its own node, and this cluster has only one node
   cure: 'Volumes work with the one that runs. To get rid of the pending pod set spec.controllerPlugin.replicas: 1 in the Driver, or in the values of the chart ceph-csi-drivers if that created it.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''', if: 'without Helm, for each Driver'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''', if: 'without Helm, for each Driver'}
   seen: '0/1 nodes are available: 1 node(s) didn''t match pod anti-affinity rules.'
   source: https://github.com/ceph/ceph-csi-operator/commit/a1820b3c
 - id: csi-access-denied-server-while-mounting
@@ -233,8 +233,8 @@ messages:
   cure: 'Remove them from the image with "rbd config image remove" (see "rbd config image ls"), or leave the volume without the VolumeAttributesClass.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image list {pool}/<image>', if: 'for the limits of the image'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image remove {pool}/<image> <setting>', if: 'for each rbd_qos setting whose source is image'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image list {pool}/<rbd image>', if: 'for the limits of the image'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd config image remove {pool}/<rbd image> <setting>', if: 'for each rbd_qos setting whose source is image'}
   seen: 'rpc error: code = InvalidArgument desc = RBD QoS already configured on this volume, cannot set NVMe-oF gateway QoS'
   source: https://github.com/ceph/ceph-csi/blob/20731f87204c5bf0a8e535ba9c36d1fd8fd18fe7/internal/nvmeof/controller/controllerserver.go
 - id: csi-reason-given-server-no-such-file-directory

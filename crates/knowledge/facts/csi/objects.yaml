@@ -38,7 +38,7 @@ objects:
   run:
   - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-file=config.json=<file>', if: 'with an entry for each encryptionKMSID in the file'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'or if no volume is encrypted, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'the same from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"encryption":null}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   source: https://github.com/rook/rook/issues/11454
 - id: csi-object-configmap-csi-kms-connection-details
   object: ConfigMap csi-kms-connection-details
@@ -259,7 +259,7 @@ objects:
   run:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the image csi-snapshotter'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}''', if: 'or without group snapshots, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'the same from Rook 1.20'}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-volume-group-snapshot.md
 - id: csi-object-customresourcedefinition-csiaddonsnodes-csiaddons-openshift-io
   object: CustomResourceDefinition csiaddonsnodes.csiaddons.openshift.io
@@ -270,7 +270,7 @@ objects:
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/crds.yaml', if: 'in the version of the containers csi-addons'}
   - {changes: 'kubectl create -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/rbac.yaml -f https://github.com/csi-addons/kubernetes-csi-addons/releases/download/<release>/setup-controller.yaml', if: 'then, if there is no controller'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_CSIADDONS":"false"}}''', if: 'or without CSI-Addons, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'the same from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"deployCsiAddons":false}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Ceph-CSI/ceph-csi-drivers.md
 - id: csi-object-customresourcedefinition-networkfences-csiaddons-openshift-io
   object: CustomResourceDefinition networkfences.csiaddons.openshift.io

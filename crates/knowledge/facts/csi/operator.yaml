@@ -30,7 +30,7 @@ messages:
   means: log.rotation of the Driver or OperatorConfig does not specify when log files are rotated
   cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the rotation section.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}''', if: 'in the OperatorConfig', hazard: stop-io}
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.log.rotation: Invalid value: "object": Either maxLogSize or periodicity must be set'
   source: 'https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go'
@@ -156,7 +156,7 @@ messages:
   cure: 'Upgrade Rook with its ceph-csi-operator: in later versions your volume replaces the built-in one, as NixOS needs for lib-modules. Or give your volume another name, if both should exist.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to rename your volume, up to Rook 1.19', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'to rename your volume, from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'to rename your volume, from Rook 1.20', hazard: stop-io}
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: spec.template.spec.volumes[14].name: Duplicate value: "lib-modules"'
   source: 'https://github.com/ceph/ceph-csi-operator/issues/308'
 - id: csi-unknown-unit-i
@@ -168,7 +168,7 @@ messages:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}''', if: 'if it stands in a Driver', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"log":{"rotation":{"maxLogSize":"500M"}}}}''', if: 'if it stands in a Driver', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"maxLogSize":"500M"}}}}}''', if: 'if it stands in the OperatorConfig', hazard: stop-io}
   seen: 'error: found error in /csi-logs/*.log , skipping /logrotate-config/csi:8 unknown unit ''i'''
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go

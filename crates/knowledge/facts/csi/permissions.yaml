@@ -59,8 +59,8 @@ messages:
   cure: 'Run the pod with an allowed ServiceAccount, or add its own to the list: for RBD with "rbd image-meta set" under .rbd.csi.ceph.com/serviceaccount, for CephFS with "ceph fs subvolume metadata set" under .cephfs.csi.ceph.com/serviceaccount. The volume must then be reattached.'
   look: ['Object spec.serviceAccountName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta get {pool}/<image> .rbd.csi.ceph.com/serviceaccount', if: 'for RBD, to see who is allowed'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta set {pool}/<image> .rbd.csi.ceph.com/serviceaccount <accounts>', if: 'if the pod shall be allowed too, with the whole list', hazard: loosen-security}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta get {pool}/<rbd image> .rbd.csi.ceph.com/serviceaccount', if: 'for RBD, to see who is allowed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd image-meta set {pool}/<rbd image> .rbd.csi.ceph.com/serviceaccount <accounts>', if: 'if the pod shall be allowed too, with the whole list', hazard: loosen-security}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata get <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount --group_name csi', if: 'for CephFS, to see who is allowed'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolume metadata set <filesystem> <subvolume> .cephfs.csi.ceph.com/serviceaccount <accounts> --group_name csi', if: 'if the pod shall be allowed too, with the whole list', hazard: loosen-security}
   seen: 'rpc error: code = PermissionDenied desc = volume 0001-0009-rook-ceph-0000000000000002-1 service account restriction does not match pod''s service account'

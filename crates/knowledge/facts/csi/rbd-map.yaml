@@ -107,7 +107,7 @@ messages:
   cure: Load the module on the node ("modprobe rbd") if "rbd info" shows the image. If the image does not exist, find out who deleted it; a new PVC will not bring the data back.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd info {pool}/<image>', if: 'to see whether the image exists'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd info {pool}/<rbd image>', if: 'to see whether the image exists'}
   - {changes: 'modprobe rbd', on: '{node}', if: 'if it does'}
   seen: 'rbd: sysfs write failed rbd: map failed: (2) No such file or directory'
   source: https://github.com/rancher-archives/rke/issues/362
@@ -123,7 +123,7 @@ messages:
   cure: 'Install kernel 5.4 or later on the node, or disable the image features that the kernel log names with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: sysfs write failed rbd: map failed: (6) No such device or address'
@@ -133,8 +133,8 @@ messages:
   means: Ceph rejects the user of the node plugin for this pool
   cure: Give the user behind --id in the message mon "profile rbd" and osd "profile rbd" for this pool (with erasure coding also for the data pool) with "ceph auth caps". If the external cluster script created its key with limited pools, run it again with this pool. "ceph auth caps" replaces all caps, so repeat those for other pools.
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'for the caps of the user of the node plugin'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user of the node plugin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
   seen: 'rbd: sysfs write failed rbd: map failed: (1) Operation not permitted'
   source: https://github.com/rook/rook/issues/12991
 - id: csi-rbd-map-failed-110-connection-timed-out
@@ -233,7 +233,7 @@ messages:
   cure: 'Install a newer kernel (5.4 or later has all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering, or with tryOtherMounters: "true" to fall back to rbd-nbd. For existing volumes, turn the feature off with "rbd feature disable".'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rpc error: code = Internal desc = unsupported krbd Feature'

@@ -147,7 +147,7 @@ messages:
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"enableMetadata":null}}''', if: 'with the CSI operator alone, for each Driver'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"enableMetadata":null}}''', if: 'with the CSI operator alone, for each Driver'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"enableMetadata":null}}}''', if: 'and for the OperatorConfig'}
   seen: 'flag provided but not defined: -setmetadata'
   source: https://github.com/ceph/ceph-csi/pull/6225
@@ -174,7 +174,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<rbd image>', if: 'if it was renamed'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = fail to check rbd image status: (image not found: RBD image not found)'
   source: https://github.com/rook/rook/issues/9986
 - id: csi-image-same-name-but-different-size-already
@@ -190,8 +190,8 @@ messages:
   cure: 'Install kernel 5.4 or later on the node, or disable the features on the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. Keep journaling on an image that is mirrored by its journal. For new volumes set imageFeatures: layering in the StorageClass.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> object-map fast-diff deep-flatten', if: 'if the kernel stays, for the bits 0x38', hazard: irreversible}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> journaling', if: 'for 0x40, unless the image is mirrored by its journal', hazard: lower-redundancy}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> object-map fast-diff deep-flatten', if: 'if the kernel stays, for the bits 0x38', hazard: irreversible}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> journaling', if: 'for 0x40, unless the image is mirrored by its journal', hazard: lower-redundancy}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: image csi-vol-1: image uses unsupported features: 0x38'
@@ -305,7 +305,7 @@ messages:
   cure: 'Install a newer kernel on the node, or turn off the features that the message lists with "rbd feature disable". For new volumes set imageFeatures of the StorageClass to layering, which every kernel supports.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'RBD image feature set mismatch. You can disable features unsupported by the kernel with "rbd feature disable replicapool/csi-vol-1 object-map fast-diff deep-flatten".'
@@ -396,6 +396,6 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<rbd image>', if: 'if it was renamed'}
   seen: 'rpc error: code = NotFound desc = volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go

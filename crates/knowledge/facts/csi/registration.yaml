@@ -145,7 +145,7 @@ messages:
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20 without Helm, for nodePlugin.tolerations', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'from Rook 1.20 without Helm, for nodePlugin.tolerations', hazard: stop-io}
   - {changes: 'kubectl taint nodes {node} {value}-', if: 'if the taint is not wanted'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/AMD-AGI/Primus-SaFE/pull/730
@@ -211,7 +211,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of the driver runs on {node_name}, unless ceph-fuse or rbd-nbd is in use'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : node "worker-1" has no NodeID annotation'
   source: 'https://github.com/kubernetes-csi/external-attacher/issues/126'
 - id: csi-not-found-list-registered-csi-drivers
@@ -226,7 +226,7 @@ messages:
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if its node plugin runs on {node}, unless ceph-fuse or rbd-nbd is in use'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   - {changes: 'kubectl taint nodes {node} <key>-', if: 'or if the taint is not wanted'}
   seen: 'kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: https://github.com/rook/rook/issues/8791

@@ -22,7 +22,7 @@ messages:
   cure: Check with "rbd mirror image status" whether the copy has begun. If so, set spec.autoResync of the VolumeReplication to false and replicationState to secondary until it is done, so that nothing requests it again. Upgrade ceph-csi to 3.10 or later (Rook 1.13). Copy data that exists only here before you let it be overwritten.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>', if: 'to see whether the copy has begun'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<rbd image>', if: 'to see whether the copy has begun'}
   - {changes: 'kubectl -n <namespace> patch volumereplication <name> --type merge -p ''{"spec":{"autoResync":false,"replicationState":"secondary"}}''', if: 'if it has'}
   seen: 'rpc error: code = Unavailable desc = image needs to be recreated: awaiting initial resync due to split brain'
   source: https://github.com/ceph/ceph-csi/commit/e013cfed1
@@ -419,7 +419,7 @@ messages:
     advice: 'If this site should take over, then set replicationState: primary in its VolumeReplication.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<image>', if: 'for a mirrored image'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<rbd image>', if: 'for a mirrored image'}
   - {reads: 'blockdev --getro <device> && dmesg -T | tail -30', on: '{node}', if: 'otherwise'}
   seen: 'mount: /var/lib/kubelet/plugins/kubernetes.io/csi/x/globalmount: /dev/rbd3 is write-protected but explicit read-write mode requested.'
   source: https://github.com/util-linux/util-linux/blob/v2.41.5/libmount/src/context_mount.c

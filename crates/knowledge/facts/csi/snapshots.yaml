@@ -299,7 +299,7 @@ messages:
   cure: Make the source volume independent with "ceph rbd task add flatten <pool>/<image>"; it may be in use, and the PVC is then retried. The image is spec.csi.volumeAttributes.imageName of its PersistentVolume. ceph-csi 3.12 and later need no such step (Rook 1.15).
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.dataSource']
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task add flatten <pool>/<image>', if: 'with the pool and the image of the source volume', hazard: irreversible}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task add flatten <pool>/<rbd image>', if: 'with the pool and the image of the source volume', hazard: irreversible}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph rbd task list', if: 'for its progress'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = image not found: RBD image not found'
   source: https://github.com/ceph/ceph-csi/commit/c34b31ee0
@@ -337,9 +337,9 @@ messages:
     advice: Delete the snapshots that nobody needs.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<user>', if: 'if access to the mgr is denied, for the caps of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'then, repeating the other caps that it has'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<image>', if: 'otherwise'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'if access to the mgr is denied, for the caps of the user'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'then, repeating the other caps that it has'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd snap ls --all {pool}/<rbd image>', if: 'otherwise'}
   seen: 'volume deletion failed: rpc error: code = Internal desc = rbd: ret=-39, Directory not empty'
   source: https://github.com/ceph/ceph-csi/issues/5132
 - id: csi-readonly-accessmode-supported-only-content-source
@@ -385,7 +385,7 @@ messages:
   cure: 'Install the snapshot-controller of external-snapshotter, which Rook does not ship, and set snapshotPolicy: volumeSnapshot of the Driver. If the VolumeSnapshot has an error in its status, fix what that names, usually the VolumeSnapshotClass.'
   run:
   - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'if no snapshot-controller is installed, in the version of the image csi-snapshotter'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'from Rook 1.20, if the snapshotPolicy is none'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"snapshotPolicy":"volumeSnapshot"}}''', if: 'from Rook 1.20, if the snapshotPolicy is none'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name snap-1: snapshot snap-1 not bound'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go
 - id: csi-snapshots-count-image-reached-configured-hard-limit
@@ -411,7 +411,7 @@ messages:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash ls {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd trash restore {pool}/<id>', if: 'if the image is listed there'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd ls {pool}', if: 'otherwise, to look for it under another name'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<image>', if: 'if it was renamed'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd rename {pool}/<present name> {pool}/<rbd image>', if: 'if it was renamed'}
   seen: 'failed to take snapshot of the volume: rpc error: code = NotFound desc = source Volume ID 0001-0009-rook-ceph-0000000000000002-1 not found'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/controllerserver.go
 - id: csi-volume-snapshots

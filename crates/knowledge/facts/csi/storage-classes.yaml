@@ -6,7 +6,7 @@ messages:
   cure: Disable topology for this driver, or install it in a namespace (or under a name) that is shorter. Volumes keep the name of the driver that created them, so do not rename a driver in use.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'to switch topology off, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'to switch topology off, from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'to switch topology off, from Rook 1.20', hazard: stop-io}
   seen: 'computed topology label prefix "topology.a-very-long-name-of-a-namespace-for-storage.rbd.csi.ceph.com" for node exceeds length limits'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-create-rbd-image-ret-95-operation-not-supported
@@ -37,7 +37,7 @@ messages:
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_TOPOLOGY_DOMAIN_LABELS']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_TOPOLOGY_DOMAIN_LABELS', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <driver>', if: 'from Rook 1.20, for nodePlugin.topology.domainLabels', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'from Rook 1.20, for nodePlugin.topology.domainLabels', hazard: stop-io}
   seen: 'duplicate label "topology.kubernetes.io/zone" found in domain labels'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/topology.go
 - id: csi-empty-datapool-name-provision-volume

@@ -17,8 +17,8 @@ messages:
   cure: Set cni_conf.CNI_BIN_DIR (chart v1) or cni.binaryDirectory (chart v2) to the directory from which the container runtime of the nodes loads its plugins.
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.volumes.*.hostPath.path']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_BIN_DIR=<folder>', if: 'if all nodes use that directory, with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.binaryDirectory=<folder>', if: 'if all nodes use that directory, with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set cni_conf.CNI_BIN_DIR=<folder>', if: 'if all nodes use that directory, with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set cni.binaryDirectory=<folder>', if: 'if all nodes use that directory, with chart v2'}
   seen: 'cp: cannot create regular file ''/opt/cni/bin/loopback'': Read-only file system'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/install-cni.sh
 - id: kube-ovn-database-validation-error
@@ -68,7 +68,7 @@ messages:
   means: metrics are disabled for kube-ovn-controller, and this version probes their port to see whether it is healthy, so it is never Ready and is restarted repeatedly
   cure: Enable the metrics (networking.ENABLE_METRICS of the chart, or the argument --enable-metrics), or upgrade to 1.13.3 or later.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_METRICS=true', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.ENABLE_METRICS=true', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --enable-metrics=true'}
   seen: '"failed to probe the socket" err="dial tcp 192.168.10.11:10660: connect: connection refused"'
   source: https://github.com/kubeovn/kube-ovn/pull/4886
@@ -91,7 +91,7 @@ messages:
     advice: Without Helm, change the setting in the workloads of Kube-OVN, or run install.sh again with it.
   run:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f kube-ovn-values.yaml', if: 'with the corrected file'}
   seen: 'insecure cipher suite: TLS_RSA_WITH_RC4_128_SHA'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/metrics/server.go
 - id: kube-ovn-invalid-network-type
@@ -121,7 +121,7 @@ messages:
   means: the leader election timings of kube-ovn-controller contradict each other, so it does not start
   cure: 'Set leaderElection of kube-ovn-controller in the values of the chart so that leaseDuration is the longest and renewDeadline is more than 1.2 times retryPeriod; or leave them empty for 30s, 20s and 6s.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set kube-ovn-controller.leaderElection.leaseDuration=30s --set kube-ovn-controller.leaderElection.renewDeadline=20s --set kube-ovn-controller.leaderElection.retryPeriod=6s', if: 'with chart v1, for the defaults'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set kube-ovn-controller.leaderElection.leaseDuration=30s --set kube-ovn-controller.leaderElection.renewDeadline=20s --set kube-ovn-controller.leaderElection.retryPeriod=6s', if: 'with chart v1, for the defaults'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm'}
   seen:
   - 'failed to parse config: --leader-elect-lease-duration must be greater than --leader-elect-renew-deadline'
@@ -154,7 +154,7 @@ messages:
     loses: with --enable-external-vpc=false the controller deletes every router and switch that is not its own, and a deleted router loses its routes and NAT rules; run "kubectl ko nb backup" first
     advice: Delete the router if it is left over, or disable external VPCs if nothing else, such as OpenStack, uses this OVN.
   run:
-  - {destroys: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_EXTERNAL_VPC=false', if: 'if nothing else creates routers or switches in this OVN, with chart v1'}
+  - {destroys: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_EXTERNAL_VPC=false', if: 'if nothing else creates routers or switches in this OVN, with chart v1'}
   - {destroys: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-external-vpc=false'}
   - {destroys: 'kubectl ko nbctl lr-del <router>', if: 'or for a router that is left over and belongs to no VPC'}
   - {reads: 'kubectl ko nbctl lr-list'}
@@ -209,8 +209,8 @@ messages:
   means: the init container copies a tool to a directory of the host that cannot be written, as on Talos or Flatcar
   cure: 'Set cni_conf.MOUNT_LOCAL_BIN_DIR (chart v1) or cni.mountToolingDirectory (chart v2) to false.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.MOUNT_LOCAL_BIN_DIR=false', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.mountToolingDirectory=false', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set cni_conf.MOUNT_LOCAL_BIN_DIR=false', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set cni.mountToolingDirectory=false', if: 'with chart v2'}
   seen: "cp: cannot create regular file '/usr/local/bin/kubectl-ko': Read-only file system"
   source: https://github.com/kubeovn/kube-ovn/issues/2707
 - id: kube-ovn-v6-ip-address-can-not-contain-upper

@@ -46,7 +46,7 @@ messages:
   means: a pod was deleted after its namespace while ENABLE_ANP is on, and this version crashes on that
   cure: kube-ovn-controller restarts automatically. If nobody uses AdminNetworkPolicies, disable ENABLE_ANP; versions 1.16.0 and later do not crash.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=false', if: 'if nobody uses AdminNetworkPolicies, with chart v1', hazard: loosen-security}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_ANP=false', if: 'if nobody uses AdminNetworkPolicies, with chart v1', hazard: loosen-security}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-anp=false', hazard: loosen-security}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).enqueueDeletePod(0xc000d2e000)'
   source: https://github.com/kubeovn/kube-ovn/pull/6131

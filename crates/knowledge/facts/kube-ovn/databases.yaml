@@ -271,7 +271,7 @@ messages:
   means: ovn-central is not allowed to mark its leader, so Services ovn-nb, ovn-sb and ovn-northd stay without an endpoint
   cure: 'Read the end of the line: forbidden means that ClusterRole system:ovn-ovs is missing or too old, so apply the whole chart or manifest for this version. A timeout means that the API server does not answer; it recovers on its own.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'for "forbidden", with Helm'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> --reuse-values', if: 'for "forbidden", with Helm'}
   seen: 'ovn.go:530] failed to patch labels for pod kube-system/ovn-central-5c: pods "ovn-central-5c" is forbidden'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
 - id: kube-ovn-failed-query-leader-info-ovsdb-server-database
@@ -314,8 +314,8 @@ messages:
     advice: Otherwise put the addresses of the control-plane nodes into NODE_IPS again (MASTER_NODES of chart v1, masterNodes of chart v2).
   look: ['Pods kube-system k8s-app=kube-dns']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<addresses joined by \,>''', if: 'to go back to addresses, with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<addresses>}''', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ''MASTER_NODES=<addresses joined by \,>''', if: 'to go back to addresses, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ''masterNodes={<addresses>}''', if: 'with chart v2', hazard: stop-io}
   seen: ERROR! failed to resolve Kubernetes service address ovn-central-0.kube-system.svc to a FQDN
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/start-db.sh
 - id: kube-ovn-found-another-leader
@@ -341,8 +341,8 @@ messages:
     advice: If the node is meant to be a member, add its address to MASTER_NODES (chart v1) or masterNodes (chart v2); without Helm to NODE_IPS of ovn-central and OVN_DB_IPS of kube-ovn-controller and ovs-ovn. Replicas must equal the number of addresses.
   look: ['Deployment/ovn-central spec.replicas']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''MASTER_NODES=<present addresses joined by \,>\,{ip}''', if: 'with chart v1, one node more at a time', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''masterNodes={<present addresses>,{ip}}''', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ''MASTER_NODES=<present addresses joined by \,>\,{ip}''', if: 'with chart v1, one node more at a time', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ''masterNodes={<present addresses>,{ip}}''', if: 'with chart v2', hazard: stop-io}
   - {changes: 'kubectl label node {node} kube-ovn/role=master --overwrite', if: 'without Helm, if this node is meant to be a member'}
   seen: 'ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
@@ -482,7 +482,7 @@ messages:
   cure: Raise ovn-central.limits.memory in the chart, so that it runs again. Then let the routers forget old addresses with the command below, and upgrade Kube-OVN to 1.12.27 or later, which sets this automatically. Running pods keep their network meanwhile.
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.memory=<more>', if: 'with the chart'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovn-central.limits.memory=<more>', if: 'with the chart'}
   - {disrupts: 'kubectl -n kube-system set resources deployment ovn-central -c ovn-central --limits=memory=<more>', if: 'without Helm'}
   - {changes: 'kubectl ko nbctl set logical_router ovn-cluster options:mac_binding_age_threshold=300', if: 'once ovn-central runs again'}
   seen: 'container ovn-central: last state Terminated, reason OOMKilled, exit code 137'
@@ -494,8 +494,8 @@ messages:
   cure: Raise ovn-central.limits.memory (chart v1) or central.resources (chart v2). The pods restart one at a time; running pods keep their network meanwhile.
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.memory=<more>', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set central.resources.limits.memory=<more>', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovn-central.limits.memory=<more>', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set central.resources.limits.memory=<more>', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system set resources deployment ovn-central -c ovn-central --limits=memory=<more>', if: 'without Helm'}
   seen: 'container ovn-central: last state Terminated, reason OOMKilled, exit code 137'
   source: https://github.com/kubeovn/kube-ovn/pull/1380
@@ -571,7 +571,7 @@ messages:
   cure: If one of them is missing, apply the chart or manifest of the installed version again. They must have their own address, not clusterIP None. Then delete this pod, so that the new one finds them.
   look: ['Service/ovn-nb spec.clusterIP', 'Service/ovn-sb spec.clusterIP']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'if one is missing, with Helm'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> --reuse-values', if: 'if one is missing, with Helm'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once both have an address'}
   seen: '/kube-ovn/start-ovs.sh: line 128: OVN_SB_SERVICE_HOST: unbound variable'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-ovs.sh
@@ -581,7 +581,7 @@ messages:
   means: kube-ovn-controller is told to give up on the OVN database sooner than it may take to connect to it, and rejects that
   cure: 'Set --ovsdb-inactivity-timeout of Deployment kube-ovn-controller above --ovsdb-con-timeout, or remove both: the defaults work.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.OVSDB_CON_TIMEOUT=3 --set func.OVSDB_INACTIVITY_TIMEOUT=10', if: 'with chart v1, for the defaults'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.OVSDB_CON_TIMEOUT=3 --set func.OVSDB_INACTIVITY_TIMEOUT=10', if: 'with chart v1, for the defaults'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm'}
   seen: '"failed to parse config" err="OVS DB inactivity timeout value should be greater than reconnect timeout value"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/config.go
@@ -649,7 +649,7 @@ messages:
     advice: Without Helm, apply the install.sh of that version.
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, if the chart is older than the image', hazard: downgrade}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, if the chart is older than the image', hazard: downgrade}
   seen: '/kube-ovn/start-controller.sh: line 7: KUBE_OVN_PORT: unbound variable'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-controller.sh
 - id: kube-ovn-starting-election-timeout
@@ -660,7 +660,7 @@ messages:
   cure: 'Ignore isolated lines. If it repeats, the leader is starved: give ovn-central more CPU, put /etc/origin/ovn on a faster disk, or raise the timer with cluster/change-election-timer.'
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if it repeats, with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if it repeats, with chart v1'}
   - {changes: 'kubectl -n kube-system exec <leading pod> -c ovn-central -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/change-election-timer OVN_Southbound <milliseconds>', if: 'or in the leader, at most twice the present time'}
   - {reads: 'kubectl -n kube-system exec deploy/ovn-central -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/status OVN_Southbound'}
   seen: 'raft|INFO|term 25612: starting election (timeout)'

@@ -18,7 +18,7 @@ failures:
   cure: compare NODE_IPS of ovn-central with the nodes that it may run on, and decide whether this one is meant to be a member
   risky:
     interrupts: a change of the members can cost the databases their quorum and restarts ovs-ovn on all nodes, so run "kubectl ko nb backup" first and change one node at a time
-    advice: if the node is meant to be a member, add its address to NODE_IPS, by the chart or in the Deployment, not by running install.sh again
+    advice: If the node is meant to be a member, add its address to NODE_IPS, by the chart or in the Deployment, not by running install.sh again
   run:
   - {changes: 'kubectl -n {object_ns} edit {object_kind}/{object}', if: 'if the node is meant to be a member, unless a chart creates the Deployment', hazard: stop-io}
   seen: ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13
@@ -30,7 +30,7 @@ failures:
   cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
   risky:
     loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
-    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+    advice: Let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -43,7 +43,7 @@ failures:
   cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
   risky:
     loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
-    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+    advice: Let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -56,7 +56,7 @@ failures:
   cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
   risky:
     loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
-    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+    advice: Let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}
@@ -69,7 +69,7 @@ failures:
   cure: check the state of each member, and save /etc/origin/ovn of all control-plane nodes
   risky:
     loses: a member that rejoins drops its copy of the database, and a restore drops all but one and restarts ovs-ovn on all nodes, so save the files first
-    advice: let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
+    advice: Let one whose state is not ok rejoin while the others have a leader, and restore only if the majority is bad
   run:
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnnb_db.ctl ovsdb-server/get-db-storage-status OVN_Northbound'}
   - {changes: 'kubectl -n {object_ns} exec {object_kind}/{object} -- ovn-appctl -t /var/run/ovn/ovnsb_db.ctl ovsdb-server/get-db-storage-status OVN_Southbound'}

@@ -6,7 +6,7 @@ faults:
   means: kube-ovn-controller never becomes Ready, as its probe queries the metrics port although metrics are disabled, and the kubelet keeps restarting it
   cure: 'Set --enable-metrics=true for kube-ovn-controller and kube-ovn-cni (networking.ENABLE_METRICS in the values of the chart). From 1.13.3 on, with its whole manifest, metrics may be off.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_METRICS=true', if: 'with the chart'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.ENABLE_METRICS=true', if: 'with the chart'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --enable-metrics=true'}
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-cni', if: 'and the same there (restarts every kube-ovn-cni pod)'}
   source: https://github.com/kubeovn/kube-ovn/pull/4886

@@ -114,8 +114,8 @@ messages:
   cure: 'Apply the whole manifest or chart for this version, not only the new image: it includes the CRDs and ClusterRole system:ovn. The controller then starts automatically.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
-  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'and with chart v2, for the CRDs'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <kube-ovn version> | kubectl apply --server-side --force-conflicts -f -', if: 'and with chart v2, for the CRDs'}
   seen: 'failed to check permission: no permission to watch resource vpc-dnses, '
   source: https://github.com/kubeovn/kube-ovn/pull/880
 - id: kube-ovn-read-chassis-file-open-etc-openvswitch-system
@@ -128,7 +128,7 @@ messages:
     advice: Delete the ovs-ovn pod of {node}. Before other nodes follow, give the keys of IPsec a directory of their own (OVN_IPSEC_KEY_DIR of the chart).
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'if ovn-central is healthy, one node at a time (its pods lose their network for a moment)', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OVN_IPSEC_KEY_DIR=/etc/origin/ovs_ipsec_keys', if: 'with chart v1, before other nodes follow', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set OVN_IPSEC_KEY_DIR=/etc/origin/ovs_ipsec_keys', if: 'with chart v1, before other nodes follow', hazard: stop-io}
   seen: 'read chassis file failed, open /etc/openvswitch/system-id.conf: no such file or directory'
   source: https://github.com/kubeovn/kube-ovn/issues/5599
 - id: kube-ovn-refusing-switch-ovn-central-mode-place
@@ -152,8 +152,8 @@ messages:
   cure: Apply the CRDs of the running version, since Helm leaves them as they are on an upgrade. Kube-OVN then continues automatically; delete its pod if it does not. From 1.16.2 on it does without bgp-confs and evpn-confs.
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   run:
-  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <kube-ovn version> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values', if: 'with chart v1'}
   seen: 'E0515 10:02:11.000000 1 reflector.go:204] "Failed to watch" err="failed to list *v1.BgpConf: the server could not find the requested resource (get bgp-confs.kubeovn.io)"'
   source: https://github.com/kubeovn/kube-ovn/issues/6726
 - id: kube-ovn-unknown-flag
@@ -166,7 +166,7 @@ messages:
     advice: Without Helm, apply the install.sh of that version.
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, if the chart is older than the image', hazard: downgrade}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, if the chart is older than the image', hazard: downgrade}
   seen: 'unknown flag: --ls-ct-skip-dst-lport-ips '
   source: https://github.com/kubeovn/kube-ovn/issues/3708
 - id: kube-ovn-user-system-serviceaccount-ovn-ovs-cannot-list

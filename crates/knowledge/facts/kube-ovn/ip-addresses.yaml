@@ -151,7 +151,7 @@ messages:
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.containers.*.image']
   run:
   - {changes: 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/99-ip-forward.conf && sysctl -p /etc/sysctl.d/99-ip-forward.conf', on: '{node}'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'for good, with Helm'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'for good, with Helm'}
   seen: '/kube-ovn/install-cni.sh: line 9: POD_IPS: unbound variable'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/install-cni.sh
 - id: kube-ovn-invalid-encap-ip-network
@@ -205,8 +205,8 @@ messages:
   means: Kube-OVN was given {ip} as the address of the DNS cache on the nodes, which is not a valid address, and kube-ovn-controller exits
   cure: Write plain addresses with commas into networking.NODE_LOCAL_DNS_IP (chart v1) or networking.nodeLocalDnsIp (chart v2), and apply it again. Without Helm correct --node-local-dns-ip of Deployment kube-ovn-controller.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.NODE_LOCAL_DNS_IP=<address>', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.nodeLocalDnsIp=<address>', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.NODE_LOCAL_DNS_IP=<address>', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set networking.nodeLocalDnsIp=<address>', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --node-local-dns-ip'}
   seen:
   - 'invalid node local dns ip: "169.254.25.10/32"'
@@ -505,8 +505,8 @@ messages:
   cure: 'Raise kube-ovn-controller.limits.memory (chart v1) or controller.resources (chart v2). If it runs with --enable-lb=false, upgrade to 1.15.14 or later in the same minor version as well: before that, its memory grows with every change of a Service.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set kube-ovn-controller.limits.memory=<more>', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set controller.resources.limits.memory=<more>', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set kube-ovn-controller.limits.memory=<more>', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set controller.resources.limits.memory=<more>', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system set resources deployment kube-ovn-controller -c kube-ovn-controller --limits=memory=<more>', if: 'without Helm'}
   seen: 'container kube-ovn-controller: last state Terminated, reason OOMKilled, exit code 137'
   source: https://github.com/kubeovn/kube-ovn/pull/6859

@@ -23,8 +23,8 @@ messages:
     interrupts: new certificates come from a new CA, so parts with the old ones lose the databases until they restart, and pods lose their network while ovs-ovn does; save any old Secret, and restart ovs-ovn last, one node at a time
     advice: 'Otherwise create new ones: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Then restart ovn-central, kube-ovn-controller and ovs-ovn.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
   - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the old files, or else those that generate-ssl.sh creates', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment ovn-central', if: 'then'}
   seen: 'stream_ssl|ERR|failed to load client certificates from /var/run/tls/cacert: error:80000002:system library::No such file or directory'
@@ -50,8 +50,8 @@ messages:
     interrupts: new certificates come from a new CA, so parts with the old ones lose the databases until they restart, and pods lose their network while ovs-ovn does; save any old Secret, and restart ovs-ovn last, one node at a time
     advice: 'Otherwise create new ones: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Then restart ovn-central, kube-ovn-controller and ovs-ovn.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
   - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the old files, or else those that generate-ssl.sh creates', hazard: stop-io}
   seen: 'MountVolume.SetUp failed for volume "kube-ovn-tls" : secret "kube-ovn-tls" not found'
   source: https://github.com/harvester/harvester/issues/9997
@@ -77,8 +77,8 @@ messages:
   means: 'the lowest allowed TLS version of the OVN databases, {low}, is above the highest, {high}'
   cure: 'Correct TLS_MIN_VERSION and TLS_MAX_VERSION in the settings of Kube-OVN, or leave both out.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION= --set networking.TLS_MAX_VERSION=', if: 'with chart v1, to leave both out'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.tlsMinVersion= --set networking.tlsMaxVersion=', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.TLS_MIN_VERSION= --set networking.TLS_MAX_VERSION=', if: 'with chart v1, to leave both out'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set networking.tlsMinVersion= --set networking.tlsMaxVersion=', if: 'with chart v2'}
   seen: 'TLS_MIN_VERSION (TLS13) must be less than or equal to TLS_MAX_VERSION (TLS12)'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/dist/images/ovn-db-ssl-options.sh
 - id: kube-ovn-unsupported-tls-cipher-suite
@@ -91,7 +91,7 @@ messages:
     advice: Without Helm, change the setting in the workloads of Kube-OVN, or run install.sh again with it.
   run:
   - {reads: 'helm -n kube-system get values kube-ovn -o yaml > kube-ovn-values.yaml'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> -f kube-ovn-values.yaml', if: 'with the corrected file'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f kube-ovn-values.yaml', if: 'with the corrected file'}
   seen: 'invalid cipher suite ECDHE-RSA-AES256-GCM-SHA384: unsupported TLS cipher suite: ECDHE-RSA-AES256-GCM-SHA384'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/metrics/server.go
 - id: kube-ovn-unsupported-tls-version
@@ -103,7 +103,7 @@ messages:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, change the setting in the workloads of Kube-OVN, or run install.sh again with it.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.TLS_MIN_VERSION=TLS12 --set networking.TLS_MAX_VERSION=TLS13', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.tlsMinVersion=TLS12 --set networking.tlsMaxVersion=TLS13', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.TLS_MIN_VERSION=TLS12 --set networking.TLS_MAX_VERSION=TLS13', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set networking.tlsMinVersion=TLS12 --set networking.tlsMaxVersion=TLS13', if: 'with chart v2'}
   seen: 'unsupported TLS version: 1.4'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/metrics/server.go

@@ -72,8 +72,8 @@ messages:
   means: kube-ovn-cni cannot write its configuration into the CNI directory on this node, so the node stays NotReady; the reason follows err=
   cure: 'Read-only or missing directory: set the directory that the container runtime uses (cni_conf.CNI_CONF_DIR in chart v1, cni.configDirectory in chart v2), for example on k3s. Full disk: free up space on the node. Then delete the kube-ovn-cni pod there.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set cni_conf.CNI_CONF_DIR=<folder>', if: 'if the directory is wrong on all nodes, with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set cni.configDirectory=<folder>', if: 'if the directory is wrong on all nodes, with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set cni_conf.CNI_CONF_DIR=<folder>', if: 'if the directory is wrong on all nodes, with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set cni.configDirectory=<folder>', if: 'if the directory is wrong on all nodes, with chart v2'}
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'if the disk was full, once it has room'}
   - {reads: 'df -h /etc/cni/net.d', on: '{node}'}
   seen: '"failed to mv cni config file" err="open /etc/cni/net.d/01-kube-ovn.conflist: read-only file system"'
@@ -162,8 +162,8 @@ messages:
   means: the setting for the network interface of the nodes (iface), {regex}, is not a valid pattern
   cure: Correct the chart value for the interface, or --iface of DaemonSet kube-ovn-cni, so that it matches the interfaces that carried the tunnels so far. It takes names or regular expressions, separated by commas, for example eth.*,bond0; a lone asterisk is not valid.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ''networking.IFACE=<pattern>''', if: 'with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ''agent.interface=<pattern>''', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ''networking.IFACE=<pattern>''', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ''agent.interface=<pattern>''', if: 'with chart v2', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-cni', if: 'without Helm, to correct --iface', hazard: stop-io}
   seen: 'Invalid interface regex *eth0'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
@@ -183,7 +183,7 @@ messages:
     loses: in a running cluster the directories change on all nodes, so ovn-central and Open vSwitch start with empty databases; run "kubectl ko nb backup" first
     advice: In a running cluster plan a downtime, and copy the old directories to the new places on every node before the change.
   run:
-  - {destroys: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set OPENVSWITCH_DIR=/var/lib/openvswitch --set OVN_DIR=/var/lib/ovn --set OVN_IPSEC_KEY_DIR=/var/lib/ovs_ipsec_keys', if: 'with chart v1, if Kube-OVN runs on no node yet'}
+  - {destroys: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set OPENVSWITCH_DIR=/var/lib/openvswitch --set OVN_DIR=/var/lib/ovn --set OVN_IPSEC_KEY_DIR=/var/lib/ovs_ipsec_keys', if: 'with chart v1, if Kube-OVN runs on no node yet'}
   seen: 'Error: failed to generate container "1a2b" spec: failed to generate spec: failed to mkdir "/etc/origin/ovs_ipsec_keys": mkdir /etc/origin: read-only file system'
   source: https://github.com/kubeovn/kube-ovn/pull/7041
 - id: kube-ovn-network-interface-not-exist
@@ -196,8 +196,8 @@ messages:
     advice: If the name is wrong everywhere, correct networking.IFACE (chart v1), agent.interface (chart v2) or --iface of DaemonSet kube-ovn-cni; a comma-separated list and regular expressions are allowed.
   run:
   - {changes: 'kubectl annotate node {node} ovn.kubernetes.io/tunnel_interface=<interface> --overwrite', if: 'if only this node has another name'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.IFACE=<interface>', if: 'for all nodes, with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set agent.interface=<interface>', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.IFACE=<interface>', if: 'for all nodes, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set agent.interface=<interface>', if: 'with chart v2', hazard: stop-io}
   - {reads: 'ip -br addr', on: '{node}'}
   seen: 'network interface eth1 not exist'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go

@@ -8,8 +8,8 @@ objects:
     interrupts: new certificates come from a new CA, so parts with the old ones lose the databases until they restart, and pods lose their network while ovs-ovn does; save any old Secret, and restart ovs-ovn last, one node at a time
     advice: 'Otherwise create new ones: upgrade the chart with ENABLE_SSL (v1) or enableSsl (v2) true, or run generate-ssl.sh for this version. Then restart ovn-central, kube-ovn-controller and ovs-ovn.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.ENABLE_SSL=true', if: 'if the old certificates are gone, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set networking.enableSsl=true', if: 'if the old certificates are gone, with chart v2', hazard: stop-io}
   - {changes: 'kubectl -n kube-system create secret generic kube-ovn-tls --from-file=cacert=cacert.pem --from-file=cert=ovn-cert.pem --from-file=key=ovn-privkey.pem', if: 'with the old files, or else those that generate-ssl.sh creates', hazard: stop-io}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-tls-secret.yaml
 - id: kube-ovn-object-service-ovn-nb
@@ -21,7 +21,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/nb-svc.yaml
 - id: kube-ovn-object-service-ovn-sb
   object: Service ovn-sb
@@ -32,7 +32,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/sb-svc.yaml
 - id: kube-ovn-object-service-ovn-northd
   object: Service ovn-northd
@@ -43,7 +43,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/northd-svc.yaml
 - id: kube-ovn-object-serviceaccount-ovn
   object: ServiceAccount ovn
@@ -54,7 +54,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-ovn-ovs
   object: ServiceAccount ovn-ovs
@@ -65,7 +65,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-kube-ovn-cni
   object: ServiceAccount kube-ovn-cni
@@ -76,7 +76,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-serviceaccount-kube-ovn-app
   object: ServiceAccount kube-ovn-app
@@ -87,7 +87,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-sa.yaml
 - id: kube-ovn-object-clusterrole-system-ovn
   object: ClusterRole system:ovn
@@ -98,7 +98,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-ovn-ovs
   object: ClusterRole system:ovn-ovs
@@ -109,7 +109,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-kube-ovn-cni
   object: ClusterRole system:kube-ovn-cni
@@ -120,7 +120,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-clusterrole-system-kube-ovn-app
   object: ClusterRole system:kube-ovn-app
@@ -131,7 +131,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, at the version of the running images'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, at the version of the running images'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/ovn-CR.yaml
 - id: kube-ovn-object-configmap-ovn-vpc-nat-config
   object: ConfigMap ovn-vpc-nat-config
@@ -142,7 +142,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> --reuse-values', if: 'with Helm'}
   - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-config --from-literal=image=docker.io/kubeovn/vpc-nat-gateway:<release>', if: 'without it, with the version of Kube-OVN'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/vpc-nat-config.yaml
 - id: kube-ovn-object-configmap-ovn-vpc-nat-gw-config
@@ -154,7 +154,7 @@ objects:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <installed release> --reuse-values', if: 'with Helm'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> --reuse-values', if: 'with Helm'}
   - {changes: 'kubectl -n kube-system create configmap ovn-vpc-nat-gw-config --from-literal=enable-vpc-nat-gw=true', if: 'without it'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/vpc-nat-config.yaml
 - id: kube-ovn-object-configmap-ovn-external-gw-config
@@ -171,8 +171,8 @@ objects:
   needed_by: every part of Kube-OVN
   cure: 'Apply the CRDs for this version. Never delete them on a running cluster: all subnets and addresses would be deleted with them.'
   run:
-  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <kube-ovn version> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values', if: 'with chart v1'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/kube-ovn-crd.yaml
 - id: kube-ovn-object-customresourcedefinition-ips-kubeovn-io
   object: CustomResourceDefinition ips.kubeovn.io
@@ -180,8 +180,8 @@ objects:
   needed_by: kube-ovn-controller, which keeps the address of every pod in it
   cure: Apply the CRDs for this version, then restart Deployment kube-ovn-controller, which writes the addresses again.
   run:
-  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <kube-ovn version> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'then'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/charts/kube-ovn/templates/kube-ovn-crd.yaml
 - id: kube-ovn-object-customresourcedefinition-kubeovn-io
@@ -190,8 +190,8 @@ objects:
   needed_by: kube-ovn-controller, which does not start while one that it watches is missing
   cure: 'Apply the CRDs of the installed version. Helm does not upgrade the crds directory of chart v2 automatically: apply kube-ovn-crd.yaml by hand.'
   run:
-  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <installed release> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values', if: 'with chart v1'}
+  - {changes: 'helm show crds kubeovn/kube-ovn-v2 --version <kube-ovn version> | kubectl apply --server-side --force-conflicts -f -', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values', if: 'with chart v1'}
   source: https://github.com/kubeovn/kube-ovn/pull/880
 - id: kube-ovn-object-subnet-ovn-default
   object: Subnet ovn-default

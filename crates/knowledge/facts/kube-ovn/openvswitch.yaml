@@ -82,8 +82,8 @@ messages:
     advice: Raise the CPU limit of ovs-ovn through its chart value.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise', hazard: stop-io}
   seen: 'ofproto_dpif_upcall(handler1)|WARN|upcall: datapath reached the dynamic limit of 8000 flows.'
   source: https://github.com/kubeovn/kube-ovn/issues/3519
 - id: kube-ovn-db-sock-database-connection-failed
@@ -143,8 +143,8 @@ messages:
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
   - {changes: 'dnf install kernel-modules-$(uname -r)', on: '{node}', if: 'on Red Hat'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'on Talos, with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'on Talos, with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'on Talos, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'on Talos, with chart v2', hazard: stop-io}
   seen: 'modinfo: ERROR: Module openvswitch not found.'
   source: https://github.com/kubeovn/kube-ovn/issues/4286
 - id: kube-ovn-ms-waiting-main-quiesce
@@ -157,8 +157,8 @@ messages:
     advice: Raise the CPU limit of ovs-ovn through its chart value.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ovsOvn.resources.limits.cpu=<more>', if: 'with chart v2, likewise', hazard: stop-io}
   seen: 'ovs_rcu(urcu8)|WARN|blocked 16000 ms waiting for main to quiesce'
   source: https://github.com/kubeovn/kube-ovn/pull/3530
 - id: kube-ovn-need-specify-encap-type-ip
@@ -180,8 +180,8 @@ messages:
   - 'Deployment/ovn-central spec.template.spec.containers.*.resources.limits'
   - 'DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.OVN_REMOTE_PROBE_INTERVAL=<milliseconds>', if: 'in a large cluster, with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.ovnRemoteProbeInterval=<milliseconds>', if: 'with chart v2, likewise', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.OVN_REMOTE_PROBE_INTERVAL=<milliseconds>', if: 'in a large cluster, with chart v1 (restarts ovs-ovn on all nodes)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ovsOvn.ovnRemoteProbeInterval=<milliseconds>', if: 'with chart v2, likewise', hazard: stop-io}
   seen: 'reconnect|ERR|tcp:10.0.0.11:6642: no response to inactivity probe after 10 seconds, disconnecting'
   source: https://github.com/openvswitch/ovs/blob/v3.7.1/lib/reconnect.c
 - id: kube-ovn-node-no-chassis-annotation-kube-ovn-cni
@@ -213,8 +213,8 @@ messages:
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.resources.limits']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set noout', if: 'right before the change, which restarts ovs-ovn on all nodes'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.memory=<more>', if: 'with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.resources.limits.memory=<more>', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovs-ovn.limits.memory=<more>', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ovsOvn.resources.limits.memory=<more>', if: 'with chart v2', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system set resources daemonset ovs-ovn -c openvswitch --limits=memory=<more>', if: 'without Helm', hazard: stop-io}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noout', if: 'once all pods of ovs-ovn are Ready'}
   seen: 'container openvswitch: last state Terminated, reason OOMKilled, exit code 137'
@@ -252,8 +252,8 @@ messages:
   cure: Upgrade Kube-OVN to 1.13.11, 1.14.0 or later, which no longer request it, and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'after the upgrade, with chart v1', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'with chart v2', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'after the upgrade, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ovsOvn.disableModulesManagement=true', if: 'with chart v2', hazard: stop-io}
   seen: '/usr/share/openvswitch/scripts/ovs-ctl: 1: ovs-vswitchd: Operation not permitted'
   source: https://github.com/kubeovn/kube-ovn/pull/4365
 - id: kube-ovn-ovsdb-server-pid-tmp-create-permission-denied
@@ -280,8 +280,8 @@ messages:
     advice: If ovs-ovn logs the lines, raise its CPU limit (2 by default).
   look: ['Object spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'if ovs-ovn logs it often, with chart v1 (restarts it on all nodes)', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if ovn-central does'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovs-ovn.limits.cpu=<more>', if: 'if ovs-ovn logs it often, with chart v1 (restarts it on all nodes)', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if ovn-central does'}
   seen: 'timeval|WARN|Unreasonably long 16306ms poll interval (6568ms user, 258ms system)'
   source: https://github.com/kubeovn/kube-ovn/pull/3530
 - id: kube-ovn-waiting-ovs-ready

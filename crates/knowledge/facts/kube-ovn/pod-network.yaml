@@ -66,7 +66,7 @@ messages:
   cure: Apply the whole manifest or chart for this version, which sets the variable POD_IPS. Or set func.ENABLE_BIND_LOCAL_IP (chart v1), or the variable ENABLE_BIND_LOCAL_IP of the pod, to false.
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <release of the image> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
   seen: 'environment variable POD_IPS is not set, cannot bind to local ip'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-failed-add-route-gateway-network-unreachable
@@ -291,8 +291,8 @@ messages:
   cure: Raise kube-ovn-cni.limits.memory (chart v1) or agent.resources (chart v2). Running pods keep their network meanwhile.
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.containers.*.resources.limits']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set kube-ovn-cni.limits.memory=<more>', if: 'with chart v1 (restarts every kube-ovn-cni pod)'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set agent.resources.limits.memory=<more>', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set kube-ovn-cni.limits.memory=<more>', if: 'with chart v1 (restarts every kube-ovn-cni pod)'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set agent.resources.limits.memory=<more>', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system set resources daemonset kube-ovn-cni -c cni-server --limits=memory=<more>', if: 'without Helm'}
   seen: 'container cni-server: last state Terminated, reason OOMKilled, exit code 137'
   source: https://github.com/kubeovn/kube-ovn/pull/6546

@@ -36,7 +36,7 @@ messages:
   means: Kube-OVN 1.13.0 treats every Service of type LoadBalancer as one of its own, but {service} is served by another program, such as MetalLB
   cure: 'Upgrade Kube-OVN to 1.13.1 or later. Until then set --enable-lb-svc=false for kube-ovn-controller (func.ENABLE_LB_SVC in the chart) if none of your Services gets its address from Kube-OVN. The Service itself works.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_LB_SVC=false', if: 'if no Service gets its address from Kube-OVN, with the chart'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_LB_SVC=false', if: 'if no Service gets its address from Kube-OVN, with the chart'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-lb-svc=false'}
   seen: 'E1125 08:11:42.310000 1 service.go:350] failed to check annotation change for lb svc rook-ceph/rgw-external: deployments.apps "lb-svc-rgw-external" not found'
   source: https://github.com/kubeovn/kube-ovn/pull/4748
@@ -59,7 +59,7 @@ messages:
     interrupts: policies that had no effect so far start to drop traffic, that of Ceph too, so read all of them first
     advice: For policies by domain names, set func.ENABLE_ANP (chart v1) or --enable-anp to true.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_ANP=true', if: 'if all AdminNetworkPolicies may take effect, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_ANP=true', if: 'if all AdminNetworkPolicies may take effect, with chart v1', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --enable-anp or --enable-dns-name-resolver', hazard: stop-io}
   seen: 'DNS name resolver is enabled but ANP support is disabled, DNSNameResolver resources will not take effect'
   source: https://github.com/kubeovn/kube-ovn/blob/aa0776df053c78301d5a786f950439c57da1ae4e/pkg/controller/controller.go
@@ -70,8 +70,8 @@ messages:
   means: a policy allows domain names, and Kube-OVN is not configured to resolve them, so the policy is not enforced
   cure: Enable it (func.ENABLE_DNS_NAME_RESOLVER in chart v1, features.ENABLE_DNS_NAME_RESOLVER in chart v2, or the argument --enable-dns-name-resolver of kube-ovn-controller), or write addresses (networks) into the policy.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <installed release> --reuse-values --set features.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v2'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set features.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v2'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --enable-dns-name-resolver=true'}
   seen: 'DNSNameResolver is disabled but domain names are specified: [registry.example.com]'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
@@ -83,7 +83,7 @@ messages:
     interrupts: OVN then takes over the traffic of pods to all Services, which can break open connections, so choose a quiet time
     advice: If Services need addresses from Kube-OVN, start kube-ovn-controller with --enable-lb=true.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set func.ENABLE_LB=true', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_LB=true', if: 'with chart v1', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct the two flags', hazard: stop-io}
   seen: '--enable-lb-svc requires --enable-lb, the loadbalancer service feature will not work'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/config.go

@@ -56,7 +56,7 @@ messages:
   means: Kube-OVN is installed in VLAN mode with a VLAN ID that does not exist
   cure: Set networking.vlan.VLAN_ID in the values of the chart to the number of the physical network (0 if it has no tag), and apply it again. Without Helm correct --default-vlan-id of Deployment kube-ovn-controller.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set-string networking.vlan.VLAN_ID=<number>', if: 'with chart v1'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set-string networking.vlan.VLAN_ID=<number>', if: 'with chart v1'}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --default-vlan-id'}
   seen: 'init default vlan failed: the default vlan id is not between 1-4095'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go
@@ -202,7 +202,7 @@ messages:
     interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
     advice: Name that interface in --default-interface-name of Deployment kube-ovn-controller (networking.vlan.VLAN_INTERFACE_NAME in the chart).
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <installed release> --reuse-values --set networking.vlan.VLAN_INTERFACE_NAME=<interface>', if: 'with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.vlan.VLAN_INTERFACE_NAME=<interface>', if: 'with chart v1', hazard: stop-io}
   - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --default-interface-name', hazard: stop-io}
   seen: '"failed to parse config" err="no host nic for vlan"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.15.24/pkg/controller/config.go

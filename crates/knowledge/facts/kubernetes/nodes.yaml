@@ -528,7 +528,7 @@ messages:
   look: ['Node status.capacity.pods', 'Object spec.priorityClassName']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":"system-node-critical"}}''', if: 'up to Rook 1.19', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"nodePlugin":{"priorityClassName":"system-node-critical"}}}''', if: 'from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"nodePlugin":{"priorityClassName":"system-node-critical"}}}''', if: 'from Rook 1.20', hazard: stop-io}
   seen: '0/3 nodes are available: 1 Too many pods, 2 node(s) didn''t match Pod''s node affinity/selector.'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-unable-ensure-pod-container-exists

@@ -62,7 +62,7 @@ messages:
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":true}}}''', if: 'for the monitors of a test cluster'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_REPLICAS":"1"}}''', if: 'for the CSI controller on one node, up to Rook 1.19'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''', if: 'the same from Rook 1.20'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"controllerPlugin":{"replicas":1}}}''', if: 'the same from Rook 1.20'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod anti-affinity rules.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-did-not-match-pod-node-affinity-selector

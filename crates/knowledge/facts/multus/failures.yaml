@@ -51,7 +51,7 @@ failures:
   cure: free the allocations of pods that are gone, or raise range_end within the same block
   risky:
     interrupts: running pods and the routes of the nodes keep the old mask and may not reach the new addresses, so route those first
-    advice: if the whole block is in use, widen the range
+    advice: If the whole block is in use, widen the range
   seen: 'error at storage engine: Could not allocate IP in range: ip: 192.168.20.10 / - 192.168.20.20 / range: 192.168.20.0/24 / excludeRanges: []'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-sandbox-host-local-full
@@ -97,7 +97,7 @@ failures:
   cure: delete the IP objects of pods that are gone for good
   risky:
     interrupts: after a change of cidrBlock the pods of the Subnet may have no network until they are recreated, so plan a downtime
-    advice: if all addresses are in use, widen cidrBlock of the Subnet
+    advice: If all addresses are in use, widen cidrBlock of the Subnet
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to widen cidrBlock', hazard: stop-io}
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'only for a pod that no longer exists'}

@@ -217,7 +217,7 @@ messages:
     loses: turning mirroring off for an image deletes its copy on the secondary cluster, so make sure that the primary one is intact and backed up
     advice: To end it, turn it off for each image on the primary side ("rbd mirror image disable POOL/IMAGE"), or delete the VolumeReplications that turned it on. Rook then turns it off for the pool.
   run:
-  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image disable {pool}/<image>', if: 'on the primary side, for each image that shall mirror no more', hazard: lower-redundancy}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image disable {pool}/<rbd image>', if: 'on the primary side, for each image that shall mirror no more', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool status --verbose {pool}'}
   seen: 'there are images in the pool "replicapool". Please manually disable mirroring for each image'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/controller.go

@@ -144,7 +144,9 @@ pub fn class(kind: &Kind, path: &[String], after: &Value, is_rollback: bool) -> 
     let is_allowed = match (class, used) {
         (Count, _) => count(after) >= Some(2),
         (Marker, _) => after.is_null(),
-        (_, Rollback) => is_rollback || matches!(path, [_, config, _, it] if config == "cephConfig" && is_listed_option(it)),
+        (_, Rollback) => {
+            is_rollback || matches!(path, [_, config, _, it] if config == "cephConfig" && is_listed_option(it))
+        }
         (_, used) => *used == Always,
     };
     is_allowed.then_some(*class)

@@ -70,7 +70,9 @@ fn writes(line: &str) -> Option<(Body, CephShell)> {
             ["ceph", "osd", "ok-to-stop", osds @ ..] if writes.is_empty() => {
                 asks_about.extend(osds.iter().map(|id| id.trim_start_matches("osd.").to_owned()));
             }
-            ["ceph", "mgr", "module", "disable", name] => writes.push(Write::CephTask(CephTask::DisableModule((*name).into()))),
+            ["ceph", "mgr", "module", "disable", name] => {
+                writes.push(Write::CephTask(CephTask::DisableModule((*name).into())))
+            }
             ["ceph", "health", "unmute", code] => writes.push(Write::CephTask(CephTask::Unmute((*code).into()))),
             ["ceph", "fs", "set", name, "standby_count_wanted", count] => {
                 let (filesystem, count) = ((*name).into(), count.parse().ok()?);

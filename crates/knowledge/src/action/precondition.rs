@@ -58,7 +58,9 @@ impl Precondition {
             Self::OsdsCanStop(osds) => say!("PGs would be inactive without OSD {}", osds.join(" ")),
             Self::MonCanStop(_) | Self::NetworkCanStop(_) => say!("the mons would lose their quorum"),
             Self::MountsSurvive(_) => {
-                say!("mounted volumes would hang when the CSI node plugin restarts, so stop the pods that use them first")
+                say!(
+                    "mounted volumes would hang when the CSI node plugin restarts, so stop the pods that use them first"
+                )
             }
             Self::IsReplaceable(pod) => say!("nothing would recreate the pod {}", pod.name),
             Self::IsReplicatedPool(pool) => say!("{} is erasure coded, and its profile decides what is safe", pool),

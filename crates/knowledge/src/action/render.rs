@@ -11,10 +11,17 @@ use crate::shell::{placeholder, quoted};
 #[non_exhaustive]
 pub enum CephShell {
     /// `ns` is the namespace of the CephCluster.
-    Operator { operator_ns: String, ns: String },
-    Toolbox { ns: String },
+    Operator {
+        operator_ns: String,
+        ns: String,
+    },
+    Toolbox {
+        ns: String,
+    },
     /// With Multus, only this container of the mgr is on the network of the OSDs.
-    MgrProxy { ns: String },
+    MgrProxy {
+        ns: String,
+    },
     /// On a host of the Ceph cluster.
     Host,
 }

@@ -83,6 +83,7 @@ pub(super) fn restart(write: &Write) -> Option<Restart> {
     let first = names.first()?;
     let daemon = first.split('-').nth(3).unwrap_or_default().to_owned();
     let role = of(first);
-    let is_one_role = names.iter().all(|name| of(name) == role) && (names.len() == 1 || !matches!(role, Role::Mon | Role::Osd));
+    let is_one_role =
+        names.iter().all(|name| of(name) == role) && (names.len() == 1 || !matches!(role, Role::Mon | Role::Osd));
     is_one_role.then_some(Restart { role, daemon, scope, is_applied })
 }

@@ -9,14 +9,32 @@ use crate::shell::quoted;
 #[non_exhaustive]
 pub enum Upgrade {
     /// Applies a file below `deploy/examples`. The CRDs are too large for the annotation of an ordinary apply.
-    Manifest { file: String, version: String, ns: String, operator_ns: String },
+    Manifest {
+        file: String,
+        version: String,
+        ns: String,
+        operator_ns: String,
+    },
     /// The values that a user set stay, and those that the chart itself had before do not: `--reuse-values` would keep the
     /// old image tag.
-    OperatorChart { release: String, ns: String, version: String },
+    OperatorChart {
+        release: String,
+        ns: String,
+        version: String,
+    },
     /// Keeps the user's values. It fails where the release does not exist.
-    DriversChart { ns: String },
-    OperatorImage { ns: String, image: String },
-    CephImage { ns: String, cluster: String, image: String },
+    DriversChart {
+        ns: String,
+    },
+    OperatorImage {
+        ns: String,
+        image: String,
+    },
+    CephImage {
+        ns: String,
+        cluster: String,
+        image: String,
+    },
 }
 
 impl Upgrade {
@@ -26,7 +44,8 @@ impl Upgrade {
     pub fn command(&self) -> String {
         match self {
             Self::Manifest { file, version, ns, operator_ns } => {
-                let url = word(&format!("https://raw.githubusercontent.com/rook/rook/{version}/deploy/examples/{file}"));
+                let url =
+                    word(&format!("https://raw.githubusercontent.com/rook/rook/{version}/deploy/examples/{file}"));
                 let rename = |of, to| quoted(&format!("s/: .* # namespace:{of}/: {to}/"));
                 let names = format!("-e {} -e {}", rename("operator", operator_ns), rename("cluster", ns));
                 let is_default = ns == "rook-ceph" && operator_ns == ns;

@@ -62,12 +62,22 @@ pub enum CephTask {
     RepairPg(String),
     DeepScrubPg(String),
     RepeerPg(String),
-    CrushWeight { osd: i64, weight: String },
+    CrushWeight {
+        osd: i64,
+        weight: String,
+    },
     /// Removes the override of an OSD's weight.
     ResetWeight(i64),
     /// Names the filesystem of a pool. `role` is `data` or `metadata`.
-    TagPool { pool: String, role: String, filesystem: String },
-    StandbysWanted { filesystem: String, count: u32 },
+    TagPool {
+        pool: String,
+        role: String,
+        filesystem: String,
+    },
+    StandbysWanted {
+        filesystem: String,
+        count: u32,
+    },
     DisableModule(String),
     Unmute(String),
 }
@@ -112,7 +122,9 @@ impl Write {
             Self::Edit(_, Edit::Scale(replicas)) => *replicas == 0,
             Self::Edit(object, edit) => edit.fields().iter().any(|(path, _)| fields::restarts_pods(&object.kind, path)),
             Self::Restart(_) | Self::RestartPods(_) | Self::RollBack(..) | Self::Drain(_) | Self::Upgrade(_) => true,
-            Self::Ceph(change) => matches!(change, CephChange::FailMgr | CephChange::MarkIn(_) | CephChange::Pool { .. }),
+            Self::Ceph(change) => {
+                matches!(change, CephChange::FailMgr | CephChange::MarkIn(_) | CephChange::Pool { .. })
+            }
             Self::CephTask(task) => {
                 matches!(task, CephTask::RepeerPg(_) | CephTask::CrushWeight { .. } | CephTask::ResetWeight(_))
             }

@@ -79,7 +79,8 @@ fn order(clause: &str) -> Order {
 
 /// The kind of volume in an `if` such as `for RBD`.
 fn volume(clause: &str) -> Option<&'static str> {
-    let named = clause.split(", ").find_map(|it| it.strip_prefix("for ")?.trim_start_matches("a volume of ").split(' ').next());
+    let named =
+        clause.split(", ").find_map(|it| it.strip_prefix("for ")?.trim_start_matches("a volume of ").split(' ').next());
     ["RBD", "CephFS", "XFS", "ext4"].into_iter().find(|kind| Some(*kind) == named)
 }
 

@@ -25,7 +25,10 @@ impl Text {
             self.remove_risky();
             return true;
         }
-        self.args.iter_mut().filter_map(|arg| if let Arg::Text(text) = arg { Some(text.remove_risky()) } else { None }).max()
+        self.args
+            .iter_mut()
+            .filter_map(|arg| if let Arg::Text(text) = arg { Some(text.remove_risky()) } else { None })
+            .max()
             == Some(true)
     }
 }

@@ -22,7 +22,11 @@ pub fn ceph_shell(cluster: &Cluster) -> CephShell {
 pub(crate) fn data_shell(facts: &Facts<'_>) -> Result<CephShell, Gap> {
     let cluster = facts.cluster()?;
     let on_multus = facts.ceph_cluster().settled()?.is_ok_and(|object| object.spec.network.provider == "multus");
-    Ok(if on_multus && !cluster.external { CephShell::MgrProxy { ns: cluster.ns.clone() } } else { ceph_shell(cluster) })
+    Ok(if on_multus && !cluster.external {
+        CephShell::MgrProxy { ns: cluster.ns.clone() }
+    } else {
+        ceph_shell(cluster)
+    })
 }
 
 /// The command line for these arguments of `ceph`, as a part of a longer one.

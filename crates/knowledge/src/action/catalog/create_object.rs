@@ -16,10 +16,9 @@ fn terms(write: &Write, _: bool) -> Option<Terms> {
     match object.target()?.resource {
         Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),
         Resource::Service => object.name.starts_with("rook-").then(|| Terms::applied(true)),
-        Resource::RoleBinding | Resource::ClusterRoleBinding => {
-            (is_of_rook(&whole["roleRef"]) && whole["subjects"].as_array()?.iter().all(is_of_rook))
-                .then(|| Terms::applied(true))
-        }
+        Resource::RoleBinding | Resource::ClusterRoleBinding => (is_of_rook(&whole["roleRef"])
+            && whole["subjects"].as_array()?.iter().all(is_of_rook))
+        .then(|| Terms::applied(true)),
         _ => None,
     }
 }

@@ -10,5 +10,6 @@ action! {
 }
 
 fn terms(write: &Write, _: bool) -> Option<Terms> {
-    matches!(write, Write::CephTask(CephTask::CrushWeight { .. } | CephTask::ResetWeight(_))).then(|| Terms::applied(false))
+    matches!(write, Write::CephTask(CephTask::CrushWeight { .. } | CephTask::ResetWeight(_)))
+        .then(|| Terms::applied(false))
 }

@@ -53,7 +53,9 @@ fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool
             match role::of(&object.name) {
                 _ if key(1) == "replicas" || (object.name == OPERATOR && key(5) == "image") => None,
                 Role::Unknown => (key(1) == "strategy" || key(4) == "fsGroupChangePolicy").then_some(false),
-                Role::Controller | Role::NodeAgent if role::is_restarted_by_fix(object) && !object.name.contains("plugin") => {
+                Role::Controller | Role::NodeAgent
+                    if role::is_restarted_by_fix(object) && !object.name.contains("plugin") =>
+                {
                     Some(!is_of_rook)
                 }
                 _ => None,
