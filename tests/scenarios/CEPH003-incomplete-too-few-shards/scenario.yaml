@@ -5,4 +5,4 @@ happens:
 - answer: {to: osd pool ls detail, set: {/1/erasure_code_profile: two-and-two, /1/size: 4, /1/min_size: 3}}
 - osd_down: [3, 4]
 expect:
-  finds: [{code: CEPH003, reason: pool-unplaceable, says: [never below, erasure-code-profile get two-and-two, min_size 3]}]
+  finds: [{code: CEPH003, reason: pool-unplaceable, says: [never below, erasure-code-profile get two-and-two, min_size 3, "The next step can lose data: one more failure"]}]

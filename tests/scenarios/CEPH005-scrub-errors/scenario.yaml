@@ -7,6 +7,6 @@ happens:
       PG_DAMAGED: ["Possible data damage: 1 pg inconsistent", "pg 2.1d is active+clean+inconsistent, acting [0,5,4]"]
 expect:
   finds:
-    - {code: CEPH005, id: CEPH005/CephCluster/rook-ceph/rook-ceph#inconsistent, severity: critical, says: ["replicapool", "rados list-inconsistent-obj 2.1d", "ceph pg repair 2.1d", "1 pg inconsistent"]}
+    - {code: CEPH005, id: CEPH005/CephCluster/rook-ceph/rook-ceph#inconsistent, severity: critical, says: ["replicapool", "rados list-inconsistent-obj 2.1d", "ceph pg repair 2.1d", "1 pg inconsistent", "The next step can lose data: a repair can overwrite"]}
   roots: [CEPH005]
   silent: [CEPH001]

@@ -8,4 +8,4 @@ expect:
   finds:
     - code: CEPH012
       severity: critical
-      says: ["Ceph rejects one of its pools", "each OSD has", "mon_max_pg_per_osd allows 250", "exit status 34"]
+      says: ["Ceph rejects one of its pools", "each OSD has", "mon_max_pg_per_osd allows 250", "exit status 34", "The next step can lose data: removing a pool"]

@@ -10,6 +10,6 @@ happens:
 expect:
   verdict: warning
   finds:
-    - {code: CEPH014, id: CEPH014/CephCluster/storage/larch-ceph#aes, severity: warning, says: ["rotate the daemon keys, which restarts the daemons", "HEALTH_ERR", '"keyRotationPolicy":"KeyGeneration","keyGeneration":2']}
+    - {code: CEPH014, id: CEPH014/CephCluster/storage/larch-ceph#aes, severity: warning, says: ["rotate the daemon keys, which restarts the daemons", "HEALTH_ERR", '"keyGeneration":2,"keyRotationPolicy":"KeyGeneration"']}
   roots: [CEPH014]
   silent: [CEPH001]

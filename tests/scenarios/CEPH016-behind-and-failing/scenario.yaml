@@ -26,7 +26,7 @@ expect:
     - code: CEPH016
       id: CEPH016/CephBlockPool/rook-ceph/replicapool
       severity: warning
-      says: ["images in pool replicapool are not mirrored: 1 error, 4 replaying", "health ERROR, daemon_health OK"]
+      says: ["images in pool replicapool are not mirrored: 1 error, 4 replaying", "health ERROR, daemon_health OK", "The next step can lose data: a resync discards"]
     - code: CEPH016
       id: CEPH016/CephFilesystem/rook-ceph/shared
       severity: warning

@@ -10,4 +10,4 @@ write:
   rookdoctor/ceph/rook-ceph-external/ceph_status_--format_json-pretty.stderr: "timed out"
 expect:
   finds:
-  - {code: EXT002, severity: critical, says: ["listen on port 44441 instead of the default ports", "forward 3300"]}
+  - {code: EXT002, severity: critical, says: ["listen on port 44441 instead of the default ports", "forward 3300", "The next step can cause an outage"]}

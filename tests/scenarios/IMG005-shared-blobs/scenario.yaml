@@ -9,5 +9,5 @@ write:
     [{"pool_id": 1, "pool_name": ".mgr", "flags_names": "hashpspool", "type": 1, "size": 3, "min_size": 2, "application_metadata": {"mgr": {}}}, {"pool_id": 2, "pool_name": "replicapool", "flags_names": "hashpspool,selfmanaged_snaps", "type": 1, "size": 3, "min_size": 2, "application_metadata": {"rbd": {}}}, {"pool_id": 9, "pool_name": "ec-data", "flags_names": "hashpspool,ec_overwrites", "type": 3, "size": 3, "min_size": 2, "application_metadata": {"rbd": {}}}]
 expect:
   finds:
-    - {code: IMG005, id: IMG005/CephCluster/rook-ceph/rook-ceph#elastic-shared-blobs, severity: warning, says: [ec-data, "19.2.4 or later", "bluestore_elastic_shared_blobs false"]}
+    - {code: IMG005, id: IMG005/CephCluster/rook-ceph/rook-ceph#elastic-shared-blobs, severity: warning, says: [ec-data, "19.2.4 or later", "The next step can lose data: recreating an OSD", "bluestore_elastic_shared_blobs false"]}
   roots: [IMG005]

@@ -1,5 +1,6 @@
 use jiff::Timestamp;
 
+use crate::action::CephShell;
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -9,7 +10,7 @@ use crate::checks::mon::{Quorum, existed, quorum};
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, Why, optional};
 use crate::lang::cause;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 use crate::time;
 
 check! {
@@ -101,10 +102,9 @@ fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 
 fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, fix: Text) -> Finding {
     let summary = say!("cannot query Ceph: {}", cause(&why));
-    let remedy = Remedy::advice(fix).step(Command::reads(format!(
-        "kubectl -n {} exec deploy/rook-ceph-tools -- ceph status --connect-timeout 5",
-        cluster.ns
-    )));
+    let toolbox = CephShell::Toolbox { ns: cluster.ns.clone() };
+    let remedy =
+        Remedy::advice(fix).step(Command::ceph_tool(Effect::Reads, toolbox, "ceph status --connect-timeout 5", ""));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).evidence([Evidence::unknown(unknown)])
 }
 

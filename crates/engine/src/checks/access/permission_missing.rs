@@ -4,6 +4,7 @@ use super::api_server;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Fact, Facts, Gap, Unknown, kinds};
+use crate::hazard::Hazard;
 use crate::products::kubernetes::EXEC_VERBS;
 use crate::say;
 use crate::shell::Command;
@@ -137,7 +138,10 @@ fn finding(object: ObjectRef, refused: &[Unknown]) -> Finding {
         "as an admin, with WHO set to the user that runs the diagnosis, create and bind these roles (for a service account write --serviceaccount=<namespace>:<name>)"
     ));
     let remedy = roles.iter().enumerate().fold(remedy, |remedy, (number, ((ns, verbs), resources))| {
-        remedy.steps(commands(ns, verbs, resources, number + 1).map(Command::changes))
+        remedy.steps(
+            commands(ns, verbs, resources, number + 1)
+                .map(|it| Command::changes(it).with_hazard(Hazard::LoosenSecurity)),
+        )
     });
     let finding = match refused.iter().all(is_optional) {
         true => Finding::info(object, summary, remedy),

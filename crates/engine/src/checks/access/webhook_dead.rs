@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{Configuration, configurations};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::checks::common::webhooks::{failed_webhook, webhook_object};
-use crate::facts::{Facts, Gap, Settled, both};
+use crate::facts::{Facts, Gap, Settled, both, kinds};
+use crate::hazard::Hazard;
 use crate::objects::kube::{Event, Namespace, Service};
 use crate::say;
 use crate::shell::Command;
@@ -156,15 +158,20 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
     let why = say!("its Service {}/{} has no Ready pod", ns, name);
     let fix = say!("bring its pods back; if they are gone for good, back up the webhook configuration and delete it");
     let found = configurations(facts, webhook).settled()?.unwrap_or_default();
-    Ok(Some(Backend { commands: removal(&found, false), ..Backend::new(why, fix) }))
+    Ok(Some(Backend { commands: removal(&found, None, false), ..Backend::new(why, fix) }))
 }
 
-/// Commands to back up and delete the configurations; the delete follows this text.
-fn removal(found: &[Configuration<'_>], is_gone: bool) -> Vec<Command> {
+/// Commands to back up and delete the configurations. `absent_in` is the namespace that lacks the webhook's Service.
+fn removal(found: &[Configuration<'_>], absent_in: Option<&str>, is_gone: bool) -> Vec<Command> {
     let commands = found.iter().flat_map(|configuration| {
         let (word, name) = (configuration.word(), configuration.name);
         let save = Command::reads(format!("kubectl get {word} {name} -o yaml > {word}-{name}.yaml"));
-        let delete = Command::changes(format!("kubectl delete {word} {name}"));
+        let delete = match absent_in.is_some_and(|ns| configuration.is_served_from(ns)) {
+            true => Write::Delete(Object::new(&word, "", name)).into(),
+            false => Command::changes(format!("kubectl delete {word} {name}")),
+        };
+        let is_validating = configuration.kind == kinds::VALIDATING_WEBHOOKS;
+        let delete = if is_validating { delete.with_hazard(Hazard::LoosenSecurity) } else { delete };
         [save, if is_gone { delete } else { delete.when("if it is gone for good") }]
     });
     commands.collect()
@@ -182,7 +189,7 @@ fn certificate(message: &str, ns: &str, service: &str, pod: Option<&str>) -> Bac
         "restart pod {}: if the Secret was renewed in time, the pod is still serving its old certificate. If the new pod also serves an expired one, renew the certificate in the Secret first",
         pod
     );
-    Backend { commands: vec![Command::disrupts(format!("kubectl -n {ns} delete pod {pod}"))], ..Backend::new(why, fix) }
+    Backend { commands: vec![Write::Restart(Object::pod(ns, pod)).into()], ..Backend::new(why, fix) }
 }
 
 /// Its Service is gone; includes its namespace if that is also known to be gone. The finding holds either way.
@@ -196,7 +203,7 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
     };
     let fix = say!("reinstall its backend; if it is gone for good, back up the webhook configuration and delete it");
     let auto = gone && !found.is_empty() && found.iter().all(|configuration| configuration.is_served_from(ns));
-    let commands = removal(&found, gone);
+    let commands = removal(&found, Some(ns), gone);
     Ok(Backend { why, fix, commands, auto })
 }
 

@@ -1,7 +1,12 @@
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::operation::Resource;
+use crate::shell::{Command, quoted};
 
 use crate::checks::common::failures::innermost;
 use crate::checks::common::findings::{class_objects, name_some};
@@ -15,7 +20,6 @@ use crate::objects::kube::{ConfigMap, Namespace, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::say;
-use crate::shell::{Command, quoted};
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 
@@ -123,7 +127,7 @@ fn restore_provisioner(class: &StorageClass, obcs: &[BucketClaim], ns: &str) -> 
         obcs.iter().filter(|it| it.status.phase == "Bound" && it.spec.storage_class_name == class.metadata.name);
     bound.any(|it| it.metadata.labels.get("bucket-provisioner") == Some(&label)).then(|| {
         Remedy::proved(say!("keep the StorageClass, which has Bound OBCs. Restore ROOK_OBC_WATCH_OPERATOR_NAMESPACE and ROOK_OBC_PROVISIONER_NAME_PREFIX (Helm: enableOBCWatchOperatorNamespace, obcProvisionerNamePrefix), so that the operator serves {} again", class.provisioner))
-        .step(Command::changes(format!("kubectl -n {ns} edit configmap {OPERATOR_CONFIG}")).when("unless another operator serves this class"))
+        .step(Command::from(Write::OpenEditor(Object::of(Resource::ConfigMap, ns, OPERATOR_CONFIG))).when("unless another operator serves this class"))
         .step(restart(ns).after_that())
     })
 }
@@ -133,7 +137,7 @@ fn recreate_obc(obc: &BucketClaim) -> Command {
     let (ns, name) = (quoted(&obc.metadata.namespace), quoted(&obc.metadata.name));
     let unbound = quoted("select(.status.phase == null)");
     Command::changes(format!("kubectl -n {ns} get obc {name} -o json | jq {unbound} | kubectl replace --force -f -"))
-        .when("after that")
+        .after_that()
 }
 
 pub(crate) fn unbound(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
@@ -173,7 +177,7 @@ fn missing_namespace(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<(
         namespace => namespace?.is_none(),
     };
     Ok(is_missing.then(|| {
-        let recreate = recreate_class(name, &serde_json::json!({"parameters": {"objectStoreNamespace": ns}}));
+        let recreate = recreate_class(name, &json!({"parameters": {"objectStoreNamespace": ns}}));
         (
             say!("objectStoreNamespace of StorageClass {} is {}, which does not exist", name, of),
             Remedy::proved(say!("set {} to {}", "objectStoreNamespace", ns)).step(recreate),
@@ -203,7 +207,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
     let Some(class) = waiting.class else {
         let remedy = Remedy::proved(say!("create StorageClass {}, or recreate the OBC with one that exists", name));
         let remedy = stores.filter(|_| answers.is_some()).fold(remedy, |remedy, store| {
-            let class = serde_json::json!({
+            let class = json!({
                 "apiVersion": "storage.k8s.io/v1",
                 "kind": "StorageClass",
                 "metadata": {"name": name},
@@ -216,10 +220,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
         });
         return (say!("there is no StorageClass {}", name), remedy);
     };
-    let recreate = |field: &str, value: &str| {
-        let change = quoted(&format!("{field} = {}", serde_json::Value::from(value)));
-        format!("kubectl get storageclass {} -o json | jq {change} | kubectl replace --force -f -", quoted(name))
-    };
+
     // A class with an endpoint needs no CephObjectStore.
     if waiting.store.is_none() && !class.parameters.contains_key("endpoint") {
         let store = format!("{:?}", class.parameters.get("objectStoreName").map_or("", String::as_str));
@@ -230,7 +231,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
         );
         let remedy = stores.fold(Remedy::proved(remedy), |remedy, store| {
             remedy.step(
-                Command::changes(recreate(".parameters.objectStoreName", &store.name))
+                recreate_class(name, &json!({"parameters": {"objectStoreName": store.name}}))
                     .when(format!("for buckets in {}", store.name)),
             )
         });
@@ -242,7 +243,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
             name,
             answers
         ))
-        .step(Command::changes(recreate(".provisioner", answers)).when("unless another operator serves this class"));
+        .step(recreate_class(name, &json!({"provisioner": answers})).when("unless another operator serves this class"));
         return (
             say!(
                 "the operator serves provisioner {}, but StorageClass {} specifies {}",

@@ -1,4 +1,7 @@
+use serde_json::json;
+
 use super::support::gateways::{SAMPLE, ready_gateway, store_of};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::inspections;
@@ -7,7 +10,6 @@ use crate::checks::common::quantity::{bytes, text};
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -77,10 +79,9 @@ pub fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Option<Finding>, G
 
 fn finding(obc: &BucketClaim, key: &str, quota: &str, used: u64) -> Finding {
     let object = ObjectRef::of::<BucketClaim>(&obc.metadata);
-    let patch = serde_json::json!({"spec": {"additionalConfig": {key: used.saturating_mul(2).to_string()}}});
-    let raise =
-        format!("kubectl -n {} patch objectbucketclaim {} --type merge -p '{patch}'", object.namespace, object.name);
-    let remedy = Remedy::proved(say!("raise {} in the OBC, or delete objects", key)).step(Command::changes(raise));
+    let patch = json!({"spec": {"additionalConfig": {key: used.saturating_mul(2).to_string()}}});
+    let raise = Write::patch(Object::new("objectbucketclaim", &object.namespace, &object.name), patch);
+    let remedy = Remedy::proved(say!("raise {} in the OBC, or delete objects", key)).step(raise.into());
     let evidence =
         Evidence::field(&object, format!("spec.additionalConfig.{key}"), format!("{quota}; bucket stats: {used}"));
     let summary = say!("{} has reached its quota ({} {}): uploads get 403", object, key, quota);

@@ -1,12 +1,11 @@
 use super::support::dashboard_services;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::ceph::support::commands::set_option;
 use crate::checks::common::operator;
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::kube::{Pod, Service};
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -75,7 +74,7 @@ fn wrong_port(facts: &Facts<'_>, service: &Service) -> Result<Option<Finding>, G
         "restart the operator: it sets the dashboard port and ssl in the mgr from spec.dashboard in the CephCluster. Or set ssl manually, then disable and re-enable the module"
     ))
     .step(operator::restart(&cluster.operator_ns))
-    .step(Command::changes(ceph_command(cluster, &format!("config set mgr mgr/dashboard/ssl {ssl}"))).when("or manually"));
+    .step(set_option(cluster, "mgr", "mgr/dashboard/ssl", ssl).when("or manually"));
     let evidence = [
         Evidence::ceph("status", format!("mgrmap.services.dashboard: {url}")),
         Evidence::field(&object, "spec.ports", asked),

@@ -1,5 +1,6 @@
 use super::support::gateways::{SAMPLE, ready_gateway};
 use super::support::{dns_name, head_request, old_endpoint};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::inspections;
@@ -9,7 +10,7 @@ use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{Pod, Service};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
-use crate::shell::Command;
+use crate::operation::Resource;
 use crate::state::State;
 use crate::{lang, say};
 
@@ -113,7 +114,7 @@ fn finding(
         _ if !url.contains(&format!("://{name}.{ns}.svc")) => (
             error.clone(),
             Remedy::proved(say!("make spec.hosting.advertiseEndpoint lead to the gateway, or remove it"))
-                .step(Command::disrupts(format!("kubectl -n {ns} edit cephobjectstore {}", object.name))),
+                .step(Write::OpenEditor(Object::of(Resource::CephObjectStore, ns, &object.name)).into()),
         ),
         _ => {
             (error.clone(), Remedy::open(say!("check the ports of Service {}, cluster DNS and NetworkPolicies", name)))

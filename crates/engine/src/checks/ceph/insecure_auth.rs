@@ -1,19 +1,23 @@
+use serde_json::{Value, json};
+
 use super::of_codes;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::commands::{ceph_command, patch_cluster};
+use crate::checks::ceph::support::commands::{mute_until_upgraded, set_option};
+use crate::checks::common::commands::{ceph_call, patch_spec};
 use crate::checks::common::health::raised;
 use crate::checks::common::operator::rook_version;
 use crate::checks::img::running;
 use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::hazard::Hazard;
 use crate::lang::{Listed, clauses};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::objects::rook::CephCluster;
-use crate::products::ceph::{ENDED_BY_UPGRADE, knows_aes256k, mute_for_upgrade};
+use crate::products::ceph::{ENDED_BY_UPGRADE, knows_aes256k};
 use crate::products::version::Version;
 use crate::products::version::minor;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 check! {
     /// # What it finds
@@ -37,7 +41,8 @@ check! {
     /// unless they are muted. Then the daemons: `spec.security.cephx.daemon.keyRotationPolicy: KeyGeneration` with the
     /// next `keyGeneration` (Rook 1.19.10, 1.20.6 and later). The rotating keys and tickets follow automatically within
     /// two or three hours. Then the clients, including CSI: kernel clients need kernel 7.0 for AES256K, 7.2 with FIPS.
-    /// Restrict the allowed ciphers only when no entity is listed any more. Anything that has to wait can be muted with
+    /// Restricting the allowed ciphers locks out every key of the old type: do so only when no entity is listed any
+    /// more, not even under a muted code. Anything that has to wait can be muted with
     /// `spec.healthCheck.muteHealthWarning`. Once no client is listed, disallow the old way of reclaiming an ID with
     /// `auth_allow_insecure_global_id_reclaim false`. The tool does none of this: clients that are currently offline
     /// cannot be seen, and would be locked out.
@@ -81,6 +86,9 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
             "wait for it to clear, up to three hours after the daemon keys were rotated; then rotate the client keys"
         )),
         "AUTH_INSECURE_CLIENT_KEY_TYPE" => renew_clients(facts, cluster, &codes)?,
+        _ if codes.iter().any(|(code, _)| code.ends_with("_KEY_TYPE")) => Remedy::proved(say!(
+            "keep the old cipher allowed: a muted code shows that keys of the old type remain, and their users would be locked out"
+        )),
         _ => Remedy::proved(say!("restrict the allowed ciphers, as no keys of the old type remain")),
     };
     let summary = say!("keys or tickets use the old aes cipher, with no outage: {}", told(&codes));
@@ -99,9 +107,7 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
             format!("{major}.{minor}.{patch}")
         ));
         let held = codes.iter().filter(|(code, _)| ENDED_BY_UPGRADE.contains(code));
-        return Ok(held.fold(remedy, |remedy, (code, _)| {
-            remedy.step(Command::changes(ceph_command(cluster, &mute_for_upgrade(code))))
-        }));
+        return Ok(held.fold(remedy, |remedy, (code, _)| remedy.step(mute_until_upgraded(cluster, code))));
     }
     if let Some((major, minor, patch)) = rook_version(facts)?.filter(|version| !knows_the_cipher(*version)) {
         return Ok(Remedy::proved(say!(
@@ -113,10 +119,8 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
     let summary = say!(
         "rotate the daemon keys, which restarts the daemons one at a time. Then wait three hours, rotate the client keys, and disallow the old cipher last"
     );
-    let keys = format!(
-        r#""security":{{"cephx":{{"daemon":{{"keyRotationPolicy":"KeyGeneration","keyGeneration":{next}}}}}}}"#
-    );
-    Ok(Remedy::proved(summary).step(Command::disrupts(patch_cluster(cluster, &keys))))
+    let keys = json!({"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": next}});
+    Ok(Remedy::proved(summary).step(patch_spec(cluster, json!({"security": {"cephx": keys}}))))
 }
 
 /// Never give CSI anything a kernel cannot read: mounts would fail.
@@ -136,13 +140,11 @@ fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCh
     );
     let remedy = Remedy::proved(summary);
     if cluster.external || !rook_version(facts)?.is_some_and(knows_the_cipher) {
-        return Ok(remedy.step(Command::changes(ceph_command(cluster, "health mute AUTH_INSECURE_CLIENT_KEY_TYPE 4w"))));
+        let mute = ceph_call(Effect::Changes, cluster, "health mute AUTH_INSECURE_CLIENT_KEY_TYPE 4w");
+        return Ok(remedy.step(mute.with_hazard(Hazard::LoosenSecurity)));
     }
-    let mutes = codes.iter().map(|(code, _)| format!(r#""{code}":{{"policy":"mute"}}"#)).collect::<Vec<_>>().join(",");
-    Ok(remedy.step(Command::changes(patch_cluster(
-        cluster,
-        &format!(r#""healthCheck":{{"muteHealthWarning":{{{mutes}}}}}"#),
-    ))))
+    let mutes = Value::from_iter(codes.iter().map(|(code, _)| (*code, json!({"policy": "mute"}))));
+    Ok(remedy.step(patch_spec(cluster, json!({"healthCheck": {"muteHealthWarning": mutes}}))))
 }
 
 /// Kernel clients read AES256K from here on.
@@ -168,7 +170,7 @@ fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
         ))
     } else {
         Remedy::proved(say!("disallow insecure reclaim: no connected client needs it. A client that is offline now and has a Ceph library from before April 2021 would fail to reconnect: upgrade it, or set the option back to true until then. Kernel clients never needed insecure reclaim"))
-            .step(Command::disrupts(ceph_command(cluster, "config set mon auth_allow_insecure_global_id_reclaim false")))
+            .step(set_option(cluster, "mon", "auth_allow_insecure_global_id_reclaim", false))
     };
     let summary = say!("clients are allowed to reclaim their ID insecurely: {}", told(&codes));
     Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("global-id"))

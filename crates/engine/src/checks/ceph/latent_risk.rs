@@ -2,13 +2,15 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::ceph::support::commands::min_size_advice;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::host_loss::{HostLoss, host_loss};
 use crate::facts::query::OsdMapSettings;
 use crate::facts::{Facts, Gap, both, optional};
+use crate::hazard::Hazard;
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Pool};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Effect, quoted};
 
 check! {
     /// # What it finds
@@ -59,7 +61,7 @@ fn min_size(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
                 "move important data to a pool with two coding chunks or more. Do not raise min_size here: I/O would stop whenever one OSD is down"
             )),
             _ => Remedy::proved(say!("raise min_size to k + 1")).step(
-                Command::changes(ceph_command(cluster, &format!("osd pool set {} min_size {}", quoted(name), k + 1)))
+                min_size_advice(Effect::Changes, cluster, name, k + 1)
                     .when("if all its PGs are clean, and no host holds several shards of a PG"),
             ),
         };
@@ -91,7 +93,8 @@ fn osd_release(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
             release,
             required
         );
-        let set = Command::disrupts(ceph_command(cluster, &format!("osd require-osd-release {}", quoted(release))));
+        let set = ceph_call(Effect::Disrupts, cluster, &format!("osd require-osd-release {}", quoted(release)))
+            .with_hazard(Hazard::Irreversible);
         let remedy =
             Remedy::proved(say!("finish the last upgrade before the next one. This step cannot be rolled back"))
                 .step(set.when("if no mon or OSD has an older release, not even one that is down"));

@@ -5,15 +5,16 @@ use serde_json::Value;
 use super::support::mds_standby::{refused, restart};
 use super::support::mds_trouble::{NO_STANDBY, Trouble, by_pods, join_unnamed, laggy, raised};
 use super::support::{mds_absent, mds_unowned};
+use crate::action::CephTask;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_task};
 use crate::checks::common::health::unless_muted;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known};
 use crate::objects::ceph::{FsDump, HealthCheck};
 use crate::objects::rook::Filesystem;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
 
 check! {
     /// # What it finds
@@ -34,8 +35,8 @@ check! {
     /// `ceph fs status`, `ceph health detail`, `kubectl -n <ns> get pods -l app=rook-ceph-mds`.
     ///
     /// # Fix
-    /// Bring the MDS pods back. If the filesystem was failed on purpose (`ceph fs fail`), make it joinable again: `ceph
-    /// fs set <fs> joinable true`. A damaged rank needs its journal examined first; never run `ceph mds repaired`
+    /// Bring the MDS pods back. If the filesystem was failed on purpose (`fs fail`), and that work is done, set its
+    /// `joinable` flag to true again. A damaged rank needs its journal examined first; never run `ceph mds repaired`
     /// before that. Recreate the CephFilesystem if it was deleted and Ceph still has the filesystem: Rook adopts it as
     /// it is. If MDS pods are running and all are standby, more pods do not help: `ceph fs dump` shows why the monitors
     /// do not use them, such as features from another version, or a filesystem that they are bound to.
@@ -108,8 +109,8 @@ fn by_choice(cluster: &Cluster, finding: Finding, filesystems: &[Filesystem]) ->
         "if this is intended, configure Ceph to expect no standby; otherwise set activeStandby to true in the CephFilesystem. While it is false, a filesystem is unavailable for as long as its MDS takes to restart"
     ));
     let remedy = filesystems.iter().fold(remedy, |remedy, fs| {
-        let words = format!("fs set {} standby_count_wanted 0", quoted(&fs.metadata.name));
-        remedy.step(Command::changes(ceph_command(cluster, &words)))
+        let task = CephTask::StandbysWanted { filesystem: fs.metadata.name.clone(), count: 0 };
+        remedy.step(ceph_task(cluster, task))
     });
     let chosen = filesystems.iter().map(|fs| {
         Evidence::field(&ObjectRef::of::<Filesystem>(&fs.metadata), "spec.metadataServer.activeStandby", false)
@@ -161,7 +162,7 @@ fn finding(
         Remedy::advice(say!("fix what keeps the pods from becoming Ready; they then resume serving automatically"))
     } else if failed {
         Remedy::proved(say!("let the MDS rejoin once the work is done"))
-            .step(Command::changes(ceph_command(cluster, &format!("fs set {} joinable true", quoted(fs)))))
+            .step(ceph(cluster, CephChange::Joinable(fs.into())))
     } else {
         let laggy = trouble
             .laggy

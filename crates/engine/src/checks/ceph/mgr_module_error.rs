@@ -1,14 +1,15 @@
 use std::collections::BTreeSet;
 
 use super::of_codes;
+use crate::action::CephTask;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_task};
 use crate::checks::common::health::raised;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::HealthCheck;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
 
 check! {
     /// # What it finds
@@ -79,7 +80,7 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
         let remedy = Remedy::guided(say!(
             "fail over to the standby mgr, which reloads the module; disable the module if it is not needed"
         ))
-        .step(Command::disrupts(ceph_command(cluster, "mgr fail")));
+        .step(ceph(cluster, CephChange::FailMgr));
         if cluster.external { remedy } else { remedy.auto() }
     } else if has_standby {
         Remedy::guided(say!(
@@ -89,12 +90,11 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
         Remedy::guided(say!(
             "restart the only mgr at a quiet time, as no standby can take over, or disable the module if it is not needed"
         ))
-        .step(Command::disrupts(ceph_command(cluster, "mgr fail")).when("at a quiet time"))
+        .step(ceph(cluster, CephChange::FailMgr).when("at a quiet time"))
     };
     let optional = modules.iter().filter(|name| !ALWAYS_ON.contains(name)).take(3);
-    let disables = optional.map(|name| ceph_command(cluster, &format!("mgr module disable {}", quoted(name))));
-    let remedy =
-        disables.fold(remedy, |remedy, disable| remedy.step(Command::changes(disable).when("if it is not needed")));
+    let disables = optional.map(|name| ceph_task(cluster, CephTask::DisableModule((*name).into())));
+    let remedy = remedy.steps(disables.map(|it| it.when("if it is not needed")));
     of_codes(cluster, Severity::Warning, &[(code, check)], summary, remedy).detail(code)
 }
 

@@ -28,8 +28,8 @@ check! {
     ///
     /// # Fix
     /// Bring the mirror daemon back. If it is running, check that it can reach the peer's monitors and OSDs, and that
-    /// the bootstrap peer Secret is the latest one that the peer issued. An image in split-brain needs a resync from
-    /// the correct side, which discards the other side's changes.
+    /// the bootstrap peer Secret is the latest one that the peer issued. A resync discards the changes of the side that
+    /// it runs on, so export the image there first: an image in split-brain then needs a resync from the correct side.
     ///
     /// # References
     /// Rook: Storage-Configuration/Block-Storage-RBD/rbd-mirroring, Shared-Filesystem-CephFS/filesystem-mirroring.

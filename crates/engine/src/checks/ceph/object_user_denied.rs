@@ -2,18 +2,21 @@ use std::collections::BTreeMap;
 
 use super::bucket_quota_reached::{USABLE, of_obc, sample};
 use super::support::gateways::{SAMPLE, ready_gateway, requests, store_of};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::older;
+use crate::checks::common::commands::data_call;
 use crate::checks::common::failed;
 use crate::checks::common::known::is_name;
 use crate::checks::common::{gateway_logs, inspections};
 use crate::facts::query::{BucketUsage, ObjectUser, Quota};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, Why, both, kinds, known, optional};
+use crate::hazard::Hazard;
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::StoreUser;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 use crate::state::State;
 use crate::status::refused_clients;
 use crate::{say, time};
@@ -102,7 +105,7 @@ fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
             "read the S3 error in the pod's log. If it is InvalidAccessKeyId or SignatureDoesNotMatch, put the current key of the bucket's owner into Secret {}, and restart the pod",
             obc.name
         ))
-        .step(Command::changes(format!("kubectl -n {} edit secret {}", obc.namespace, obc.name)).when("if the key is not valid"));
+        .step(Command::from(Write::OpenEditor(Object::new("secret", &obc.namespace, &obc.name))).when("if the key is not valid"));
         findings.push(Finding { summary, remedy, ..failed::finding(object, status) });
     }
     Ok(findings)
@@ -186,9 +189,12 @@ fn finding(
     let zone: Option<String> = ["rgw-realm", "rgw-zonegroup", "rgw-zone"].into_iter().map(flag).collect();
     // Rook would restore a quota that it has set.
     let command = match declared.filter(|_| is_user_quota) {
-        Some(_) => Some(format!("kubectl -n {ns} edit cephobjectstoreuser {uid}")),
-        None => zone.map(|zone| format!("kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin {fix}{zone}")),
+        Some(_) => Some(Write::OpenEditor(Object::new("cephobjectstoreuser", ns, uid)).into()),
+        None => {
+            zone.map(|zone| data_call(Effect::Changes, facts, &format!("radosgw-admin {fix}{zone}"))).transpose()?
+        }
     };
+    let command = command.map(|it| if user.suspended == 0 { it } else { it.with_hazard(Hazard::LoosenSecurity) });
     let advice = if user.suspended == 0 {
         say!("raise the quota, or delete objects")
     } else {
@@ -204,12 +210,8 @@ fn finding(
         .or(obc.map(|it| ObjectRef::of::<BucketClaim>(&it.metadata)));
     let evidence = Evidence::field(&store, format!("user {uid}"), evidence);
     Ok(Some(
-        Finding::critical(
-            object.unwrap_or(store),
-            summary,
-            Remedy::proved(advice).steps(command.map(Command::changes)),
-        )
-        .detail(uid)
-        .evidence([evidence]),
+        Finding::critical(object.unwrap_or(store), summary, Remedy::proved(advice).steps(command))
+            .detail(uid)
+            .evidence([evidence]),
     ))
 }

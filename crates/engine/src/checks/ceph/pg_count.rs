@@ -3,13 +3,13 @@ use super::support::{overlapping_roots, pg_limit};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::failures::{Said, still_failing};
 use crate::checks::common::health::raised;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
 use crate::objects::ceph::HealthCheck;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 check! {
     /// # What it finds
@@ -32,9 +32,9 @@ check! {
     /// `ceph osd pool autoscale-status`, `ceph osd df` (column PGS), `ceph config get mon mon_max_pg_per_osd`.
     ///
     /// # Fix
-    /// Let the autoscaler set the counts (`pg_autoscale_mode on`), remove unused pools, or add OSDs. Raise
-    /// `mon_max_pg_per_osd` only if the OSDs have enough memory. To fix overlapping roots, every pool needs a device
-    /// class.
+    /// Let the autoscaler set the counts (`pg_autoscale_mode on`), or add OSDs. Removing a pool deletes its data:
+    /// remove only unused pools that `ceph df` shows to be empty. Raise `mon_max_pg_per_osd` only if the OSDs have
+    /// enough memory. To fix overlapping roots, every pool needs a device class.
     ///
     /// # References
     /// Ceph: health codes TOO_MANY_PGS, POOL_TOO_FEW_PGS; "Placement Groups".
@@ -88,7 +88,7 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, severity: Severit
     let summary = say!("the placement group count is not right: {}", check.summary.message);
     let remedy =
         Remedy::guided(say!("check which pg_num the autoscaler suggests, then let it apply that, or set it manually"))
-            .step(Command::reads(ceph_command(cluster, "osd pool autoscale-status")));
+            .step(ceph_call(Effect::Reads, cluster, "osd pool autoscale-status"));
     of_codes(cluster, severity, &[(code, check)], summary, remedy).detail(code)
 }
 

@@ -2,16 +2,18 @@ use std::collections::BTreeSet;
 
 use super::support::bad_replica::bad_copy;
 use super::{of_codes, pg_of, places, pool_names, pools_of};
+use crate::action::{CephTask, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::{ceph_command, data_command};
+use crate::checks::common::commands::{ceph_call, ceph_task, data_call};
 use crate::checks::common::health::{acting, raised};
 use crate::facts::{Facts, Gap, Settled, Unknown, known};
+use crate::hazard::Hazard;
 use crate::lang::{Listed, clauses, listed};
 use crate::objects::ceph::{Health, HealthCheck, OsdTree};
 use crate::objects::kube::Deployment;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 
 check! {
     /// # What it finds
@@ -31,9 +33,10 @@ check! {
     /// Not observable from the API: on the host of each OSD of the acting set run `dmesg` and `smartctl -a`.
     ///
     /// # Fix
-    /// Inconsistent replicas: find the OSD that reports the read error, check its disk, then run `ceph pg repair <pg>`.
-    /// An unfound object: bring back every OSD that may have it. `mark_unfound_lost` gives up on the data; this tool
-    /// never suggests it as a command.
+    /// Inconsistent replicas: find the OSD that reports the read error, and check its disk. A repair can overwrite the
+    /// good replica with a bad one: use `pg repair` only if a single OSD has bad replicas. An unfound object: bring
+    /// back every OSD that may have it. `mark_unfound_lost` gives up on the data; this tool never suggests it as a
+    /// command.
     ///
     /// # References
     /// Ceph: health codes PG_DAMAGED, OBJECT_UNFOUND; "Repairing PG Inconsistencies", "Troubleshooting PGs".
@@ -82,7 +85,9 @@ fn inconsistent(
     let finding = |summary, remedy| {
         of_codes(cluster, Severity::Critical, &codes, summary, remedy).detail("inconsistent").at(pools.clone())
     };
-    let repairs = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg repair {group}")));
+    // Until the bad replica is known, a repair may overwrite the good one.
+    let blind_repair = |group: &str| ceph_call(Effect::Destroys, cluster, &format!("pg repair {group}"));
+    let shown = groups.iter().copied().take(3);
     if let Some((osd, count, line)) = failing_disk(health, groups) {
         let summary = say!(
             "the disk of osd.{} is failing ({} reads had to be repaired): object replicas in {} are inconsistent or unreadable",
@@ -94,11 +99,10 @@ fn inconsistent(
             "replace the disk of osd.{}: mark the OSD out, wait until all placement groups are active+clean and safe-to-destroy passes, then remove it and install a new disk. A repair helps only until the next scrub; it restores the replicas for now",
             osd
         ))
-        .step(Command::disrupts(ceph_command(cluster, &format!("osd out osd.{osd}"))));
-        let remedy = repairs.fold(remedy, |remedy, repair| remedy.step(Command::changes(repair).when("for now")));
+        .step(ceph_call(Effect::Disrupts, cluster, &format!("osd out osd.{osd}")).with_hazard(Hazard::LowerRedundancy));
+        let remedy = remedy.steps(shown.map(|group| blind_repair(group).when("for now")));
         let remedy = remedy.step(
-            Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {osd}")))
-                .when("when all are active+clean"),
+            ceph_call(Effect::Reads, cluster, &format!("osd safe-to-destroy {osd}")).when("when all are active+clean"),
         );
         return Ok(finding(summary, remedy)
             .at([Place::daemon("osd", osd)])
@@ -111,22 +115,22 @@ fn inconsistent(
             "run ceph pg repair, which rewrites the bad replicas from the good ones. Then check the disk of osd.{} (SMART, its host's kernel log): after a read error, replace it if more follow",
             bad.osd
         ));
-        let remedy = remedy.steps(repairs.map(Command::changes));
+        let remedy = remedy.steps(shown.map(|group| match bad.groups.iter().any(|it| it == group) {
+            true => ceph_task(cluster, CephTask::RepairPg(group.into())),
+            false => blind_repair(group),
+        }));
         return Ok(finding(summary, remedy).at([Place::daemon("osd", bad.osd)]).evidence(bad.evidence));
     }
-    let mut remedy = Remedy::proved(say!(
-        "first find the OSD with the bad replica: the list shows errors for its shard; SMART and its host's kernel log show more. Run ceph pg repair with the PG ID only if a single OSD has bad replicas"
-    ));
+    let mut remedy = Remedy::proved(say!("first find the OSD with the bad replica: the list shows errors for its shard; SMART and its host's kernel log show more").then_losing(say!("a repair can overwrite the good replica with a bad one, so back up the data first"),say!("Run ceph pg repair with the PG ID only if a single OSD has bad replicas")));
     for group in groups.iter().take(3) {
-        remedy = remedy.step(Command::reads(data_command(
+        remedy = remedy.step(data_call(
+            Effect::Reads,
             facts,
             &format!("rados list-inconsistent-obj {group} --format=json-pretty"),
-        )?));
+        )?);
     }
-    let repairs = repairs.chain(groups.is_empty().then(|| ceph_command(cluster, "pg repair <pg>")));
-    let remedy = repairs.fold(remedy, |remedy, repair| {
-        remedy.step(Command::changes(repair).when("only if a single OSD has bad replicas"))
-    });
+    let repairs = shown.chain(groups.is_empty().then_some("<pg>")).map(blind_repair);
+    let remedy = remedy.steps(repairs.map(|it| it.when("only if a single OSD has bad replicas")));
     Ok(finding(say!("object replicas in {} are inconsistent or unreadable: {}", names, told(&codes)), remedy))
 }
 
@@ -157,25 +161,22 @@ fn not_found(
         tree.into_iter().flat_map(OsdTree::osds).filter(|osd| osd.is_down()).map(|osd| osd.id).collect();
     let stopped = stopped(facts, &down)?;
     let remedy = if is_all_there {
-        Remedy::proved(say!(
-            "put back any recently removed disk: every OSD in the map is up and in, so only such a disk can still have these replicas. If there is none, list the objects and give up on them with `ceph pg <id> mark_unfound_lost delete`: this cannot be undone. Their owner must then restore or rewrite them. (`revert`, which rolls back to an older version, does not work for erasure-coded pools.)"
-        ))
+        Remedy::proved(say!("put back any recently removed disk: every OSD in the map is up and in, so only such a disk can still have these replicas. If there is none, list the objects").then_losing(say!("the objects are deleted, and this cannot be undone; their owner must restore or rewrite them"),say!("Give up on them with the PG subcommand `mark_unfound_lost delete`. (`revert`, which rolls back to an older version, does not work for erasure-coded pools.)")))
     } else if !stopped.is_empty() {
-        let start = stopped
-            .iter()
-            .map(|id| format!("kubectl -n {} scale deployment rook-ceph-osd-{id} --replicas=1", cluster.ns));
+        let start = stopped.iter().map(|id| Write::scale(&cluster.ns, &format!("rook-ceph-osd-{id}"), 1));
         let remedy = Remedy::proved(say!(
             "bring back {}, whose Deployment is scaled to 0: the newest replicas are most likely there. Never mark objects lost until all OSDs have been tried",
             listed(stopped.iter().map(|id| format!("osd.{id}")))
         ));
-        remedy.steps(start.map(Command::changes))
+        remedy.steps(start.map(Command::from))
     } else {
         Remedy::proved(say!(
             "bring back every OSD that may have the newest replica, starting with those that are down or were recently taken out; never mark objects lost until all have been tried"
         ))
     };
-    let lists = groups.iter().take(3).map(|group| ceph_command(cluster, &format!("pg {group} list_unfound")));
-    let remedy = remedy.steps(lists.map(Command::reads));
+    let lists =
+        groups.iter().take(3).map(|group| ceph_call(Effect::Reads, cluster, &format!("pg {group} list_unfound")));
+    let remedy = remedy.steps(lists);
     let codes = raised(health, &["OBJECT_UNFOUND", "PG_DAMAGED"]);
     let (pools, names) = pools(facts, &codes, groups, gaps)?;
     let summary = say!("no available OSD has the newest replica of objects in {}: {}", names, told(&codes));

@@ -3,19 +3,20 @@ use std::collections::BTreeSet;
 use super::pool_unplaceable::{resize, room};
 use super::support::out_of_service;
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
+use crate::action::CephTask;
 use crate::check;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_task};
 use crate::checks::common::health::unless_muted;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::operator::restart;
 use crate::checks::common::osds::{crush_name, names};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -129,16 +130,13 @@ fn at_rest<'p>(
         let way = say!(
             "all OSDs are up, and the rules can place every replica: unset any flag that blocks recovery, or re-peer the PGs"
         );
-        let repeer = Command::disrupts(ceph_command(cluster, &format!("pg repeer {pg}")));
+        let repeer = ceph_task(cluster, CephTask::RepeerPg(pg.into()));
         return Ok((None, advice(way).step(repeer.when("if no flag holds recovery"))));
     }
     if !out.is_empty() && !is_roomy {
         let way = say!("all OSDs are up, but some are out ({}): mark the healthy ones in", names(out.iter().copied()));
-        let commands = out.iter().map(|osd| ceph_command(cluster, &format!("osd in {osd}")));
-        return Ok((
-            None,
-            advice(way).steps(commands.map(|take_in| Command::disrupts(take_in).when("if it is healthy"))),
-        ));
+        let commands = out.iter().map(|osd| ceph(cluster, CephChange::MarkIn(osd.to_string())));
+        return Ok((None, advice(way).steps(commands.map(|take_in| take_in.when("if it is healthy")))));
     }
     let remedy = advice(match short {
         Some((pool, replicas)) => {

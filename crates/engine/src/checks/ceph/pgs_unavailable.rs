@@ -2,13 +2,14 @@ use super::support::{mgr_unreachable, one_host, peering_hangs, unreported};
 use super::{old_pg_states, pg_states, places, pool_names, pools_of};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::ceph::support::commands::min_size_advice;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::health::{acting, unless_muted};
 use crate::checks::common::rules;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{HealthCheck, Pool};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Effect, quoted};
 
 check! {
     /// # What it finds
@@ -88,14 +89,10 @@ fn short_of_shards<'p>(code: &HealthCheck, pools: &'p [Pool]) -> Option<&'p Pool
 }
 
 fn restore_shards(cluster: &Cluster, pool: &Pool) -> Remedy {
-    let min_size = |to: &str| ceph_command(cluster, &format!("osd pool set {} min_size {to}", quoted(&pool.pool_name)));
-    Remedy::proved(say!(
-        "Start the down OSDs first. Only if they are lost for good, lower min_size on erasure-coded pool {} until it has recovered, and never below its profile's k: one more failure during that time loses data. With fewer than k shards left, only the missing OSDs can bring the data back",
-        &pool.pool_name
-    ))
-    .step(Command::reads(ceph_command(cluster, &format!("osd erasure-code-profile get {}", quoted(&pool.erasure_code_profile)))))
-    .step(Command::destroys(min_size("<k>")).when("only if the missing OSDs are lost for good, and k shards are left"))
-    .step(Command::changes(min_size(&pool.min_size.to_string())).when("when the PGs have recovered"))
+    Remedy::proved(say!("Start the down OSDs first. With fewer than k shards left, only the missing OSDs can bring the data back").then_losing(say!("one more failure before the pool has recovered loses data"),say!("Only if they are lost for good, lower min_size on erasure-coded pool {} until it has recovered, and never below its profile's k", &pool.pool_name)))
+    .step(ceph_call(Effect::Reads, cluster, &format!("osd erasure-code-profile get {}", quoted(&pool.erasure_code_profile))))
+    .step(min_size_advice(Effect::Destroys, cluster, &pool.pool_name, "<k>").when("only if the missing OSDs are lost for good, and k shards are left"))
+    .step(min_size_advice(Effect::Changes, cluster, &pool.pool_name, pool.min_size).when("when the PGs have recovered"))
 }
 
 /// Peering finishes within seconds, unless the message shows something else.

@@ -3,13 +3,13 @@ use std::collections::BTreeMap;
 use super::support::pool_users::users;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::checks::common::health::unless_muted;
 use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
 
 check! {
     /// # What it finds
@@ -29,9 +29,9 @@ check! {
     ///
     /// # Fix
     /// `ceph osd pool application enable <pool> <application>`; for rbd also `rbd pool init <pool>` if that was never
-    /// done. Undo: `ceph osd pool application disable <pool> <application> --yes-i-really-mean-it`. Better still, let a
-    /// CephBlockPool own the pool. `kubectl rookdoctor fix CEPH002` enables it if the pool's use proves exactly one
-    /// application, and never on a pool that already has one.
+    /// done. Clients whose caps name the application lose access if you undo this, with `osd pool application disable`.
+    /// Better still, let a CephBlockPool own the pool. `kubectl rookdoctor fix CEPH002` enables it if the pool's use
+    /// proves exactly one application, and never on a pool that already has one.
     ///
     /// # References
     /// Ceph: health code POOL_APP_NOT_ENABLED, "Associating a Pool with an Application".
@@ -68,7 +68,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The code with no detail that could be read.
 fn unnamed(cluster: &Cluster, code: &HealthCheck, severity: Severity) -> Finding {
     let remedy = Remedy::proved(say!("find the pools without an application, and what uses them")).step(
-        Command::changes(ceph_command(cluster, "osd pool application enable <pool> <application>"))
+        ceph(cluster, CephChange::Application { pool: "<pool>".into(), name: "<application>".into() })
             .when("for each of them"),
     );
     let summary = say!("{}, and Ceph does not list them", code.summary.message);
@@ -84,9 +84,7 @@ fn finding(
     sees_all: bool,
 ) -> Finding {
     let object = ObjectRef::cluster(cluster);
-    let enable = |application: &str| {
-        ceph_command(cluster, &format!("osd pool application enable {} {application}", quoted(pool)))
-    };
+    let enable = |name: &str| ceph(cluster, CephChange::Application { pool: pool.into(), name: name.into() });
     let all: Vec<_> = proofs.iter().collect();
     let (summary, remedy) = match all.as_slice() {
         [] if !sees_all => (
@@ -95,7 +93,7 @@ fn finding(
         ),
         [(application, by)] => {
             let remedy = Remedy::proved(say!("enable the application {} on pool {}", application, pool))
-                .step(Command::changes(enable(&quoted(application))));
+                .step(enable(application));
             (
                 say!("pool {} has no application; {} uses it as {}", pool, by.join(", "), application),
                 if cluster.external { remedy } else { remedy.auto() },
@@ -104,8 +102,8 @@ fn finding(
         [] => (
             say!("pool {} has no application, and nothing here shows what it is for", pool),
             Remedy::proved(say!("find out what uses the pool, then enable rbd, cephfs, rgw or a custom name"))
-                .step(Command::changes(enable("rbd")).when("if it holds block images"))
-                .step(Command::changes(enable("<application>")).when("otherwise")),
+                .step(enable("rbd").when("if it holds block images"))
+                .step(enable("<application>").when("otherwise")),
         ),
         several => (
             say!(
@@ -115,9 +113,7 @@ fn finding(
             ),
             several.iter().fold(
                 Remedy::proved(say!("decide which application the pool belongs to; a pool should serve only one")),
-                |remedy, (application, _)| {
-                    remedy.step(Command::changes(enable(&quoted(application))).when("one of these"))
-                },
+                |remedy, (application, _)| remedy.step(enable(application).when("one of these")),
             ),
         ),
     };

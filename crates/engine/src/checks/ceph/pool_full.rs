@@ -2,14 +2,15 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::common::health::{osds_of, raised, unless_muted};
 use crate::checks::common::osds::CAPACITY_CODES;
 use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::{Health, HealthCheck, Pool};
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Effect, quoted};
 use crate::usage::space::largest;
 
 check! {
@@ -113,12 +114,12 @@ fn by_quota(cluster: &Cluster, all: &[Pool], told: &[HealthDetail<'_>]) -> Optio
         false => say!("pool {} is at or near its quota", shown),
     };
     let remedy = Remedy::proved(say!("delete data or raise the quota: in the CephBlockPool or CephFilesystem if it is set there, otherwise with ceph osd pool set-quota"))
-        .step(Command::reads(ceph_command(cluster, "df detail")));
+        .step(ceph_call(Effect::Reads, cluster, "df detail"));
     let remedy = names.iter().take(3).fold(remedy, |remedy, name| {
-        let raise = ceph_command(cluster, &format!("osd pool set-quota {} <quota-type> <limit>", quoted(name)));
+        let raise = CephChange::Quota { pool: (*name).into(), field: "<quota-type>".into(), value: "<limit>".into() };
         remedy
-            .step(Command::reads(ceph_command(cluster, &format!("osd pool get-quota {}", quoted(name)))))
-            .step(Command::changes(raise).when("if the quota is not set in the pool's resource"))
+            .step(ceph_call(Effect::Reads, cluster, &format!("osd pool get-quota {}", quoted(name))))
+            .step(ceph(cluster, raise).when("if the quota is not set in the pool's resource"))
     });
     let limits = names.iter().take(3).flat_map(|name| {
         let quotas = quotas(all, name).into_iter();
@@ -144,8 +145,11 @@ fn no_space(cluster: &Cluster, health: &Health, told: &[HealthDetail<'_>]) -> Op
 
 fn bare(cluster: &Cluster, code: &str, check: &HealthCheck) -> Finding {
     let summary = say!("{}: {}", code, check.summary.message);
-    let remedy = Remedy::guided(say!("check which pools are full: over quota or out of space"))
-        .step(Command::reads(ceph_command(cluster, "df detail")));
+    let remedy = Remedy::guided(say!("check which pools are full: over quota or out of space")).step(ceph_call(
+        Effect::Reads,
+        cluster,
+        "df detail",
+    ));
     finding(cluster, code, summary, remedy, &[(code, check, "")])
 }
 

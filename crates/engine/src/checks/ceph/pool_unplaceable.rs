@@ -6,6 +6,7 @@ use super::support::pool_users::users;
 use super::{is_being_made, of_codes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::support::commands::{min_size_advice, set_pool};
 use crate::checks::common::commands::ceph_command;
 pub use crate::checks::common::crush::Room;
 use crate::checks::common::crush::room_on;
@@ -13,11 +14,12 @@ use crate::checks::common::health::raised;
 use crate::checks::common::osds::crush_name;
 use crate::facts::tables::NodeRow;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Health, OsdTree, Pool, TreeNode, Versions};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Effect, quoted};
 
 check! {
     /// # What it finds
@@ -205,10 +207,9 @@ fn other_class<'t>(rule: &'t CrushRule, tree: &'t OsdTree, room: &Room<'_>) -> O
 /// The commands that give an OSD another device class.
 pub(crate) fn set_class(cluster: &Cluster, osd: i64, class: &str) -> Command {
     let off = ceph_command(cluster, &format!("osd crush rm-device-class osd.{osd}"));
-    Command::disrupts(format!(
-        "{off} && {}",
-        ceph_command(cluster, &format!("osd crush set-device-class {} osd.{osd}", quoted(class)))
-    ))
+    let on = ceph_command(cluster, &format!("osd crush set-device-class {} osd.{osd}", quoted(class)));
+    let command = Command::disrupts(format!("{off} && {on}"));
+    if cluster.external { command.on_external_ceph() } else { command }
 }
 
 fn of_other_class(cluster: &Cluster, pool: &Pool, rule: &CrushRule, other: &OtherClass<'_>) -> Finding {
@@ -269,10 +270,7 @@ fn unplaceable(
                 domain,
                 replicas
             ),
-            say!(
-                "add OSDs in more buckets of type {}. Or recreate the pool, as its chunks cannot be changed: with fewer dataChunks and codingChunks, or with failureDomain: osd, in the resource that owns it",
-                domain
-            ),
+            say!("add OSDs in more buckets of type {}", domain).then_losing(say!("recreating a pool deletes all its data, so copy that elsewhere first"),say!("Or recreate the pool, as its chunks cannot be changed: with fewer dataChunks and codingChunks, or with failureDomain: osd, in the resource that owns it")),
         )
     };
     let (summary, spread) = crowded(cluster, pool, tree, osds, domain, object).unwrap_or((summary, None));
@@ -299,13 +297,11 @@ pub(super) fn resize(facts: &Facts<'_>, pool: &Pool, replicas: usize) -> Result<
     let (cluster, mut unseen) = (facts.cluster()?, Vec::new());
     let command = match users(facts, &mut unseen)?.owner(&pool.pool_name) {
         Some(owner) => owner.set(&cluster.ns, "replicated/size", replicas),
-        None if unseen.is_empty() => {
-            ceph_command(cluster, &format!("osd pool set {} size {replicas}", quoted(&pool.pool_name)))
-        }
+        None if unseen.is_empty() => set_pool(cluster, &pool.pool_name, "size", replicas),
         // An owner that was not seen would write its own size back.
         None => return Ok(None),
     };
-    Ok(Some(Command::disrupts(command).when(format!("if {replicas} replicas are enough"))))
+    Ok(Some(command.when(format!("if {replicas} replicas are enough"))))
 }
 
 /// Offers `host` as the failure domain of a replicated pool, if there are enough hosts. Rook then replaces the pool's rule.
@@ -322,8 +318,7 @@ fn with_hosts_as_domain(
     }
     let Some(owner) = users(facts, &mut Vec::new())?.owner(&pool.pool_name) else { return Ok(finding) };
     let command = owner.set_failure_domain(&facts.cluster()?.ns, "host");
-    let remedy =
-        finding.remedy.clone().step(Command::disrupts(command).when("if replicas on different hosts are enough"));
+    let remedy = finding.remedy.clone().step(command.when("if replicas on different hosts are enough"));
     Ok(Finding { remedy, ..finding })
 }
 
@@ -334,12 +329,22 @@ fn strict(cluster: &Cluster, pool: &Pool, stops: bool) -> Finding {
         pool.pool_name,
         pool.size
     );
-    let lower = ceph_command(cluster, &format!("osd pool set {} min_size {}", quoted(&pool.pool_name), pool.size - 1));
-    let remedy = Remedy::proved(say!("lower min_size by one, unless this is intentional"));
-    let remedy = if pool.size > 2 {
-        remedy.step(Command::changes(lower))
+    let (name, lower) = (&pool.pool_name, pool.size - 1);
+    let remedy = if !pool.erasure_code_profile.is_empty() {
+        Remedy::proved(say!("lower min_size by one only if it stays above the k of the pool's erasure code profile"))
+            .step(min_size_advice(Effect::Changes, cluster, name, lower).with_hazard(Hazard::LowerRedundancy))
+    } else if pool.size > 2 {
+        Remedy::proved(say!("lower min_size by one, unless this is intentional"))
+            .step(set_pool(cluster, name, "min_size", lower))
     } else {
-        remedy.step(Command::destroys(lower).when("if writes to a single replica are acceptable"))
+        Remedy::proved(say!("give the pool a third replica, unless this is intentional").then_losing(
+            say!("a write that reaches only one OSD is lost with that OSD"),
+            say!("Or lower min_size by one"),
+        ))
+        .step(
+            min_size_advice(Effect::Destroys, cluster, name, lower)
+                .when("if writes to a single replica are acceptable"),
+        )
     };
     let severity = if stops { Severity::Warning } else { Severity::Info };
     finding(cluster, pool, severity, summary, remedy, &[format!("size {}, min_size {}", pool.size, pool.min_size)])

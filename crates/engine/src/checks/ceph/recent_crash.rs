@@ -5,11 +5,12 @@ use jiff::{SignedDuration, Timestamp};
 use crate::activity::of_crashes;
 use crate::check;
 use crate::check::{Activity, Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::health::{raised, unless_muted};
 use crate::facts::{Facts, Gap, Settled};
+use crate::hazard::Hazard;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 check! {
     /// # What it finds
@@ -60,10 +61,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let remedy = || {
             Remedy::guided(say!("read the report and archive it once you understand it"))
                 .step(
-                    Command::reads(ceph_command(cluster, "crash info <id>"))
+                    ceph_call(Effect::Reads, cluster, "crash info <id>")
                         .when("to read them, with an id that ceph crash ls lists"),
                 )
-                .step(Command::changes(ceph_command(cluster, "crash archive-all")))
+                .step(ceph_call(Effect::Changes, cluster, "crash archive-all").with_hazard(Hazard::Irreversible))
         };
         let object = ObjectRef::cluster(cluster);
         if daemons.is_empty() {

@@ -1,6 +1,7 @@
 use super::support::serving::lettered;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::ceph::support::commands::restart_gateway;
 use crate::checks::common::age::older;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
@@ -10,7 +11,6 @@ use crate::lang::cause;
 use crate::objects::kube::Event;
 use crate::objects::rook::ObjectStore;
 use crate::say;
-use crate::shell::Command;
 use crate::time;
 
 check! {
@@ -151,8 +151,8 @@ fn finding(store: &ObjectStore, told: Evidence) -> Option<Finding> {
         Step::GatewayStart.failure(&told.excerpt).or_else(|| Step::GatewayCertificate.failure(&told.excerpt))?;
     let severity = if failure.serves { Severity::Warning } else { Severity::Critical };
     let summary = say!("object store {}: {}", name, cause(&failure.why()));
-    let restart = format!("kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw,rook_object_store={name}");
-    let remedy = Remedy::guided(failure.cure()).step(Command::disrupts(restart));
+
+    let remedy = Remedy::guided(failure.cure()).step(restart_gateway(ns, name));
     let reference =
         Evidence::field(&object, "spec.gateway.sslCertificateRef", if secret.is_empty() { "none" } else { secret });
     Some(Finding::new(severity, object, summary, remedy).since(told.at).evidence([told, reference]))

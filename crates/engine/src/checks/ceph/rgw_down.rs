@@ -1,6 +1,9 @@
+use serde_json::json;
+
 use super::is_being_made;
 use super::support::serving::{Serving, lettered, serving, without_pod};
 use super::support::{gateway_port, pg_limit};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::older;
@@ -8,6 +11,7 @@ use crate::checks::common::failures::failing_from;
 use crate::checks::common::operator::operator_object;
 use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
 use crate::objects::rook::{ObjectStore, ObjectZone};
+use crate::operation::Resource;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -104,9 +108,9 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
     } else if zone_is_absent {
         let summary =
             say!("object store {} has no gateway: its zone {} does not exist as a CephObjectZone", name, zone);
-        let other = r#"--type merge -p '{"spec":{"zone":{"name":"<zone>"}}}'"#;
+        let other = json!({"spec": {"zone": {"name": "<zone>"}}});
         let remedy = Remedy::guided(say!("create CephObjectZone {}, or set the correct one in spec.zone", zone)).step(
-            Command::disrupts(format!("kubectl -n {ns} patch cephobjectstore {name} {other}"))
+            Command::from(Write::patch(Object::of(Resource::CephObjectStore, ns, name), other))
                 .when("if the name is wrong"),
         );
         Finding::critical(object.clone(), summary, remedy)

@@ -1,12 +1,12 @@
 use super::insecure_auth;
+use crate::action::CephTask;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_task;
 use crate::facts::{Facts, Gap};
 use crate::lang::clauses;
 use crate::objects::ceph::{Health, Mute};
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -49,9 +49,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::advice(say!("unmute the codes that should be visible again"));
     let plain =
         |mute: &&Mute| mute.code.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_');
-    let remedy = health.mutes.iter().filter(plain).take(4).fold(remedy, |remedy, mute| {
-        remedy.step(Command::changes(ceph_command(cluster, &format!("health unmute {}", mute.code))))
-    });
+    let remedy = health
+        .mutes
+        .iter()
+        .filter(plain)
+        .take(4)
+        .fold(remedy, |remedy, mute| remedy.step(ceph_task(cluster, CephTask::Unmute(mute.code.clone()))));
     let finding = Finding::info(ObjectRef::cluster(cluster), summary, remedy)
         .evidence(told.iter().map(|told| Evidence::ceph("health detail", told.english())));
     Ok(Answered::judged(vec![finding]))

@@ -173,9 +173,7 @@ fn removed_node(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
     let (name, evidence) = outside.map(|it| (node_name(all, it.1), votes(it)))?;
     let summary =
         say!("{} was probably removed from the corosync cluster, and has come back with its old configuration", name);
-    let fix = say!(
-        "check that the nodes with quorum no longer list it. If so, start no guest on it: it still reaches the shared storage. Move its OSDs and its mon away first, then power it off, and reinstall it before it joins again"
-    );
+    let fix = say!("check that the nodes with quorum no longer list it. If so, start no guest on it: it still reaches the shared storage. Move its OSDs and its mon away first, then power it off").then_losing(say!("a new installation erases its local storage, so back up the guests on it"),say!("Only let it join again after you reinstall it"));
     Some(
         Finding::warning(cluster.clone(), summary, remedy(fix, &["cat /etc/corosync/corosync.conf"]))
             .detail("removed-node")

@@ -1,18 +1,21 @@
 use std::collections::BTreeSet;
 
+use serde_json::{Value, json};
+
 use super::external;
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::restart;
 use crate::facts::{Facts, Gap, both, kinds, masked};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{MonMap, host};
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;
+use crate::operation::Resource;
 use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 use crate::say;
-use crate::shell::{Command, quoted};
 
 check! {
     /// # What it finds
@@ -80,16 +83,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let operator_ns = &facts.cluster()?.operator_ns;
     let remedy = if all {
         Remedy::guided(say!("write the provider's current monitors to the ConfigMap, which an import leaves unchanged, and restart the operator: it cannot discover new monitors when it knows none of them"))
-            .step(Command::changes(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {}", present(&quorum.monmap, data))))
+            .step(Write::patch(Object::of(Resource::ConfigMap, ns, ENDPOINTS), present(&quorum.monmap, data)).into())
             .step(restart(operator_ns))
     } else if unwatched {
         Remedy::guided(say!(
             "enable the monitor health check in the CephCluster, so that the operator tracks the monitors"
         ))
-        .step(Command::changes(patch_cluster(
-            facts.cluster()?,
-            r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false}}}"#,
-        )))
+        .step(patch_spec(facts.cluster()?, json!({"healthCheck": {"daemonHealth": {"mon": {"disabled": false}}}})))
     } else {
         Remedy::guided(say!("restart the operator if, within minutes, it does not drop the monitors that left quorum"))
             .step(restart(operator_ns))
@@ -107,13 +107,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// The patch that lists the monitors of the monmap, in the protocol of the old list.
-fn present(monmap: &MonMap, old: &str) -> String {
+fn present(monmap: &MonMap, old: &str) -> Value {
     let protocol = if old.contains(":3300") { "v2" } else { "v1" };
     let mons = monmap.mons.iter().filter_map(|mon| {
         let all = &mon.public_addrs.addrvec;
         Some(format!("{}={}", mon.name, all.iter().find(|it| it.kind == protocol).or(all.first())?.addr))
     });
-    quoted(&serde_json::json!({"data": {"data": mons.collect::<Vec<_>>().join(",")}}).to_string())
+    json!({"data": {"data": mons.collect::<Vec<_>>().join(",")}})
 }
 
 fn hosts(monmap: &MonMap) -> BTreeSet<&str> {

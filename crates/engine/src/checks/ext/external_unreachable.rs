@@ -27,9 +27,10 @@ check! {
     /// `nc -vz <monitor> 3300` for each address in `rook-ceph-mon-endpoints`.
     ///
     /// # Fix
-    /// Check the provider first (`ceph -s` there). If it is healthy, open the network path: firewall, routes to Ceph's
-    /// public network, and, if pods have no route to it, CSI on the host network. If all monitors got new addresses,
-    /// reimport the endpoints.
+    /// Check the provider first (`ceph -s` there). If it is healthy, open the network path: firewall, and routes to
+    /// Ceph's public network. Changing CSI's network restarts its node plugins, which hangs mounted volumes: stop their
+    /// pods first, and only then, if pods have no route, put CSI on the host network. If all monitors got new
+    /// addresses, write them to the ConfigMap `rook-ceph-mon-endpoints`, which an import leaves unchanged.
     ///
     /// # References
     /// Rook: CRDs/Cluster/external-cluster; rook issues 11783 and 11347.
@@ -80,9 +81,7 @@ fn at_unusual_ports(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap>
         finding.summary,
         port
     );
-    let remedy = Remedy::proved(say!(
-        "have the provider's monitors listen on the default ports 3300 and 6789, or forward 3300 to their msgr2 port on each of their hosts. Then rerun create-external-cluster-resources.py there, and import its output"
-    ));
+    let remedy = Remedy::proved(say!("forward 3300 to the msgr2 port on each monitor host of the provider. Then rerun create-external-cluster-resources.py there, and import its output").then_interrupting(say!("the provider's other clients know only the present ports, so move one monitor at a time, and update them"),say!("Or, instead of forwarding, have the provider's monitors listen on the default ports 3300 and 6789")));
     Ok(Finding { summary, remedy: import_again(remedy, ns, None), ..finding })
 }
 

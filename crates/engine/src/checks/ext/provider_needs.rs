@@ -2,12 +2,14 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::health::{raised, unless_muted};
 use crate::checks::mon::{list, majority};
 use crate::facts::{Cluster, Facts, Gap, both};
+use crate::hazard::Hazard;
 use crate::objects::ceph::{Addresses, Health, HealthCheck, Osd, OsdDump, QuorumStatus, TimeSync};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Effect, quoted};
 
 check! {
     /// # What it finds
@@ -30,11 +32,11 @@ check! {
     /// On a host of the provider: `pvecm status`, `corosync-cfgtool -s`, `chronyc tracking`, `ceph -s`.
     ///
     /// # Fix
-    /// Never run `pvecm expected 1` while the other side may be alive: both would then write. Remove a node in this
-    /// order: move the guests off, OSDs out and `active+clean`, destroy its OSDs, monitor and mgr, power off, `pvecm
-    /// delnode`; it must never boot again as it is. A node that was only cut off still has the keys and can reach the
-    /// storage. Cold start: network and time, corosync quorum, monitors, mgr, OSDs, PGs active, MDS, and only then
-    /// their consumers.
+    /// Never run `pvecm expected 1` while the other side may be alive: both would then write. Destroying an OSD erases
+    /// its data, so the other nodes must first hold every replica. Remove a node in this order: move the guests off,
+    /// OSDs out and `active+clean`, destroy its OSDs, monitor and mgr, power off, `pvecm delnode`; it must never boot
+    /// again as it is. A node that was only cut off still has the keys and can reach the storage. Cold start: network
+    /// and time, corosync quorum, monitors, mgr, OSDs, PGs active, MDS, and only then their consumers.
     ///
     /// # References
     /// Proxmox VE: administration guide, "Cluster Manager" and "Deploy Hyper-Converged Ceph Cluster"; Rook:
@@ -178,7 +180,7 @@ fn out_of_quorum(cluster: &Cluster, quorum: &QuorumStatus, down: &HealthCheck) -
     let remedy = Remedy::proved(say!(
         "bring that monitor's host back; if it was removed for good, remove the monitor on the provider while the others have quorum"
     ));
-    let remedy = outside.iter().map(|id| crate::shell::quoted(id)).fold(remedy, |remedy, id| {
+    let remedy = outside.iter().map(|id| quoted(id)).fold(remedy, |remedy, id| {
         remedy
             .step(
                 Command::disrupts(format!("systemctl restart ceph-mon@{id}"))
@@ -186,8 +188,8 @@ fn out_of_quorum(cluster: &Cluster, quorum: &QuorumStatus, down: &HealthCheck) -
                     .when("if its host runs (Proxmox VE, packages)"),
             )
             .step(
-                Command::disrupts(format!("ceph mon remove {id}"))
-                    .on_external_ceph()
+                ceph_call(Effect::Disrupts, cluster, &format!("mon remove {id}"))
+                    .with_hazard(Hazard::LowerRedundancy)
                     .when("if its host is gone for good"),
             )
     });
@@ -208,7 +210,7 @@ fn too_few(cluster: &Cluster, quorum: &QuorumStatus, hosts: usize) -> Option<Fin
         say!("the provider has {} monitor(s) for {} hosts with OSDs: losing one takes the storage down", mons, hosts);
     let remedy = Remedy::advice(say!("run three monitors on the provider, on three hosts"))
         .step(Command::changes("pveceph mon create").on("a host without a monitor").when("with Proxmox VE"))
-        .step(Command::changes("ceph orch apply mon 3").on_external_ceph().when("with cephadm"));
+        .step(ceph_call(Effect::Changes, cluster, "orch apply mon 3").when("with cephadm"));
     let names = quorum.monmap.mons.iter().map(|mon| mon.name.as_str()).collect::<Vec<_>>().join(", ");
     let finding = Finding::warning(ObjectRef::cluster(cluster), summary, remedy).detail("monitors");
     Some(finding.evidence([Evidence::ceph("quorum_status", format!("monmap: {names}"))]))

@@ -4,12 +4,12 @@ use serde_json::json;
 
 use super::{dotted, image_of};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::DO_NOT_RECONCILE;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::rook::CephCluster;
 use crate::products::charts::split_image;
 use crate::products::version::{image_version, parse_version};
-use crate::shell::{Command, quoted};
 use crate::{check, say};
 
 check! {
@@ -60,11 +60,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let (object, newer) =
         (ObjectRef::of::<CephCluster>(&cluster.metadata), format!("{repository}:v{}", dotted(running)));
-    let patch = quoted(&json!({"spec": {"cephVersion": {"image": newer}}}).to_string());
-    let remedy =
-        Remedy::proved(say!("restore the newer image: Rook does not support a downgrade")).step(Command::disrupts(
-            format!("kubectl -n {} patch cephcluster {} --type merge -p {patch}", object.namespace, object.name),
-        ));
+    let remedy = Remedy::proved(say!("restore the newer image: Rook does not support a downgrade"))
+        .step(patch_spec(facts.cluster()?, json!({"cephVersion": {"image": newer}})));
     let summary = say!(
         "the CephCluster specifies Ceph {}, which is older than the {} that monitors run",
         dotted(wanted),

@@ -76,7 +76,7 @@ fn finding(event: &Event) -> Finding {
     let summary = say!("the chart of HelmRelease {} is not applied: none of its new values are in effect", name);
     let remedy = Remedy::guided(say!("fix what the message reports, in the values of HelmRelease {}", name)).step(
         Command::disrupts(format!("flux -n {ns} reconcile helmrelease {name} --reset"))
-            .when("then, if Flux has given up"),
+            .next_when("then, if Flux has given up"),
     );
     Finding::warning(object, summary, remedy).since(event.first_seen()).evidence([Evidence::event(event)])
 }

@@ -1,8 +1,9 @@
 use std::collections::BTreeMap;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{Other, image_of, others};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::operator::{self, DO_NOT_RECONCILE};
@@ -10,7 +11,6 @@ use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::objects::kube::{Deployment, ManagedFields};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -112,7 +112,7 @@ fn remedy(cluster: &Cluster, deployment: &str, wanted: &str, is_skipped: bool) -
         "find out what it was for and whether {} includes that; then remove the label: the operator restores the cluster's image",
         wanted
     ))
-    .step(Command::changes(format!("kubectl -n {} label deployment {deployment} {DO_NOT_RECONCILE}-", cluster.ns)))
+    .step(Write::patch(Object::deployment(&cluster.ns, deployment), json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}})).into())
     .step(restart)
 }
 
@@ -172,7 +172,6 @@ fn pruned(cluster: &CephCluster, fields: &[String]) -> Finding {
 mod tests {
     use super::*;
     use crate::objects::kube::Meta;
-    use serde_json::json;
 
     #[test]
     fn fields_that_rook_does_not_know_are_told() {

@@ -1,9 +1,12 @@
 use serde::Deserialize;
+use serde_json::json;
 
 use super::{dotted, running};
+use crate::action::{CephTask, Upgrade, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::commands::{ceph_command, patch_cluster};
+use crate::checks::ceph::support::commands::set_option;
+use crate::checks::common::commands::{ceph_task, edit_cluster, patch_spec};
 use crate::checks::common::findings::list;
 use crate::facts::{Cluster, Facts, Gap, Select, both};
 use crate::objects::ceph::Pool;
@@ -150,7 +153,7 @@ struct Affinity {
 fn lost_writes(of: &Cluster, cluster: &CephCluster, evidence: Evidence) -> Finding {
     let summary = say!("Ceph 20.2.0 with read affinity loses data written by CephFS clients (rook issue 16839)");
     let remedy = Remedy::advice(say!("disable read affinity now, then upgrade Ceph to 20.2.2 or later and restart the pods that mount CephFS; read affinity can be re-enabled after that"))
-        .step(Command::disrupts(patch_cluster(of, r#""csi":{"readAffinity":{"enabled":false}}"#)));
+        .step(patch_spec(of, json!({"csi": {"readAffinity": {"enabled": false}}})));
     finding(cluster, Severity::Critical, (summary, remedy), "read-affinity").evidence([evidence])
 }
 
@@ -161,8 +164,8 @@ fn module_rook(of: &Cluster, cluster: &CephCluster, release: Version) -> Finding
         _ => say!("the rook module crashes the mgr in Ceph {}", version),
     };
     let remedy = Remedy::guided(say!("disable the rook module, in the CephCluster (spec.mgr.modules, enabled: false) and in Ceph; Rook 1.19.10, 1.20.6 and later do this automatically; only Ceph's orchestrator commands need it"))
-        .step(Command::changes(format!("kubectl -n {} edit cephcluster {}", cluster.metadata.namespace, cluster.metadata.name)))
-        .step(Command::changes(ceph_command(of, "mgr module disable rook")));
+        .step(edit_cluster(of))
+        .step(ceph_task(of, CephTask::DisableModule("rook".into())));
     let modules = Evidence::ceph("status", "mgrmap.modules: rook");
     finding(cluster, Severity::Warning, (summary, remedy), "module-rook").evidence([modules])
 }
@@ -174,8 +177,12 @@ fn crashing(of: &Cluster, cluster: &CephCluster, pools: &[&Pool]) -> Finding {
         "upgrade Ceph to 20.2.2 or later before writing more to these pools; the flag cannot be unset"
     ))
     .step(
-        Command::disrupts(patch_cluster(of, r#""cephVersion":{"image":"quay.io/ceph/ceph:v20.2.2"}"#))
-            .when("while Ceph is healthy, with this version or a later one"),
+        Command::from(Write::Upgrade(Upgrade::CephImage {
+            ns: of.ns.clone(),
+            cluster: of.name.clone(),
+            image: "quay.io/ceph/ceph:v20.2.2".into(),
+        }))
+        .when("while Ceph is healthy, with this version or a later one"),
     );
     finding(cluster, Severity::Warning, (summary, remedy), "ec-optimizations").evidence(flags(pools))
 }
@@ -186,8 +193,8 @@ fn shared_blobs(of: &Cluster, cluster: &CephCluster, release: Version, pools: &[
         dotted(release),
         names(pools)
     );
-    let remedy = Remedy::advice(say!("upgrade Ceph to 19.2.4 or later. Until then, disable elastic shared blobs before you create an OSD. After the upgrade, recreate the OSDs created on 19.2.0 to 19.2.3, one failure domain at a time"))
-        .step(Command::changes(ceph_command(of, "config set osd bluestore_elastic_shared_blobs false")));
+    let remedy = Remedy::advice(say!("upgrade Ceph to 19.2.4 or later. Until then, disable elastic shared blobs before you create an OSD").then_losing(say!("recreating an OSD erases its data, so wait each time until all PGs are clean and safe-to-destroy passes"),say!("After the upgrade, recreate the OSDs created on 19.2.0 to 19.2.3, one failure domain at a time")))
+        .step(set_option(of, "osd", "bluestore_elastic_shared_blobs", false));
     finding(cluster, Severity::Warning, (summary, remedy), "elastic-shared-blobs").evidence(flags(pools))
 }
 

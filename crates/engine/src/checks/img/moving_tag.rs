@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{dotted, image_of, others, running, tag};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::list;
@@ -8,9 +9,9 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
+use crate::operation::Resource;
 use crate::products::version::parse_version;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -125,7 +126,7 @@ fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Ve
         ),
         None => say!("pin a full version in spec.cephVersion.image; the operator then moves every daemon to it"),
     })
-    .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
+    .step(Write::OpenEditor(Object::of(Resource::CephCluster, ns, name)).into());
     let pods = builds.iter().map(|(digest, pods)| {
         let on: BTreeSet<&str> = pods.iter().map(|pod| pod.spec.node_name.as_str()).collect();
         let on = list(on.into_iter().take(6));

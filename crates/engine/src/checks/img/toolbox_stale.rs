@@ -1,4 +1,7 @@
+use serde_json::json;
+
 use super::{dotted, image_of, running, tag};
+use crate::action::{Object, Write};
 use crate::activity::is_rolling;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -6,9 +9,10 @@ use crate::checks::common::findings::list;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
+use crate::operation::Edit;
 use crate::products::version::{Version, parse_version};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -97,11 +101,9 @@ fn finding(cluster: &CephCluster, toolbox: &Deployment, used: &str, is_old: bool
     let remedy = if wanted.is_empty() {
         remedy
     } else {
+        let image = Edit::Container { name: TOOLBOX.into(), patch: json!({"image": wanted}) };
         remedy
-            .step(Command::disrupts(format!(
-                "kubectl -n {ns} set image deployment/{name} {TOOLBOX}={}",
-                quoted(wanted)
-            )))
+            .step(Write::Edit(Object::deployment(ns, name), image).into())
             .step(Command::reads(format!("kubectl -n {ns} rollout status deployment/{name} --timeout=5m")))
             .auto()
     };

@@ -6,8 +6,9 @@ use super::others;
 use super::support::unstoppable;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::checks::ceph::support::commands::mute_until_upgraded;
 use crate::checks::common::age::{ago, older};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::failures::still_failing;
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
@@ -16,9 +17,9 @@ use crate::lang::{cause, clauses};
 use crate::objects::ceph::Status;
 use crate::objects::kube::{Condition, Event, condition};
 use crate::objects::rook::CephCluster;
-use crate::products::ceph::{ENDED_BY_UPGRADE, mute_for_upgrade};
+use crate::products::ceph::ENDED_BY_UPGRADE;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 use crate::time;
 
 check! {
@@ -141,7 +142,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
             image
         ));
         let of = facts.cluster()?;
-        remedy.steps(held_by.iter().map(|code| Command::changes(ceph_command(of, &mute_for_upgrade(code)))))
+        remedy.steps(held_by.iter().map(|code| mute_until_upgraded(of, code)))
     };
     let detected = Evidence::field(&object, "status.version.image", &cluster.status.version.image);
     let details = cluster.status.ceph.details.iter().filter(|_| gate.name == "health");
@@ -235,7 +236,7 @@ fn waiting(cluster: &Cluster, severity: Severity, osds: &BTreeSet<u32>, old: usi
         "check which placement groups would become inactive, and fix their OSDs; a pool whose size equals its min_size never lets one stop, and needs another replica first"
     ));
     let remedy = match osds.first() {
-        Some(id) => remedy.step(Command::reads(ceph_command(cluster, &format!("osd ok-to-stop {id}")))),
+        Some(id) => remedy.step(ceph_call(Effect::Reads, cluster, &format!("osd ok-to-stop {id}"))),
         None => remedy,
     };
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail("ok-to-stop")

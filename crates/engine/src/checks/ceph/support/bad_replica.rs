@@ -12,6 +12,8 @@ use crate::facts::{Facts, Gap, LogLine, Settled};
 pub(crate) struct BadCopy {
     pub osd: i64,
     pub why: String,
+    /// The PGs for which a log names it.
+    pub groups: Vec<String>,
     pub evidence: Vec<Evidence>,
 }
 
@@ -29,7 +31,7 @@ pub(crate) fn bad_copy(facts: &Facts<'_>, details: &[&str]) -> Result<Option<Bad
         Some((group, row))
     });
     let logs = facts.each(with_pod, |facts, (_, row)| facts.log(&row.ns, &row.name, "osd"))?;
-    let (mut osds, mut why, mut evidence) = (BTreeSet::new(), String::new(), Vec::new());
+    let (mut osds, mut why, mut groups, mut evidence) = (BTreeSet::new(), String::new(), Vec::new(), Vec::new());
     for ((group, row), log) in &logs.seen {
         // Ceph does not know which copy is the good one: a repair could keep the bad one.
         if log.lines.iter().any(|line| line.text.contains(group) && line.text.contains(UNDECIDED)) {
@@ -39,12 +41,13 @@ pub(crate) fn bad_copy(facts: &Facts<'_>, details: &[&str]) -> Result<Option<Bad
         osds.extend(told.iter().map(|(osd, ..)| *osd));
         if let Some((_, words, line)) = told.last() {
             (*words).clone_into(&mut why);
+            groups.push((*group).to_owned());
             evidence.push(Evidence::log(&row.ns, &row.name, "osd", line));
         }
     }
     // If several OSDs have bad replicas, the correct one cannot be determined here.
     let only = osds.first().copied().filter(|_| osds.len() == 1);
-    Ok(only.map(|osd| BadCopy { osd, why, evidence }))
+    Ok(only.map(|osd| BadCopy { osd, why, groups, evidence }))
 }
 
 /// `2.1a shard 4 soid 2:5a3c1e07:::rbd_data.1:head : candidate had a read error`

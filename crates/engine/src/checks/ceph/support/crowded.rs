@@ -37,10 +37,7 @@ pub(crate) fn crowded(
     );
     let sets = object.map(|object| object.spec.storage.storage_class_device_sets.as_slice()).unwrap_or_default();
     let spread = (!sets.is_empty()).then(|| {
-        Remedy::proved(say!(
-            "spread the OSDs across nodes: in the CephCluster, give the placement and preparePlacement of device set {} a required podAntiAffinity or a topologySpreadConstraint (whenUnsatisfiable: DoNotSchedule) on kubernetes.io/hostname. Existing OSDs do not move: remove them one at a time, each with its PVC, and the operator recreates them elsewhere. For testing, failureDomain osd in the resource that owns the pool is enough",
-            listed(sets.iter().map(|set| set.name.as_str()))
-        ))
+        Remedy::proved(say!("spread the OSDs across nodes: in the CephCluster, give the placement and preparePlacement of device set {} a required podAntiAffinity or a topologySpreadConstraint (whenUnsatisfiable: DoNotSchedule) on kubernetes.io/hostname. Existing OSDs do not move, so raise the count of the set for new ones. For testing, failureDomain osd in the resource that owns the pool is enough", listed(sets.iter().map(|set| set.name.as_str()))).then_losing(say!("each OSD holds the only replica of its data, so mark it out and wait until safe-to-destroy passes"),say!("To move existing OSDs, remove them one at a time, each with its PVC, and the operator recreates them elsewhere")))
         .step(edit_cluster(cluster))
     });
     Some((summary, spread))

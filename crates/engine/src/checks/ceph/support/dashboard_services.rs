@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::objects::kube::{Pod, Service};
+use crate::operation::{Edit, Resource};
 use crate::say;
-use crate::shell::{Command, quoted};
 
 const APP: &str = "rook-ceph-mgr";
 const METRICS: u16 = 9283;
@@ -45,16 +48,12 @@ pub(crate) fn finding(service: &Service, model: &Service, pods: &[Pod]) -> Optio
             name
         ),
     };
-    let patch = serde_json::json!([{"op": "replace", "path": "/spec/selector", "value": model.spec.selector}]);
+    let patch = json!([{"op": "replace", "path": "/spec/selector", "value": model.spec.selector}]);
     let remedy = Remedy::proved(say!(
         "Use the selector of Service {}, which matches the active mgr. Since Rook 1.12 this is the label mgr_role=active, which follows a failover; before that, it is the mgr's name in ceph_daemon_id",
         &model.metadata.name
     ))
-    .step(Command::changes(format!(
-        "kubectl -n {} patch service {name} --type json -p {}",
-        object.namespace,
-        quoted(&patch.to_string())
-    )));
+    .step(Write::Edit(Object::of(Resource::Service, &object.namespace, name), Edit::JsonPatch(patch)).into());
     let evidence = Evidence::field(&object, "spec.selector", listed(selector));
     Some(Finding::warning(object, summary, remedy).detail("selector").evidence([evidence]))
 }

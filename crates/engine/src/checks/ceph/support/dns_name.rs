@@ -1,10 +1,11 @@
 //! An S3 endpoint whose root gives 404. A gateway that has DNS names takes any other host name for a bucket.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::ceph::support::commands::restart_gateway;
+use crate::checks::common::commands::ceph;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::objects::rook::ObjectStore;
-use crate::shell::Command;
+use crate::operation::CephChange;
 use crate::{lang, say};
 
 const OPTION: &str = "rgw_dns_name";
@@ -27,11 +28,10 @@ pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore, url: &str) -> Resu
         .filter(|_| spec["hosting"]["dnsNames"][0].is_null() && spec["hosting"]["advertiseEndpoint"].is_null());
     let (cause, remedy) = match setting {
         Some(setting) => {
-            let remove = ceph_command(facts.cluster()?, &format!("config rm {} {OPTION}", setting.section));
-            let restart = format!("kubectl -n {ns} rollout restart deployment rook-ceph-rgw-{name}-a");
+            let remove = CephChange::Config { section: setting.section.clone(), name: OPTION.into(), value: None };
             let remedy = Remedy::proved(say!("list your host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid. Or remove rgw_dns_name, also from the resource that sets it"))
-                .step(Command::changes(remove).when("if no client of any object store uses virtual-hosted-style URLs"))
-                .step(Command::disrupts(restart).after_that());
+                .step(ceph(facts.cluster()?, remove).when("if no client of any object store uses virtual-hosted-style URLs"))
+                .step(restart_gateway(ns, name).after_that());
             (say!("rgw_dns_name is {}, so the gateway takes any other host name for a bucket", setting.value), remedy)
         }
         None => (

@@ -1,9 +1,13 @@
 //! A gateway that does not answer on the expected port: another pod holds it, or the gateway listens on another.
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Container, Pod};
 use crate::objects::rook::{Gateway, ObjectStore};
+use crate::operation::Resource;
 use crate::say;
 use crate::shell::Command;
 
@@ -41,10 +45,8 @@ fn missed(pod: &Pod) -> Option<(u64, u64)> {
 pub(crate) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding: Finding) -> Result<Finding, Gap> {
     let Gateway { port, secure_port, .. } = store.spec.gateway;
     let set = |field: &str, port: u64| {
-        let (ns, name) = (&store.metadata.namespace, &store.metadata.name);
-        format!(
-            r#"kubectl -n {ns} patch cephobjectstore {name} --type merge -p '{{"spec":{{"gateway":{{"{field}":{port}}}}}}}'"#
-        )
+        let object = Object::of(Resource::CephObjectStore, &store.metadata.namespace, &store.metadata.name);
+        Command::from(Write::patch(object, json!({"spec": {"gateway": {field: port}}})))
     };
     if let Some((asked, listens)) = missed(pod) {
         let summary = say!(
@@ -56,7 +58,7 @@ pub(crate) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
         let remedy = Remedy::proved(say!(
             "set spec.gateway.port in the CephObjectStore to the port the gateway listens on: it then becomes Ready. Clients that specify the port need the new one. A newer Rook patch version may fix the mismatch"
         ))
-        .step(Command::disrupts(set("port", listens)));
+        .step(set("port", listens));
         let told =
             Evidence::field(&ObjectRef::pod(pod), "probes and --rgw-frontends", format!("{asked}, port={listens}"));
         return Ok(Finding { summary, remedy, ..finding }.evidence([told]));
@@ -82,7 +84,7 @@ pub(crate) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
         "give the gateway another port (spec.gateway.{} in the CephObjectStore) that is free on its nodes, or move it off the host network; clients that specify the port must be updated",
         field
     ))
-    .step(Command::disrupts(set(field, free.into())));
+    .step(set(field, free.into()));
     let taken = Evidence::field(&other, "spec.containers[].ports", format!("port {port} on {}", pod.spec.node_name));
     Ok(Finding { summary, remedy, ..finding }.evidence([taken]))
 }

@@ -1,12 +1,12 @@
 //! Pools whose rule cannot be met without the OSDs that have weight 0, or so little that CRUSH gives up on them.
 
+use crate::action::CephTask;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_task;
 use crate::checks::common::osds::names;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::ceph::{CrushRule, OsdTree, Pool, TreeNode};
 use crate::say;
-use crate::shell::Command;
 
 /// CRUSH tries 50 times to find an OSD, so it often misses one with less than this share of another's weight.
 const LEAST_SHARE: f64 = 0.05;
@@ -41,11 +41,11 @@ pub(crate) fn finding(
     let sizes = optional(facts.fresh().osd_df())?;
     let commands = low.iter().map(|TreeNode { id, reweight, .. }| {
         if *reweight <= LEAST_SHARE {
-            return Command::disrupts(ceph_command(cluster, &format!("osd reweight osd.{id} 1")));
+            return ceph_task(cluster, CephTask::ResetWeight(*id));
         }
         let size = sizes.and_then(|all| all.nodes.iter().find(|it| it.id == *id && it.kb > 0.0));
         let weight = size.map_or("<TiB>".to_owned(), |it| format!("{:.4}", it.kb / f64::from(1 << 30)));
-        Command::disrupts(ceph_command(cluster, &format!("osd crush reweight osd.{id} {weight}")))
+        ceph_task(cluster, CephTask::CrushWeight { osd: *id, weight })
     });
     let osds = names(ids.iter().copied());
     let summary = match low.iter().all(|it| it.crush_weight == 0.0) {

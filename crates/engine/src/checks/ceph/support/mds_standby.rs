@@ -2,17 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, Remedy, Text};
-use crate::checks::common::commands::{ceph_command, patch_cluster};
+use crate::checks::common::commands::{ceph_call, patch_spec};
 use crate::checks::img::{running, tag};
 use crate::facts::Cluster;
 use crate::lang::listed;
 use crate::objects::ceph::{FsDump, FsEntry, Mds};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Effect, quoted};
 
 /// Tells why no standby becomes active. Not where an MDS is active, none waits, or Ceph says itself what is wrong: a rank is
 /// damaged, or the filesystem was failed by a command.
@@ -43,13 +44,13 @@ pub(crate) fn refused(
 
 /// The command that restarts an MDS.
 pub(crate) fn restart(ns: &str, mds: &str) -> Command {
-    Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {}", quoted(&format!("rook-ceph-mds-{mds}"))))
+    Write::Restart(Object::deployment(ns, &format!("rook-ceph-mds-{mds}"))).into()
 }
 
 fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&CephCluster>) -> (Text, Remedy) {
     let map = &entry.mdsmap;
     let fs = quoted(&map.fs_name);
-    let image = |image: &str| patch_cluster(cluster, &format!(r#""cephVersion":{{"image":"{image}"}}"#));
+    let image = |image: &str| patch_spec(cluster, json!({"cephVersion": {"image": image}}));
     let lacking = |mds: &Mds| missing(&map.compat.incompat, &mds.compat.incompat);
     let foreign = |mds: &Mds| mds.join_fscid > 0 && mds.join_fscid != entry.id;
     let refuses_others = map.flags_state.get("refuse_standby_for_another_fs") == Some(&Value::Bool(true));
@@ -58,24 +59,19 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
         let remedy = Remedy::proved(say!(
             "run the MDS on the Ceph version that last served the filesystem, or a later one: set spec.cephVersion.image in the CephCluster"
         ));
-        return (why, remedy.step(Command::disrupts(image("<image>")).when("with the image of before")));
+        return (why, remedy.step(image("<image>").when("with the image of before")));
     }
     if map.ranks.is_empty() && object.is_some_and(has_no_mds_for_new) {
         let why = say!("Ceph 16.2.6 treats every MDS as incompatible with a new filesystem");
         let remedy = Remedy::proved(say!(
             "set spec.cephVersion.image in the CephCluster to the fixed image quay.io/ceph/ceph:v16.2.6-20210918, or to 16.2.7 or later; the operator then replaces the daemons, and an MDS becomes active automatically"
         ));
-        return (
-            why,
-            remedy.step(
-                Command::disrupts(image("quay.io/ceph/ceph:v16.2.6-20210918")).when("if the nodes pull from quay.io"),
-            ),
-        );
+        return (why, remedy.step(image("quay.io/ceph/ceph:v16.2.6-20210918").when("if the nodes pull from quay.io")));
     }
     if refuses_others && standbys.iter().all(foreign) {
         let why = say!("they belong to another filesystem (mds_join_fs), and this one refuses them");
         let remedy = Remedy::proved(say!("let the filesystem use any standby again, or start its own MDS pods"))
-            .step(Command::changes(ceph_command(cluster, &format!("fs set {fs} refuse_standby_for_another_fs false"))));
+            .step(ceph_call(Effect::Changes, cluster, &format!("fs set {fs} refuse_standby_for_another_fs false")));
         return (why, remedy);
     }
     let newer = standbys.iter().map(|mds| missing(&mds.compat.incompat, &map.compat.incompat)).min_by_key(Vec::len);
@@ -84,8 +80,8 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
         let remedy = Remedy::proved(say!(
             "reduce to one rank and disable standby-replay, so that the filesystem can move to their version; the operator restores both after the update"
         ))
-        .step(Command::changes(ceph_command(cluster, &format!("fs set {fs} allow_standby_replay false"))))
-        .step(Command::disrupts(ceph_command(cluster, &format!("fs set {fs} max_mds 1"))));
+        .step(ceph_call(Effect::Changes, cluster, &format!("fs set {fs} allow_standby_replay false")))
+        .step(ceph_call(Effect::Disrupts, cluster, &format!("fs set {fs} max_mds 1")));
         return (why, remedy);
     }
     // More MDS pods would wait like these.

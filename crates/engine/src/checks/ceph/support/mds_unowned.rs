@@ -3,12 +3,13 @@
 use serde_json::json;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::lang::listed;
 use crate::objects::ceph::{FsDump, FsEntry};
 use crate::objects::rook::Filesystem;
+use crate::operation::CephChange;
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -58,7 +59,7 @@ pub(crate) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> R
     });
     let remedy = Remedy::proved(fix)
         .step(Command::changes(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string()))))
-        .step(Command::changes(ceph_command(cluster, &format!("fs set {} joinable true", quoted(name)))));
+        .step(ceph(cluster, CephChange::Joinable(name.clone())));
     let missing = Evidence::field(&object, "metadata", "not found");
     Ok(Finding { summary, remedy, objects: vec![object], detail: None, ..finding }.evidence([missing]).lacks(Some(&[])))
 }

@@ -1,12 +1,13 @@
 //! Placement groups in an unknown state while all OSDs are up: their reports do not reach the mgr.
 
+use serde_json::json;
+
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::ceph::Status;
 use crate::objects::kube::Pod;
 use crate::say;
-use crate::shell::Command;
 
 /// Whether no OSD reports, though all are there.
 fn hears_nothing(status: &Status) -> bool {
@@ -47,10 +48,8 @@ pub(crate) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
         "no OSD reports to the mgr, so Ceph shows all data as unknown: dualStack in the CephCluster makes the mgr advertise an {} address, which its pod does not have",
         family
     );
-    let remedy = Remedy::proved(say!(
-        "Set spec.network.dualStack to false in the CephCluster: the operator restarts the mgr with the address it actually has. The data is intact. If another operator manages the CephCluster (OpenShift Data Foundation), update that one, or it will set dualStack again"
-    ))
-    .step(Command::disrupts(patch_cluster(facts.cluster()?, r#""network":{"dualStack":false}"#)));
+    let remedy = Remedy::proved(say!("The data is intact. Check that no mon or client uses an {} address: dualStack can then be turned off", family).then_interrupting(say!("the Ceph daemons restart with one IP family, and clients of the other lose access"),say!("Set spec.network.dualStack to false in the CephCluster: the operator restarts the mgr with the address it actually has. If another operator manages the CephCluster (OpenShift Data Foundation), update that one, or it will set dualStack again")))
+    .step(patch_spec(facts.cluster()?, json!({"network": {"dualStack": false}})));
     let ips = pod.status.pod_ips.iter().map(|it| it.ip.as_str()).collect::<Vec<_>>().join(", ");
     let told = format!("{ips}, and --ms-bind-ipv4, --ms-bind-ipv6 are true");
     let told = Evidence::field(&ObjectRef::pod(pod), "status.podIPs", told);
@@ -60,7 +59,6 @@ pub(crate) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn a_family_is_missing_where_the_pod_has_only_the_other() {

@@ -28,9 +28,7 @@ pub(crate) fn behind(pool: &BlockPool) -> Option<Finding> {
         ("WARNING", _) => (Severity::Warning, say!("images in pool {} may not be mirrored: {}", name, states)),
         _ => return None,
     };
-    let remedy = Remedy::advice(say!(
-        "the mirror daemon must be able to reach the peer's monitors and OSDs, and have the peer's latest bootstrap Secret; an image in error needs a resync from the side with the good data"
-    ));
+    let remedy = Remedy::advice(say!("the mirror daemon must be able to reach the peer's monitors and OSDs, and have the peer's latest bootstrap Secret").then_losing(say!("a resync discards the image on the side that it runs on, so export it there first"),say!("An image that stays in error needs a resync from the side with the good data")));
     let excerpt = format!(
         "health {}, daemon_health {}, image_health {}, states: {states}; checked {}",
         summary.health, summary.daemon_health, summary.image_health, status.last_checked

@@ -9,6 +9,7 @@ use super::endpoint_history::{History, written};
 use super::gateways::{clients, store_of};
 use super::head_request::{self, Failure};
 use super::silent_clients::{self, Bucket, client_requests};
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::{list, name_some};
 use crate::checks::common::inspections::is_unavailable;
@@ -237,10 +238,12 @@ fn pods<'s>(facts: &Facts<'s>, buckets: &[(&BucketClaim, &ObjectBucket)]) -> Res
 }
 
 fn restarts<'s>(pods: impl Iterator<Item = &'s Pod>, condition: &'static str) -> impl Iterator<Item = Command> {
-    let commands = pods.filter_map(|pod| {
+    let workloads = pods.filter_map(|pod| {
         let (kind, name) =
             pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
-        Some(format!("kubectl -n {} rollout restart {} {name}", pod.metadata.namespace, kind.to_lowercase()))
+        Some((&pod.metadata.namespace, kind, name))
     });
-    BTreeSet::from_iter(commands).into_iter().map(move |it| Command::disrupts(it).when(condition))
+    BTreeSet::from_iter(workloads)
+        .into_iter()
+        .map(move |(ns, kind, name)| Command::from(Write::Restart(Object::new(kind, ns, name))).when(condition))
 }

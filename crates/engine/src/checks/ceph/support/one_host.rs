@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::action::Write;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::common::osds::crush_name;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Pool};
 use crate::say;
-use crate::shell::Command;
 
 /// Whether a rule takes OSDs without looking at their hosts.
 fn is_by_osd(rule: &CrushRule) -> bool {
@@ -55,7 +55,7 @@ pub(crate) fn explain(
     // CRUSH writes dashes for the dots of a node's name.
     let nodes = facts.nodes().settled()?.unwrap_or_default();
     let cordoned = nodes.iter().find(|node| crush_name(&node.name) == *host && node.is_cordoned());
-    let remedy = remedy.steps(cordoned.map(|node| Command::changes(format!("kubectl uncordon {}", node.name))));
+    let remedy = remedy.steps(cordoned.map(|node| Write::uncordon(&node.name).into()));
     let proof = Evidence::ceph("osd crush rule dump", format!("{first}: its rule chooses by osd"));
     let finding = Finding { summary, remedy, ..finding }.evidence([proof]);
     // That a node is drained is no fault, and may stop nothing.

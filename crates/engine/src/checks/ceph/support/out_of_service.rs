@@ -1,12 +1,14 @@
 //! Replicas that have no other place while an OSD is out of service. Waiting restores nothing, and `safe-to-destroy` never passes.
 
+use crate::action::Write;
 use crate::check::{Remedy, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::checks::common::crush::room_on;
 use crate::checks::common::operator::restart;
 use crate::checks::common::osds::{id_of, names};
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::ceph::Pool;
+use crate::operation::CephChange;
 use crate::say;
 use crate::shell::Command;
 
@@ -40,15 +42,10 @@ pub(crate) fn cause(facts: &Facts<'_>, pools: &[&Pool]) -> Result<Option<(Text, 
     );
     let (ns, id) = (&cluster.ns, first.id);
     let name = deployment(id);
-    let remedy = Remedy::proved(say!(
-        "if the disk of osd.{} works, start the OSD and mark it in. If it is dead, put in an empty disk. Then, only if all PGs are active, purge the OSD (ceph osd purge {} --yes-i-really-mean-it), delete Deployment {} and restart the operator, which creates a new OSD",
-        id,
-        id,
-        name
-    ))
-    .step(Command::changes(format!("kubectl -n {ns} scale deployment {name} --replicas=1")).when("if its disk works"))
-    .step(Command::disrupts(ceph_command(cluster, &format!("osd in {id}"))).when("after that"))
+    let remedy = Remedy::proved(say!("if the disk of osd.{} works, start the OSD and mark it in. If it is dead, put in an empty disk", id).then_losing(say!("a purged OSD cannot come back with its data, so keep its disk until all PGs are clean"),say!("Then, only if all PGs are active, purge the OSD (osd purge), delete Deployment {} and restart the operator, which creates a new OSD", name)))
+    .step(Command::from(Write::scale(ns, &name, 1)).when("if its disk works"))
+    .step(ceph(cluster, CephChange::MarkIn(id.to_string())).after_that())
     .step(Command::disrupts(format!("kubectl -n {ns} delete deployment {name}")).when("if it was purged"))
-    .step(restart(&cluster.operator_ns).when("after that"));
+    .step(restart(&cluster.operator_ns).after_that());
     Ok(Some((cause, remedy)))
 }

@@ -4,12 +4,13 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::ceph::support::commands::set_pool;
+use crate::checks::common::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, known};
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, OsdDf, Pool, Status};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Effect;
 use crate::state::State;
 
 /// Below this fraction of total capacity, uneven usage is harmless.
@@ -127,9 +128,7 @@ fn remedy(cluster: &Cluster, overlap: &Overlap<'_>) -> Remedy {
     ));
     let rule = of_class.iter().find(|(pool, _)| pool.erasure_code_profile.is_empty()).map(|(_, rule)| &rule.rule_name);
     let replicated = whole.iter().filter(|pool| pool.erasure_code_profile.is_empty());
-    let sets = replicated
-        .filter_map(|pool| Some(format!("osd pool set {} crush_rule {}", quoted(&pool.pool_name), quoted(rule?))));
-    let worked = ceph_command(cluster, "osd pool autoscale-status");
-    sets.fold(remedy, |remedy, set| remedy.step(Command::changes(ceph_command(cluster, &set))))
-        .step(Command::reads(worked).when("it has worked when this lists the pools"))
+    let sets = replicated.filter_map(|pool| Some(set_pool(cluster, &pool.pool_name, "crush_rule", rule?)));
+    let worked = ceph_call(Effect::Reads, cluster, "osd pool autoscale-status");
+    remedy.steps(sets).step(worked.when("it has worked when this lists the pools"))
 }

@@ -1,13 +1,14 @@
 //! Placement groups that do not get through their peering, though all OSDs are up: one of these does not answer.
 
+use crate::action::{Pods, Write};
 use crate::check::{Finding, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::health::acting;
 use crate::checks::common::shared_ports;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::{HealthCheck, Status};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 /// One group may wait for anything.
 const SOME: usize = 2;
@@ -43,23 +44,25 @@ fn of_several(cluster: &Cluster) -> Remedy {
     Remedy::proved(say!(
         "all OSDs are up, so check which ones the PGs are waiting for. If it is just one, mark it down: it comes back up in seconds and re-peers. If there are several, fix the network between them (ports 6800 to 7568, MTU). Never mark an OSD lost or set min_size 1 instead"
     ))
-    .step(Command::reads(ceph_command(cluster, "osd blocked-by")))
-    .step(Command::disrupts(ceph_command(cluster, "osd down <id>")).when("if one OSD blocks them"))
+    .step(ceph_call(Effect::Reads, cluster, "osd blocked-by"))
+    .step(ceph_call(Effect::Disrupts, cluster, "osd down <id>").when("if one OSD blocks them"))
 }
 
 /// "Stuck for" counts from the last report of a PG as peered, which for an idle one is long ago.
 fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
     let restart = if cluster.external {
-        ceph_command(cluster, &format!("osd down {osd}"))
+        ceph_call(Effect::Disrupts, cluster, &format!("osd down {osd}"))
     } else {
-        format!("kubectl -n {} delete pod -l ceph-osd-id={osd}", cluster.ns)
+        let mut pods = Pods::new(&cluster.ns, "app", &["rook-ceph-osd"], None);
+        pods.daemon = Some(("ceph-osd-id".into(), osd.to_string()));
+        Write::RestartPods(pods).into()
     };
     let summary = say!("{}. All of these are waiting for osd.{}, their primary", finding.summary, osd);
     let remedy = Remedy::proved(say!(
         "Ceph also reports a few seconds of peering as stuck, so check again. If it lasts, restart osd.{}: the others then serve its data, and it comes back within a minute. If it hangs again, check its disk (smartctl, dmesg on its node) and its network. Do not mark any OSD lost",
         osd
     ))
-    .step(Command::disrupts(restart).when("if the same PGs are still peering a minute later"));
+    .step(restart.when("if the same PGs are still peering a minute later"));
     Finding { summary, remedy, ..finding }.at([Place::daemon("osd", osd.to_string())]).inferred()
 }
 

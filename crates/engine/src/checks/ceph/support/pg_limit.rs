@@ -3,11 +3,12 @@
 use serde_json::Value;
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::ceph::support::commands::set_option;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 /// Whether a command ended because of that. Its exit status is an errno, and 34 is ERANGE. Ceph also returns that for an
 /// invalid `pg_num` or `pgp_num`, so where its message is quoted, it must name the limit.
@@ -53,10 +54,8 @@ pub(crate) fn of_store(facts: &Facts<'_>, store: &str) -> Result<Option<Evidence
 
 /// The operator retries automatically.
 pub(crate) fn remedy(cluster: &Cluster) -> Remedy {
-    let raise = ceph_command(cluster, "config set global mon_max_pg_per_osd 400");
-    Remedy::proved(say!(
-        "remove unused pools, let the autoscaler lower pg_num on the others, or add OSDs; if the OSDs have enough memory, raise mon_max_pg_per_osd. The operator retries automatically"
-    ))
-    .step(Command::reads(ceph_command(cluster, "osd pool autoscale-status")))
-    .step(Command::changes(raise).when("only where the OSDs have the memory"))
+    let raise = set_option(cluster, "global", "mon_max_pg_per_osd", 400);
+    Remedy::proved(say!("let the autoscaler lower pg_num, or add OSDs; if the OSDs have enough memory, raise mon_max_pg_per_osd. The operator retries automatically").then_losing(say!("removing a pool deletes its data, so check in `ceph df` that it is empty"),say!("Or remove unused pools")))
+    .step(ceph_call(Effect::Reads, cluster, "osd pool autoscale-status"))
+    .step(raise.when("only where the OSDs have the memory"))
 }

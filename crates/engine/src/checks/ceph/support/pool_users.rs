@@ -2,9 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::{Value, json};
+
+use crate::action::{Object, Write};
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem, ObjectStore};
+use crate::operation::Edit;
+use crate::shell::Command;
 
 /// Possible pool users.
 #[derive(Default)]
@@ -45,23 +50,19 @@ pub struct Owner<'s> {
 
 impl Owner<'_> {
     /// The command that sets a number of the pool: `replicated/size`.
-    pub fn set(&self, ns: &str, field: &str, value: usize) -> String {
-        let patch = format!(r#"[{{"op":"replace","path":"{}/{field}","value":{value}}}]"#, self.path);
-        self.patch(ns, &patch)
+    pub fn set(&self, ns: &str, field: &str, value: usize) -> Command {
+        self.patch(ns, json!([{"op": "replace", "path": format!("{}/{field}", self.path), "value": value}]))
     }
 
     /// The rule of an existing pool changes only with `enableCrushUpdates`.
-    pub fn set_failure_domain(&self, ns: &str, domain: &str) -> String {
-        let add = |field: &str, value: serde_json::Value| serde_json::json!({"op": "add", "path": format!("{}/{field}", self.path), "value": value});
-        self.patch(
-            ns,
-            &serde_json::json!([add("failureDomain", domain.into()), add("enableCrushUpdates", true.into())])
-                .to_string(),
-        )
+    pub fn set_failure_domain(&self, ns: &str, domain: &str) -> Command {
+        let add =
+            |field: &str, value: Value| json!({"op": "add", "path": format!("{}/{field}", self.path), "value": value});
+        self.patch(ns, json!([add("failureDomain", domain.into()), add("enableCrushUpdates", true.into())]))
     }
 
-    fn patch(&self, ns: &str, patch: &str) -> String {
-        format!("kubectl -n {ns} patch {} {} --type json -p '{patch}'", self.kind.kind.to_lowercase(), self.name)
+    fn patch(&self, ns: &str, patch: Value) -> Command {
+        Write::Edit(Object::new(self.kind.kind, ns, self.name), Edit::JsonPatch(patch)).into()
     }
 }
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::ceph::CrushRule;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Effect, quoted};
 
 /// `CRUSH_MAX_RULES`
 const MOST: usize = 256;
@@ -48,7 +48,7 @@ pub(crate) fn explain(facts: &Facts<'_>, error: &str, finding: Finding) -> Resul
         "delete CRUSH rules that no pool uses: Rook creates one per pool, and leaves it behind when the pool is deleted or switches rules. The operator then continues automatically"
     ));
     let remedy = idle.iter().take(SHOWN).fold(remedy, |remedy, rule| {
-        remedy.step(Command::changes(ceph_command(cluster, &format!("osd crush rule rm {}", quoted(&rule.rule_name)))))
+        remedy.step(ceph_call(Effect::Changes, cluster, &format!("osd crush rule rm {}", quoted(&rule.rule_name))))
     });
     let told = format!("{} rules; {} pools use {} of them", rules.len(), pools.len(), used.len());
     Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([Evidence::ceph("osd crush rule dump", told)]))

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::action::Write;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::pods::{crashing, daemon_place, status_evidence};
 use crate::checks::node::daemon_of;
@@ -63,13 +64,13 @@ pub(crate) fn lettered<'s>(row: &'s PodRow, prefix: &str) -> Option<&'s str> {
 
 /// A service without any pod, which someone may have switched off. What the operator says of it is read on.
 pub(crate) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Result<(Remedy, Option<Evidence>), Gap> {
-    let scale = format!("kubectl -n {ns} scale deployment {deployment} --replicas=1");
+    let scale = Command::from(Write::scale(ns, deployment, 1));
     let start = Remedy::guided(say!("scale Deployment {} back up, unless it was stopped on purpose", deployment));
     let read = optional(facts.object::<Deployment>(ns, deployment))?;
     let replicas = read.flatten().map(|it| it.spec.replicas.unwrap_or(1));
     let remedy = match (read, replicas) {
-        (None, _) => start.step(Command::changes(scale).when("if it is scaled to 0")),
-        (_, Some(0)) => start.step(Command::changes(scale).when("if no maintenance is going on")),
+        (None, _) => start.step(scale.when("if it is scaled to 0")),
+        (_, Some(0)) => start.step(scale.when("if no maintenance is going on")),
         _ => Remedy::advice(say!(
             "fix what keeps Deployment {} from being created, or from creating its pod",
             deployment

@@ -1,13 +1,14 @@
 //! Reasons that space from deleted snapshots is not freed: trimming is blocked or not running.
 
+use crate::action::CephTask;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::ceph::pg_states;
 use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_task};
 use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::{Health, Status};
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::Command;
 
 pub(crate) const CODE: &str = "PG_SLOW_SNAP_TRIMMING";
 const FLAG: &str = "nosnaptrim";
@@ -30,7 +31,8 @@ pub(crate) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
     let broken = finding.summary.clone();
     if let Some(flags) = health.checks.get("OSDMAP_FLAGS").filter(|it| it.summary.message.contains(FLAG)) {
         let remedy = Remedy::proved(say!("unset the {} flag: the space is then freed automatically", FLAG)).step(
-            Command::changes(ceph_command(cluster, &format!("osd unset {FLAG}"))).when("when the maintenance is over"),
+            ceph(cluster, CephChange::Flag { set: false, flag: FLAG.into(), of: Vec::new() })
+                .when("when the maintenance is over"),
         );
         let summary = say!("{}, because the {} flag blocks it", broken, FLAG);
         let flags = Evidence::ceph("health detail", &flags.summary.message);
@@ -46,7 +48,7 @@ pub(crate) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
     let remedy = Remedy::proved(say!(
         "re-peer the PGs that have a queue (ceph pg repeer), or restart the OSDs one at a time, with all PGs clean each time: they then resume trimming. Upgrade Ceph to the latest patch version, as it is a bug if they stall again"
     ));
-    let repeer = longest(&finding).map(|pg| ceph_command(cluster, &format!("pg repeer {pg}")));
-    let remedy = remedy.steps(repeer.map(Command::disrupts));
+    let repeer = longest(&finding).map(|pg| ceph_task(cluster, CephTask::RepeerPg(pg)));
+    let remedy = remedy.steps(repeer);
     Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([pg_states(status)]))
 }

@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 
 use crate::check::{Finding, Place, Remedy};
+use crate::checks::common::commands::ceph;
 use crate::checks::common::health::acting;
 use crate::checks::common::osds::{id_of, names};
 use crate::facts::{Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::{HealthCheck, Status};
+use crate::operation::CephChange;
 use crate::say;
 use crate::shell::Command;
 
@@ -40,7 +42,7 @@ pub(crate) fn explain(
         listed(nodes.iter().copied())
     ))
     .step(Command::reads("kubectl rookdoctor probe"))
-    .step(Command::disrupts(crate::checks::common::commands::ceph_command(facts.cluster()?, "mgr fail")).when("if the network is healthy"));
+    .step(ceph(facts.cluster()?, CephChange::FailMgr).when("if the network is healthy"));
     let finding = Finding { summary, remedy, has_reason: true, ..finding }.inferred();
     Ok(finding.at(primaries.iter().map(|id| Place::daemon("osd", id))).at(nodes.into_iter().map(Place::node)))
 }

@@ -1,12 +1,11 @@
 //! Pools with a single copy, which never let the OSD stop that has it.
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::ceph::support::commands::set_pool;
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::{Pool, Status};
 use crate::say;
-use crate::shell::{Command, quoted};
 
 /// Quotes the pools with no replica to spare, which explain OSDs that cannot be stopped although all data is healthy.
 pub(crate) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> Result<Finding, Gap> {
@@ -26,9 +25,7 @@ pub(crate) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     let remedy = Remedy::proved(say!(
         "give these pools three replicas: replicated.size in the resource that owns them, or by command if none does, as for .mgr. Once the replicas are created, the update continues automatically"
     ));
-    let commands = single.iter().map(|pool| format!("osd pool set {} size 3", quoted(&pool.pool_name)));
     let cluster = facts.cluster()?;
-    let remedy =
-        commands.fold(remedy, |remedy, command| remedy.step(Command::disrupts(ceph_command(cluster, &command))));
+    let remedy = remedy.steps(single.iter().map(|pool| set_pool(cluster, &pool.pool_name, "size", 3)));
     Ok(Finding { summary, remedy, ..finding })
 }
