@@ -19,7 +19,7 @@ pub(super) fn deployers<'c>(checkout: &'c Checkout, mut file: &'c Path) -> BTree
     );
     let mut seen = BTreeSet::new();
     while seen.insert(file) {
-        if checkout.text(file).contains("kind: ApplicationSet") {
+        if has_several_targets(checkout, file) {
             return BTreeSet::from([file]);
         }
         // A directory stands for its kustomization, or else for all that is below it.
@@ -35,6 +35,30 @@ pub(super) fn deployers<'c>(checkout: &'c Checkout, mut file: &'c Path) -> BTree
         }
     }
     BTreeSet::new()
+}
+
+/// An ApplicationSet and a Fleet bundle select their clusters, and a Helmfile deploys its releases in each environment.
+fn has_several_targets(checkout: &Checkout, file: &Path) -> bool {
+    let text = checkout.text(file);
+    let has_environments = |text: &str| {
+        let names = sections(text, "environments");
+        BTreeSet::from_iter(names.iter().filter_map(Value::as_object).flat_map(|it| it.keys())).len() > 1
+    };
+    let has_shared_base =
+        || !sections(text, "bases").is_empty() && checkout.paths().any(|it| has_environments(checkout.text(it)));
+    text.contains("kind: ApplicationSet")
+        || is_fleet_bundle(file)
+        || (!sections(text, "releases").is_empty() && (has_environments(text) || has_shared_base()))
+}
+
+/// The value of a top-level key in each document that has it.
+fn sections(text: &str, key: &str) -> Vec<Value> {
+    let having = documents(text).into_iter().map(|range| &text[range]).filter(|it| it.contains(key));
+    having.filter_map(|it| parse(it)?.get(key).cloned()).collect()
+}
+
+fn is_fleet_bundle(file: &Path) -> bool {
+    file.file_stem().is_some_and(|it| it == "fleet")
 }
 
 /// The paths in the checkout that end with a relative one and are nearest to its root.
@@ -55,12 +79,14 @@ fn is_kustomization(file: &Path) -> bool {
 /// above the checkout: those stay relative.
 fn included(file: &Path, text: &str) -> Vec<Vec<PathBuf>> {
     let mut all = Vec::new();
-    if !is_kustomization(file) && !text.contains("kustomize.toolkit.fluxcd.io") && !text.contains("argoproj.io") {
+    let may_deploy = ["kustomize.toolkit.fluxcd.io", "argoproj.io", "releases:"].iter().any(|it| text.contains(it));
+    if !may_deploy && !is_kustomization(file) && !is_fleet_bundle(file) {
         return all;
     }
     for document in documents(text).into_iter().filter_map(|range| parse(&text[range])) {
-        let own = of_kustomization(&document).into_iter().filter_map(|it| it.as_str()?.rsplit('=').next());
+        let own = relative_paths(&document).into_iter().filter_map(|it| it.as_str()?.rsplit('=').next());
         let mut paths = Vec::from_iter(own.map(|it| normalized(&file.with_file_name(it))));
+        paths.extend(normalized(file).parent().filter(|_| is_fleet_bundle(file)).map(Path::to_owned));
         let spec = spec(&document);
         let named = sources(spec).chain([spec]).flat_map(|it| {
             let of_repository = |file: &&Value| file.as_str().is_some_and(|it| it.starts_with('$'));
@@ -72,12 +98,15 @@ fn included(file: &Path, text: &str) -> Vec<Vec<PathBuf>> {
     all
 }
 
-fn of_kustomization(document: &Value) -> Vec<&Value> {
+/// Those of a kustomization, a Helmfile or a Fleet bundle.
+fn relative_paths(document: &Value) -> Vec<&Value> {
     let lists = ["resources", "bases", "components", "patchesStrategicMerge"];
     let mut all = Vec::from_iter(lists.into_iter().flat_map(|key| items(&document[key])));
     all.extend(items(&document["patches"]).map(|it| &it["path"]));
     all.extend(items(&document["helmCharts"]).map(|it| &it["valuesFile"]));
     all.extend(items(&document["configMapGenerator"]).flat_map(|it| items(&it["files"])));
+    all.extend(items(&document["releases"]).flat_map(|it| items(&it["values"])));
+    all.extend(items(&document["helm"]["valuesFiles"]));
     all
 }
 

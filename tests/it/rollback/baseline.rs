@@ -3,10 +3,10 @@
 use std::fs;
 
 use rookdoctor::facts::archive::Tree;
-use serde_json::json;
+use serde_json::{Value, json};
 
-use super::{CLASS, CLUSTERS, HEALTHY, ago, crashing_osd, edited, with_error};
-use crate::fixes::{Fixture, Ran, after, tree};
+use super::{CLASS, CLUSTERS, HEALTHY, ago, crashing_osd, edited, rewritten, with_error};
+use crate::fixes::{Fixture, Ran, after, capture, tree};
 
 /// Runs a command against `now`, with the directory of `before` as its last argument.
 fn compare(before: &Tree, now: Tree, command: &str) -> Ran {
@@ -80,4 +80,20 @@ fn a_difference_is_the_trigger_only_if_the_fault_names_it() {
 fn a_capture_of_another_cluster_is_refused() {
     let other = edited(tree(HEALTHY), CLUSTERS, "*", |it| it["metadata"]["uid"] = "other".into());
     assert!(compare(&other, tree(HEALTHY), "--baseline").stderr.contains("not a capture of this CephCluster"));
+}
+
+#[test]
+fn a_raised_quota_is_not_the_trigger_of_a_full_pool() {
+    let now = rewritten(capture("orphaned-images"), "inspect_history.stdout", |_| "[]".into());
+    let is_blamed = |old: u64| {
+        let mut before = rewritten(now.clone(), "ceph_osd_pool_ls_detail_--format_json", |pools| {
+            let mut pools: Value = serde_json::from_str(pools).unwrap();
+            pools[1]["quota_max_bytes"] = old.into();
+            pools.to_string()
+        });
+        let manifest = json!({"schemaVersion": 1, "captureTime": "2026-10-01T00:00:00Z"});
+        before.write("rookdoctor/manifest.yaml", manifest.to_string().into_bytes());
+        compare(&before, now.clone(), "-o json --baseline").stdout.contains(&format!("quota_max_bytes: {old} → "))
+    };
+    assert_eq!([500 << 20, 4 << 30].map(is_blamed), [false, true]);
 }

@@ -127,7 +127,7 @@ fn an_mds_that_is_down_is_rolled_back_too_unless_its_image_or_flags_changed() {
         let advice = Advice::of(edited(tree.clone(), sets, "rook-ceph-mds-shared-a-6f4c4d4c46", |it| {
             it["spec"]["template"]["spec"]["containers"][0][field] = value.clone();
         }));
-        assert!(advice.offers("patch cephfilesystems") && !advice.offers("rollout undo"), "{advice:#?}");
+        assert!(advice.offers("patch cephfilesystem ") && !advice.offers("rollout undo"), "{advice:#?}");
     }
 }
 

@@ -9,4 +9,4 @@ expect:
     - code: NET003
       id: "NET003/DaemonSet/kube-system/kube-multus-ds#rollout"
       severity: critical
-      says: ["multus-cni:v4.3.0-thick, while ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick runs fine", "set image daemonset kube-multus-ds kube-multus=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick"]
+      says: ["multus-cni:v4.3.0-thick, while ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick runs fine", "set image daemonset/kube-multus-ds kube-multus=ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick"]

@@ -27,6 +27,6 @@ patch:
         }
 expect:
   finds:
-    - {code: NET007, severity: critical, says: ["0.0.0.0/1, 128.0.0.0/1", "--type=merge"]}
+    - {code: NET007, severity: critical, says: ["0.0.0.0/1, 128.0.0.0/1", "--type merge"]}
   roots: [NET007]
   silent: [NET008, NET012]

@@ -11,5 +11,5 @@ write:
     end
 expect:
   finds:
-  - {code: OSD006, confidence: high, reason: osd-device-missing}
+  - {code: OSD006, confidence: high, reason: osd-device-missing, says: ["can lose data: a purged OSD cannot return"]}
   roots: [OSD006]

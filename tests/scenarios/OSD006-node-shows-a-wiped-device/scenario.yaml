@@ -12,5 +12,5 @@ write:
     end
 expect:
   finds:
-  - {code: OSD006, confidence: high, reason: osd-device-wiped, says: [osd info 2, purge-osd 2, of=/dev/sdb], never: [--force]}
+  - {code: OSD006, confidence: high, reason: osd-device-wiped, says: [osd info 2, purge-osd 2, of=/dev/sdb, "can lose data: if the OSD's disk is another one"], never: [--force]}
   roots: [OSD006]

@@ -22,4 +22,4 @@ write:
     2024-07-09T07:33:01.000000000Z + cryptsetup luksOpen /dev/sdb osd-0
 expect:
   finds:
-  - {code: OSD007, reason: init-container-hangs, says: ["its container activate is hung: it has logged nothing for"]}
+  - {code: OSD007, reason: init-container-hangs, says: ["its container activate is hung: it has logged nothing for", "can cause an outage: all daemons on the node stop"]}

@@ -13,5 +13,5 @@ patch:
     /status/conditions/2/lastTransitionTime: '2026-02-17T13:05:30Z'
 expect:
   finds:
-  - {code: OVN003, severity: critical, says: ["the new image is docker.io/kubeovn/kube-ovn:v1.14.20", "set image daemonset kube-ovn-cni cni-server=docker.io/kubeovn/kube-ovn:v1.14.19"]}
+  - {code: OVN003, severity: critical, says: ["the new image is docker.io/kubeovn/kube-ovn:v1.14.20", "set image daemonset/kube-ovn-cni cni-server=docker.io/kubeovn/kube-ovn:v1.14.19"]}
   roots: [OVN003]

@@ -10,6 +10,7 @@ use crate::check::ObjectRef;
 use crate::components::operator::operator_log;
 use crate::facts::{Facts, Kind};
 use crate::objects::kube::Meta;
+use crate::products::rook_fields;
 use crate::spec_diffs::{self, Entry, author};
 use crate::time;
 
@@ -21,18 +22,21 @@ pub(super) fn changes(facts: &Facts<'_>, objects: &[(Kind, &Meta)], reads: &mut 
     for &(kind, meta) in objects {
         let own = spec_diffs::of_object(facts, &entries, kind, meta);
         let Some(object) = own.first().and_then(|_| reads.take(content(facts, kind, meta))) else { continue };
-        changes.extend(last_edits(object["spec"].clone(), &own).into_iter().map(|(at, fields)| {
-            let subject = Subject::Object(ObjectRef::new(kind, &meta.namespace, &meta.name));
-            let record = Record::Log { ns: pod.ns.clone(), pod: pod.name.clone() };
-            Change::new(at, author(meta, at), subject, record, fields)
-        }));
+        let schema = rook_fields::schema(kind.group, kind.kind).unwrap_or_default();
+        changes.extend(last_edits(object["spec"].clone(), &schema["properties"]["spec"], &own).into_iter().map(
+            |(at, fields)| {
+                let subject = Subject::Object(ObjectRef::new(kind, &meta.namespace, &meta.name));
+                let record = Record::Log { ns: pod.ns.clone(), pod: pod.name.clone() };
+                Change::new(at, author(meta, at), subject, record, fields)
+            },
+        ));
     }
     changes
 }
 
 /// The last edit of each field.
-fn last_edits(mut spec: Value, newest_first: &[&Entry<'_>]) -> Vec<(Timestamp, Vec<Field>)> {
-    let all: Vec<_> = newest_first.iter().map(|it| (it.at, rewind(&mut spec, &it.diff))).collect();
+fn last_edits(mut spec: Value, schema: &Value, newest_first: &[&Entry<'_>]) -> Vec<(Timestamp, Vec<Field>)> {
+    let all: Vec<_> = newest_first.iter().map(|it| (it.at, rewind(&mut spec, schema, &it.diff))).collect();
     let mut edits: Vec<(Timestamp, Vec<Field>)> = Vec::new();
     for (at, mut fields) in all.into_iter().rev() {
         for field in &mut fields {

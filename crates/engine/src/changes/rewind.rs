@@ -14,10 +14,7 @@ const INLINE: [&str; 7] =
     ["PoolSpec", "Selection", "SecuritySpec", "CephxConfig", "ProbeHandler", "LocalObjectReference", "VolumeSource"];
 
 /// The fields of Rook's types whose JSON name does not follow from the Go name.
-const RENAMED: [(&str, &str); 9] = [
-    ("CephFS", "cephfs"),
-    ("CephX", "cephx"),
-    ("FullPath", "fullpath"),
+const RENAMED: [(&str, &str); 6] = [
     ("KeyManagementService", "kms"),
     ("Monitor", "mon"),
     ("ObjectMeta", "metadata"),
@@ -26,16 +23,21 @@ const RENAMED: [(&str, &str); 9] = [
     ("TuneSlowDeviceClass", "tuneDeviceClass"),
 ];
 
-/// The fields of the edit. One whose old value was cut has none, and keeps its value in `spec`.
-pub(super) fn rewind(spec: &mut Value, [old, new]: &[Go; 2]) -> Vec<Field> {
+/// The fields of the edit. One whose old value was cut, or whose JSON name is not known, has no old value and stays as it is in
+/// `spec`. `schema` is that of the spec.
+pub(super) fn rewind(spec: &mut Value, schema: &Value, [old, new]: &[Go; 2]) -> Vec<Field> {
     let (path, mut cut) = (Path::new("spec"), Vec::new());
-    let before = previous(&path, [old, new], spec, &mut cut);
-    let fields = differences(&path, &before, spec);
+    let before = previous(&path, [old, new], spec, schema, &mut cut);
+    // A list is restored as a whole, so it needs the old values of all its parts.
+    let has_cut_part = |it: &Field| cut.iter().any(|part| part.values.path.keys.starts_with(&it.values.path.keys));
+    let fields = differences(&path, &before, spec).into_iter();
+    let fields = fields.map(|it| if has_cut_part(&it) { Field::of(&it.values.path, None, &it.values.new) } else { it });
+    let fields = Vec::from_iter(fields);
     *spec = before;
     [fields, cut].concat()
 }
 
-fn previous(path: &Path, [old, new]: [&Go; 2], current: &Value, cut: &mut Vec<Field>) -> Value {
+fn previous(path: &Path, [old, new]: [&Go; 2], current: &Value, schema: &Value, cut: &mut Vec<Field>) -> Value {
     let has_members = |it: &Go| !it.members().is_empty() && !is_quantity(it);
     match (old, new, current) {
         _ if old == new => current.clone(),
@@ -44,7 +46,7 @@ fn previous(path: &Path, [old, new]: [&Go; 2], current: &Value, cut: &mut Vec<Fi
             cut.push(Field::of(path, None, current));
             current.clone()
         }
-        _ if has_members(new) && (has_members(old) || old == NIL) => of_members(path, [old, new], current, cut),
+        _ if has_members(new) && (has_members(old) || old == NIL) => of_members(path, [old, new], current, schema, cut),
         (Go::List(old), Go::List(new), Value::Array(items))
             if old.len() == new.len()
                 && new.len() == items.len()
@@ -53,41 +55,42 @@ fn previous(path: &Path, [old, new]: [&Go; 2], current: &Value, cut: &mut Vec<Fi
                     .zip(new)
                     .all(|(old, new)| old == new || (has_members(old) && old.member("Name") == new.member("Name"))) =>
         {
-            let item = |(at, it)| previous(&path.index(Some(at)), [&old[at], &new[at]], it, cut);
+            let item = |(at, it)| previous(&path.index(Some(at)), [&old[at], &new[at]], it, &schema["items"], cut);
             items.iter().enumerate().map(item).collect()
         }
         _ if !fits(new, current) => current.clone(),
-        _ => of_items([old, new], current).or_else(|| to_json(old)).unwrap_or_else(|| {
+        _ => of_items([old, new], current, schema).or_else(|| to_json(old, schema)).unwrap_or_else(|| {
             cut.push(Field::of(path, None, current));
             current.clone()
         }),
     }
 }
 
-fn of_members(path: &Path, [old, new]: [&Go; 2], current: &Value, cut: &mut Vec<Field>) -> Value {
+fn of_members(path: &Path, [old, new]: [&Go; 2], current: &Value, schema: &Value, cut: &mut Vec<Field>) -> Value {
     let mut before = current.as_object().cloned().unwrap_or_default();
     let names: BTreeSet<&String> = old.members().iter().chain(new.members()).map(|(name, _)| name).collect();
     for name in names {
         let pair = [old.member(name), new.member(name)];
-        let Some(key) = json_key(new, name, current) else {
-            before = of_members(path, pair, &before.into(), cut).as_object().cloned().unwrap_or_default();
+        let Some(Key { name: key, is_known }) = json_key(new, name, current, schema) else {
+            before = of_members(path, pair, &before.into(), schema, cut).as_object().cloned().unwrap_or_default();
             continue;
         };
-        match previous(&path.key(&key), pair, &current[&key], cut) {
-            Value::Null => before.remove(&key),
-            value => before.insert(key, value),
-        };
+        match previous(&path.key(&key), pair, &current[&key], schema_of(schema, &key), cut) {
+            Value::Null => drop(before.remove(&key)),
+            value if is_known => drop(before.insert(key, value)),
+            _ => cut.push(Field::of(&path.key(&key), None, &Value::Null)),
+        }
     }
     if before.is_empty() && (old == NIL || current.is_null()) { Value::Null } else { before.into() }
 }
 
 /// The old list. The items that both have are taken from the spec, because the diff shortens them.
-fn of_items([old, new]: [&Go; 2], current: &Value) -> Option<Value> {
+fn of_items([old, new]: [&Go; 2], current: &Value, schema: &Value) -> Option<Value> {
     let (Go::List(old), Go::List(new)) = (old, new) else { return None };
     let mut shared: Vec<(&Go, &Value)> = new.iter().zip(current.as_array()?).collect();
-    let item = |item| match shared.iter().position(|(it, _)| *it == item) {
+    let item = |item| match shared.iter().position(|(it, _)| *it == item && !it.is_partial()) {
         Some(at) => Some(shared.remove(at).1.clone()),
-        None => to_json(item),
+        None => to_json(item, &schema["items"]),
     };
     old.iter().map(item).collect()
 }
@@ -110,9 +113,9 @@ fn fits(logged: &Go, current: &Value) -> bool {
             // The pieces of a long string.
             _ => current.is_string(),
         },
-        Go::Struct(members) | Go::Map(members) => members
-            .iter()
-            .all(|(name, it)| fits(it, json_key(logged, name, current).map_or(current, |key| &current[key]))),
+        Go::Struct(_) | Go::Map(_) => logged.members().iter().all(|(name, it)| {
+            fits(it, json_key(logged, name, current, &Value::Null).map_or(current, |key| &current[key.name]))
+        }),
     }
 }
 
@@ -124,19 +127,22 @@ fn is_zero(value: &Value) -> bool {
     }
 }
 
-/// `None` if a part was cut. Go cannot tell `0` and `""` from a field that is not set.
-fn to_json(logged: &Go) -> Option<Value> {
+/// `None` if a part was cut or left out, or has no known name. Go cannot tell `0` and `""` from a field that is not set.
+fn to_json(logged: &Go, schema: &Value) -> Option<Value> {
     match logged {
         Go::Cut(_) => None,
         Go::Scalar(value) => Some(if *value == 0 || *value == "" { Value::Null } else { value.clone() }),
         _ if is_quantity(logged) => quantity(logged).map(Value::from),
-        Go::List(items) => items.iter().map(exact).collect(),
-        Go::Struct(members) | Go::Map(members) => {
+        _ if logged.is_partial() => None,
+        Go::List(items) => items.iter().map(|it| exact(it, &schema["items"])).collect(),
+        Go::Struct(_) | Go::Map(_) => {
             let mut fields = Map::new();
-            for (name, member) in members {
-                match (json_key(logged, name, &Value::Null), exact(member)?) {
+            for (name, member) in logged.members() {
+                let key = json_key(logged, name, &Value::Null, schema);
+                let value = exact(member, key.as_ref().map_or(schema, |it| schema_of(schema, &it.name)))?;
+                match (key, value) {
                     (_, Value::Null) => {}
-                    (Some(key), value) => drop(fields.insert(key, value)),
+                    (Some(key), value) => drop(fields.insert(key.is_known.then_some(key.name)?, value)),
                     (None, inline) => fields.extend(inline.as_object()?.clone()),
                 }
             }
@@ -146,21 +152,31 @@ fn to_json(logged: &Go) -> Option<Value> {
 }
 
 /// Inside a value that is printed whole, a zero is printed only if it was set.
-fn exact(logged: &Go) -> Option<Value> {
-    logged.scalar().cloned().or_else(|| to_json(logged))
+fn exact(logged: &Go, schema: &Value) -> Option<Value> {
+    logged.scalar().cloned().or_else(|| to_json(logged, schema))
+}
+
+/// The JSON name of a member.
+struct Key {
+    name: String,
+    /// False if neither the CRD nor the object has it. It is then the Go name, which is shown and never written.
+    is_known: bool,
 }
 
 /// `None` for an embedded struct. `SSLCertificateRef` is `sslCertificateRef`.
-fn json_key(parent: &Go, name: &str, current: &Value) -> Option<String> {
-    if matches!(parent, Go::Map(_)) {
-        return Some(name.to_owned());
-    }
-    let keys = current.as_object().into_iter().flat_map(Map::keys);
+fn json_key(parent: &Go, name: &str, current: &Value, schema: &Value) -> Option<Key> {
+    let mut keys = [&schema["properties"], current].into_iter().filter_map(Value::as_object).flat_map(Map::keys);
     let renamed = RENAMED.iter().find(|(go, _)| *go == name).map(|(_, json)| *json);
-    let known = renamed.or_else(|| keys.map(String::as_str).find(|it| it.eq_ignore_ascii_case(name)));
-    let capitals = name.bytes().take_while(u8::is_ascii_uppercase).count();
-    let (start, rest) = name.split_at(if (2..name.len()).contains(&capitals) { capitals - 1 } else { capitals });
-    (!INLINE.contains(&name)).then(|| known.map_or_else(|| start.to_lowercase() + rest, str::to_owned))
+    let known = match parent {
+        Go::Map(_) => Some(name),
+        _ => renamed.or_else(|| keys.find(|it| it.eq_ignore_ascii_case(name)).map(String::as_str)),
+    };
+    (known.is_some() || !INLINE.contains(&name))
+        .then(|| Key { name: known.unwrap_or(name).to_owned(), is_known: known.is_some() })
+}
+
+fn schema_of<'s>(parent: &'s Value, key: &str) -> &'s Value {
+    parent["properties"].get(key).unwrap_or(&parent["additionalProperties"])
 }
 
 fn is_quantity(logged: &Go) -> bool {
@@ -190,11 +206,16 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::products::rook_fields;
     use crate::spec_diffs::go_cmp::parse;
 
     fn edit(mut spec: Value, lines: &[&str]) -> Vec<String> {
         let diff = parse(&[&["\u{a0}\u{a0}v1.Spec{", "  \t... // 4 identical fields"], lines, &["  }"]].concat());
-        diff.iter().flat_map(|it| rewind(&mut spec, it)).map(|it| it.text()).collect()
+        let schema = rook_fields::schema_of(&json!({
+            "ssl": "boolean", "sslCertificateRef": "string", "tlsv1_0": "boolean",
+            "mounts": [{"subPath": "string", "volumeSource": {"configMap": {"name": "string"}}}],
+        }));
+        diff.iter().flat_map(|it| rewind(&mut spec, &schema, it)).map(|it| it.text()).collect()
     }
 
     #[test]
@@ -208,6 +229,31 @@ mod tests {
     fn a_removed_field_gets_its_json_name() {
         let lines = [r#"- SSLCertificateRef: "tls","#, r#"+ SSLCertificateRef: "","#, "- SSL: &true,", "+ SSL: nil,"];
         assert_eq!(edit(json!({}), &lines), ["spec.ssl: true → (unset)", "spec.sslCertificateRef: tls → (unset)"]);
+    }
+
+    #[test]
+    fn a_name_comes_from_the_crd_or_is_not_written() {
+        let removed =
+            |name: &str, old: &str| edit(json!({}), &[&format!("- {name}: {old},"), &format!("+ {name}: nil,")]);
+        assert_eq!(removed("TLSv1_0", "&false"), ["spec.tlsv1_0: false → (unset)"]);
+        assert_eq!(removed("Future", "&true"), ["spec.Future: ? → (unset)"]);
+        assert_eq!(removed("Mounts", r#"{{SubPath: "a", Future: 1}}"#), ["spec.mounts: ? → (unset)"]);
+        assert_eq!(
+            removed("Mounts", r#"{{VolumeSource: &v1.S{ConfigMap: {LocalObjectReference: {Name: "a"}}}}}"#),
+            [r#"spec.mounts: [{"volumeSource":{"configMap":{"name":"a"}}}] → (unset)"#]
+        );
+    }
+
+    #[test]
+    fn a_list_with_an_incomplete_item_has_no_old_value() {
+        let first = |rest: &[&str], spec: Value| {
+            let start = ["  Mounts: {", "  {", r#"- SubPath: "a","#, r#"+ SubPath: "b","#];
+            edit(json!({"mounts": spec}), &[&start, rest, &["  },"]].concat()).remove(0)
+        };
+        let elided = ["  ... // 1 identical field", "  },", r#"+ {SubPath: "c"},"#];
+        assert!(first(&elided, json!([{"subPath": "b", "x": 1}, {"subPath": "c"}])).starts_with("spec.mounts: ? → "));
+        let cut = [r#"- X: "long"...,"#, r#"+ X: "y","#, "  },"];
+        assert!(first(&cut, json!([{"subPath": "b", "x": "y"}])).starts_with("spec.mounts: ? → "));
     }
 
     #[test]

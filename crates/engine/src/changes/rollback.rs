@@ -10,15 +10,16 @@ use super::objects::unavailable_deployments;
 use super::revisions::undo_stalled;
 use super::secrets::may_hold_secret;
 use super::{Field, Record};
+use crate::action::{Object, Write};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::checks::common::options::remove_from_database;
 use crate::facts::{Facts, Kind, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
-use crate::operation::is_stateless_daemon;
+use crate::operation::{Edit, is_stateless_daemon};
 use crate::redact::{self, REDACTED};
-use crate::shell::{Command, Recorded, quoted};
+use crate::shell::{Command, Recorded};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Rollback {
@@ -67,8 +68,10 @@ impl Rollback {
         if *kind == kinds::OBJECT_STORE && !endpoint::is_safe(facts, object, logged, fields) {
             return Self::Unsafe(Hazard::Unlisted);
         }
-        // Ceph keeps a pool's parameter when it is removed from the spec, and the spec does not record the value that it had.
-        if fields.iter().any(|it| it.is_added() && it.values.path.keys.iter().any(|it| it == "parameters")) {
+        // Ceph keeps a pool's parameter or an option from a Secret when it is removed from the spec, and the spec does not record
+        // the value that it had.
+        let is_kept = |key: &String| key == "parameters" || key.ends_with("ConfigFromSecret");
+        if fields.iter().any(|it| it.is_added() && it.values.path.keys.iter().any(is_kept)) {
             return match Self::of(facts, fields, None) {
                 Self::Manual => Self::Unknown,
                 other => other,
@@ -78,31 +81,33 @@ impl Rollback {
             .iter()
             .map(|it| Some(endpoint::removed_whole(with_explicit_default(*kind, printable(it)?))))
             .collect();
-        let command = values.and_then(|it| patch(&it)).map(|(patch_type, patch)| {
-            let ns = if kind.namespaced { format!(" -n {}", quoted(&object.namespace)) } else { String::new() };
-            let (resource, name, patch) = (kind.resource(), quoted(&object.name), quoted(&patch.to_string()));
+        let recorded = if matches!(record, Record::Log { .. }) { Recorded::InLog } else { Recorded::InObject };
+        let command = values.and_then(|it| patch(&it)).map(|edit| {
+            let ns = if kind.namespaced { object.namespace.as_str() } else { "" };
             let command =
-                Command::disrupts(format!("kubectl{ns} patch {resource} {name} --type {patch_type} -p {patch}"));
+                Command::from(Write::Edit(Object::new(&kind.resource(), ns, &object.name), edit)).restoring(recorded);
             match record {
-                Record::Log { .. } => command.when("to roll back the change").restoring(Recorded::InLog),
                 Record::OnlyManagedField | Record::ManagedFields => {
-                    command.when("to roll back to the last applied value").restoring(Recorded::InObject)
+                    command.when("to roll back to the last applied value")
                 }
                 Record::Revision if !fields.iter().all(Field::is_added) => command
                     .when("to roll back the change")
-                    .restoring(Recorded::InObject)
                     .note("the value is that of the earlier pods: if it was the default, remove the field instead"),
-                _ => command.when("to roll back the change").restoring(Recorded::InObject),
+                _ => command.when("to roll back the change"),
             }
         });
         // Rook leaves an option in Ceph's database when it is removed from the spec.
         let left = fields.iter().filter(|it| it.is_added()).filter_map(|it| match &it.values.path.keys[..] {
             [_, config, section, name] if config == "cephConfig" => remove_from_database(cluster, section, name),
+            [_, _, config, name] if config == "rgwConfig" => {
+                remove_from_database(cluster, &format!("client.rgw.{}.a", object.name.replace('-', ".")), name)
+            }
             _ => None,
         });
+        let left = left.map(|it| it.after_that().restoring(recorded));
 
         match Self::of(facts, fields, command) {
-            Self::Steps(patch) => Self::Steps(patch.into_iter().chain(left.map(Command::after_that)).collect()),
+            Self::Steps(patch) => Self::Steps(patch.into_iter().chain(left).collect()),
             // Rook writes its Services in every reconcile.
             Self::Unknown if is_service_of_rook(facts, object) => Self::Steps(vec![restart(&cluster.operator_ns)]),
             rollback => rollback,
@@ -112,6 +117,7 @@ impl Rollback {
     /// Adds the rollback of the resource's Deployments that its change at this time has taken down.
     pub(super) fn with_deployments(self, facts: &Facts<'_>, resource: &ObjectRef, at: Timestamp) -> Self {
         let Self::Steps(mut steps) = self else { return self };
+        let Some(recorded) = steps.first().and_then(Command::restores) else { return Self::Steps(steps) };
         let owned = unavailable_deployments(facts)
             .into_iter()
             .filter(|it| it.owner_references.iter().any(|it| it.kind == resource.kind && it.name == resource.name));
@@ -119,7 +125,7 @@ impl Rollback {
             owned.filter(|it| is_stateless_daemon(&it.name)).map(|it| undo_stalled(facts, it, at)).collect();
         // A restart of the operator at least ends its wait.
         let further = undos.unwrap_or_else(|| Vec::from_iter(facts.cluster().map(|it| restart(&it.operator_ns))));
-        steps.extend(further.into_iter().map(Command::after_that));
+        steps.extend(further.into_iter().map(|it| it.after_that().restoring(recorded)));
         Self::Steps(steps)
     }
 
@@ -207,7 +213,7 @@ fn printable(field: &Field) -> Option<&Values> {
 }
 
 /// A merge patch would replace a whole list, so an item gets a JSON patch that first tests its value.
-fn patch(fields: &[Values]) -> Option<(&'static str, Value)> {
+fn patch(fields: &[Values]) -> Option<Edit> {
     match fields.iter().map(|it| it.path.address).max()? {
         Address::Keys => {
             let mut patch = Value::Null;
@@ -218,7 +224,7 @@ fn patch(fields: &[Values]) -> Option<(&'static str, Value)> {
             for Values { path, old, .. } in fields.iter().filter(|it| !has_parent(it)) {
                 *path.keys.iter().fold(&mut patch, |it, key| &mut it[key]) = old.clone();
             }
-            Some(("merge", patch))
+            Some(Edit::Merge(patch))
         }
         Address::Indexed if fields.iter().all(|it| !it.new.is_null()) => {
             let operations = fields.iter().flat_map(|Values { path, old, new }| {
@@ -229,7 +235,7 @@ fn patch(fields: &[Values]) -> Option<(&'static str, Value)> {
                 };
                 [json!({"op": "test", "path": path, "value": new}), restore]
             });
-            Some(("json", operations.collect()))
+            Some(Edit::JsonPatch(operations.collect()))
         }
         Address::Indexed | Address::None => None,
     }

@@ -1,10 +1,14 @@
 //! The Rook operator's Deployment, pod, log and settings.
 
+use serde_json::{Value, json};
+
+use crate::action::{Object, Upgrade, Write};
 use crate::check::ObjectRef;
 use crate::facts::Settled;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, kinds};
 use crate::objects::kube::{ConfigMap, Deployment};
+use crate::operation::Resource;
 use crate::products::version::{Version, image_version};
 use crate::shell::Command;
 
@@ -32,14 +36,12 @@ pub(crate) fn operator_object(facts: &Facts<'_>) -> Result<ObjectRef, Gap> {
 
 /// The command that restarts the operator, which then reconciles everything again.
 pub(crate) fn restart(ns: &str) -> Command {
-    Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {OPERATOR}"))
+    Write::Restart(Object::deployment(ns, OPERATOR)).into()
 }
 
 /// The command that gives the operator another release of Rook.
 pub(crate) fn upgrade(ns: &str, release: &str) -> Command {
-    Command::disrupts(format!(
-        "kubectl -n {ns} set image deployment/{OPERATOR} {OPERATOR}=docker.io/rook/ceph:{release}"
-    ))
+    Write::Upgrade(Upgrade::OperatorImage { ns: ns.into(), image: format!("docker.io/rook/ceph:{release}") }).into()
 }
 
 /// Whether an operator looks after the CephClusters of a namespace; none if its setting comes from a place
@@ -82,9 +84,7 @@ pub fn rook_version(facts: &Facts<'_>) -> Result<Option<Version>, Gap> {
     Ok(operator.and_then(|operator| image_version(&operator.spec.template.spec.containers.first()?.image)))
 }
 
-/// The command that sets keys of the operator's ConfigMap: `"CSI_ENABLE_CSIADDONS":"false"`.
-pub(crate) fn configure(ns: &str, data: &str) -> Command {
-    Command::disrupts(format!(
-        "kubectl -n {ns} patch configmap rook-ceph-operator-config --type merge -p '{{\"data\":{{{data}}}}}'"
-    ))
+/// The command that sets keys of the operator's ConfigMap: `{"CSI_ENABLE_CSIADDONS": "false"}`.
+pub(crate) fn configure(ns: &str, data: Value) -> Command {
+    Write::patch(Object::of(Resource::ConfigMap, ns, OPERATOR_CONFIG), json!({"data": data})).into()
 }

@@ -1,11 +1,11 @@
 //! Locates a program's crash by the names of its own functions.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::observations::Observation;
 use crate::check::{Confidence, Evidence, Remedy, Source, Text};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::{OPERATOR, upgrade};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::knowledge::{Change, Subject};
@@ -51,7 +51,7 @@ fn update(cluster: &Cluster, container: &str) -> Option<Command> {
     match container {
         OPERATOR => Some(upgrade(&cluster.operator_ns, "<release>")),
         "mon" | "mgr" | "osd" | "mds" | "rgw" => {
-            Some(Command::disrupts(patch_cluster(cluster, r#""cephVersion":{"image":"<image>"}"#)))
+            Some(patch_spec(cluster, json!({"cephVersion": {"image": "<image>"}})))
         }
         _ => None,
     }
@@ -117,7 +117,6 @@ fn field_read(functions: &[String], spec: &Value) -> Option<Vec<String>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn a_frame_names_its_function() {

@@ -1,14 +1,15 @@
 //! Candidates from the effective value of a limit, and the place that sets it.
 
 use super::candidate::{Candidate, Cause, Proximity};
+use crate::action::{Object, Write};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::known::is_name;
 use crate::checks::common::limit_range::{self, DefaultLimit, default_limit, too_small};
 use crate::checks::common::options::removal;
+use crate::checks::common::pods::delete;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::Pod;
 use crate::say;
-use crate::shell::Command;
 
 const KILLED: i32 = 137;
 /// Ceph options with these endings are in bytes, and none works with less than a MiB.
@@ -39,8 +40,8 @@ pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<
         let remedy = Remedy::proved(say!(
             "remove the default limit from the LimitRange, or set resources for this daemon; then delete its pod"
         ))
-        .step(Command::changes(format!("kubectl -n {ns} edit limitranges")))
-        .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", pod.metadata.name)).after_that());
+        .step(Write::OpenEditor(Object::new("limitranges", ns, "")).into())
+        .step(delete(pod).after_that());
         let cause = say!("a LimitRange in {} gives it a memory limit of {}", ns, limit);
         let cause = Cause::Rule { id: "admission-default", cause, remedy: Box::new(remedy) };
         Some(Candidate::specific(

@@ -7,6 +7,7 @@ use ipnet::IpNet;
 use super::observations::Observation;
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Gap, Select, Settled};
+use crate::hazard::Hazard;
 use crate::objects::kube::{NetworkPolicy, PolicyRule};
 use crate::say;
 use crate::shell::Command;
@@ -50,11 +51,12 @@ pub(super) fn behind(facts: &Facts<'_>, observation: &Observation) -> Result<Opt
     // Nothing can be appended to a list that is not there.
     let (path, value) = if first.spec.egress.is_empty() { ("", format!("[{rule}]")) } else { ("/-", rule.to_owned()) };
     let patch = format!(r#"[{{"op":"add","path":"/spec/egress{path}","value":{value}}}]"#);
+    let patch = format!("kubectl -n {ns} patch networkpolicy {} --type json -p '{patch}'", first.metadata.name);
     let remedy = Remedy::guided(say!(
         "Add an egress rule for the API server (443 and 6443) to the NetworkPolicy {}, or limit the policy to ingress; the pod then starts on its own",
         first.metadata.name
     ))
-    .step(Command::changes(format!("kubectl -n {ns} patch networkpolicy {} --type json -p '{patch}'", first.metadata.name)));
+    .step(Command::changes(patch).with_hazard(Hazard::LoosenSecurity));
     Ok(Some((why, remedy)))
 }
 

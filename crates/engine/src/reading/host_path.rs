@@ -1,12 +1,15 @@
 //! From a file that a program does not find to the directory of the node that it sees at another path.
 
+use serde_json::json;
+
 use super::mounted::misses_a_file;
 use super::observations::Observation;
+use crate::action::{Object, Write};
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::Facts;
 use crate::objects::kube::{Container, Pod, VolumeMount, lies_in, paths};
+use crate::operation::Edit;
 use crate::say;
-use crate::shell::Command;
 
 /// A directory of the node by the name that it has there, and where the container sees it.
 struct Elsewhere<'p> {
@@ -47,10 +50,8 @@ pub(super) fn behind(facts: &Facts<'_>, observation: &Observation) -> Option<(Te
         directory,
         at
     );
-    let patch = format!(
-        r#"[{{"op":"add","path":"/spec/template/spec/{field}/{index}/volumeMounts/-","value":{{"name":"{}","mountPath":"{directory}"}}}}]"#,
-        mount.name
-    );
+    let path = format!("/spec/template/spec/{field}/{index}/volumeMounts/-");
+    let patch = json!([{"op": "add", "path": path, "value": {"name": mount.name, "mountPath": directory}}]);
     let object = ObjectRef { kind: kind.into(), name: name.into(), stable: None, ..ObjectRef::pod(pod) };
     let remedy = Remedy::proved(say!(
         "also mount the volume {} of {} at {}, or use {} in the setting that holds the path; do the same in the chart or manifest that defines it. The new pods then start on their own",
@@ -59,14 +60,13 @@ pub(super) fn behind(facts: &Facts<'_>, observation: &Observation) -> Option<(Te
         directory,
         at
     ))
-    .step(Command::disrupts(format!("kubectl -n {ns} patch {} {name} --type json -p '{patch}'", kind.to_lowercase())));
+    .step(Write::Edit(Object::new(kind, ns, name), Edit::JsonPatch(patch)).into());
     Some((why, remedy))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn only_a_folder_that_is_mounted_elsewhere_is_meant() {

@@ -4,12 +4,13 @@ use serde_json::json;
 
 use super::candidate::{Candidate, Cause, Proximity, Specificity};
 use super::changes::has_word;
+use crate::action::{Object, Write};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::csi::recreate_class;
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
+use crate::operation::Edit;
 use crate::references::{self, Dangling};
 use crate::say;
-use crate::shell::{Command, quoted};
 
 const OPENED: usize = 4;
 
@@ -60,8 +61,7 @@ fn remedy(kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Remedy {
         [section, key] if kind == kinds::STORAGE_CLASS => recreate_class(&object.name, &json!({section: {key: meant}})),
         _ => {
             let patch = json!([{"op": "replace", "path": format!("/{}", path.join("/")), "value": meant}]);
-            let (ns, resource, patch) = (&object.namespace, kind.resource(), quoted(&patch.to_string()));
-            Command::disrupts(format!("kubectl -n {ns} patch {resource} {} --type json -p {patch}", object.name))
+            Write::Edit(Object::new(&kind.resource(), &object.namespace, &object.name), Edit::JsonPatch(patch)).into()
         }
     };
     Remedy::guided(say!("set {} to {}", dangling.field(), meant)).step(command)

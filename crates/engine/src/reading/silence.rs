@@ -4,6 +4,7 @@ use jiff::SignedDuration;
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::observations::Observation;
+use crate::action::{Object, Write};
 use crate::check::{Confidence, Evidence, Remedy, Source, Text};
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{ContainerStatus, Pod};
@@ -80,8 +81,12 @@ fn without_mons(facts: &Facts<'_>, pod: &Pod, container: &str, waited: SignedDur
 fn hanging(ns: &str, pod: &str, container: &str, silent_for: SignedDuration) -> (Text, Remedy) {
     let minutes = plural!(usize::try_from(silent_for.as_mins()).unwrap_or_default(), "1 minute", "{} minutes");
     let cause = say!("its container {} is hung: it has logged nothing for {}", container, minutes);
-    let remedy = Remedy::guided(say!(
-        "Delete the pod once; if it stops at the same log line again, reboot the node, which frees hung disks and volumes. It is waiting for something that is not responding: a disk, a mapped volume, Ceph or a service on the node"
-    ));
-    (cause, remedy.step(Command::disrupts(format!("kubectl -n {ns} delete pod {pod}"))))
+    let cure = say!(
+        "Delete the pod once. It is waiting for something that is not responding: a disk, a mapped volume, Ceph or a service on the node"
+    );
+    let cure = cure.then_interrupting(
+        say!("all daemons on the node stop, so check that Ceph can spare them, and drain it first"),
+        say!("If it stops at the same log line again, reboot the node, which frees hung disks and volumes"),
+    );
+    (cause, Remedy::guided(cure).step(Write::Restart(Object::pod(ns, pod)).into()))
 }

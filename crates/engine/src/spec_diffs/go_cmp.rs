@@ -12,12 +12,18 @@ const ELIDED_ITEMS: usize = 4096;
 pub(crate) enum Go {
     /// `nil` and `{}` are null.
     Scalar(Value),
-    /// Without the fields that both sides share and that were left out.
-    Struct(Vec<(String, Go)>),
-    Map(Vec<(String, Go)>),
+    Struct(Members),
+    Map(Members),
     List(Vec<Go>),
     /// Shortened, redacted, or printed by a `String` method. It has the mark of its line, so it equals only what is unchanged.
     Cut(char),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Members {
+    printed: Vec<(String, Go)>,
+    /// False if some that both sides share were left out.
+    is_whole: bool,
 }
 
 pub(crate) const NIL: &Go = &Go::Scalar(Value::Null);
@@ -136,8 +142,8 @@ fn composite(tokens: &mut Tokens<'_>, depth: usize) -> Option<Go> {
     }
     Some(match cut {
         Some(cut) => cut,
-        None if !fields.is_empty() => Go::Struct(fields),
-        None if !entries.is_empty() => Go::Map(entries),
+        None if !fields.is_empty() => Go::Struct(Members { printed: fields, is_whole: items.is_empty() }),
+        None if !entries.is_empty() => Go::Map(Members { printed: entries, is_whole: items.is_empty() }),
         None if !items.is_empty() => Go::List(items),
         None => NIL.clone(),
     })
@@ -150,7 +156,12 @@ impl Go {
 
     /// The fields of a struct, or the entries of a map.
     pub fn members(&self) -> &[(String, Self)] {
-        if let Self::Struct(members) | Self::Map(members) = self { members } else { &[] }
+        if let Self::Struct(members) | Self::Map(members) = self { &members.printed } else { &[] }
+    }
+
+    /// Whether it is a struct or a map of which members were left out.
+    pub fn is_partial(&self) -> bool {
+        matches!(self, Self::Struct(members) | Self::Map(members) if !members.is_whole)
     }
 
     /// A member that is not printed is zero.

@@ -121,6 +121,27 @@ fn shared_or_overridden_base_is_not_edited() {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn values_of_several_environments_or_of_a_fleet_are_not_edited() {
+    const SHARED: &str = "several clusters may share";
+    let (fix, values) = (Fix::of_limit(), ("values.yaml", LIMIT));
+    let releases = "releases: [{name: a, chart: rook-release/rook-ceph-cluster, values: [values.yaml]}]\n";
+    let environments = "environments: {prod: {}, staging: {}}\n";
+    let with = |start: &str| format!("{start}{releases}");
+    for helmfile in [with(environments), with(&format!("{environments}---\n"))] {
+        fix.refuses(&[values, ("helmfile.yaml", &helmfile)], SHARED);
+    }
+    fix.refuses(&[values, ("helmfile.yaml", &with("bases: [base.yaml]\n")), ("base.yaml", environments)], SHARED);
+    fix.check("values.yaml", &[values, ("helmfile.yaml", &with(environments))], None);
+    fix.edits_first(&[values, ("helmfile.yaml", &with("environments: {prod: {}}\n"))]);
+
+    let fleet = |values: &str| format!("helm: {{chart: rook-ceph-cluster, {values}}}\n");
+    fix.refuses(&[values, ("fleet.yaml", &fleet("valuesFiles: [values.yaml]"))], SHARED);
+    fix.refuses(&[("fleet.yaml", &fleet(&format!("values: {LIMIT}")))], SHARED);
+    fix.edits_first(&[("rook/values.yaml", LIMIT), ("other/fleet.yaml", "helm: {chart: vault}")]);
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn field_is_inserted_only_over_the_default() {
     Fix::of_limit().check("hr.yaml", &[("hr.yaml", &release(PLAIN))], Some("does not have the default"));
     let at_default = Fixture::changed("NODE009-mgr-killed", |cluster| {

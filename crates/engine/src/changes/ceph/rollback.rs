@@ -4,29 +4,29 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::action::{CephTask, Object, Write};
 use crate::changes::Rollback;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_call, ceph_task};
 use crate::checks::common::known::is_name;
 use crate::checks::csi::support::errors::restart_plugin;
 use crate::facts::Cluster;
 use crate::facts::query::{SettingChange, SettingKind};
 use crate::hazard::Hazard;
-use crate::operation::Operation;
 use crate::operation::allowlist::is_allowed_in_ceph;
+use crate::operation::{CephChange, Operation};
 use crate::products::rook_users;
 use crate::redact::REDACTED;
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Effect, quoted};
 
 /// `all` has the other changes of the same write.
 pub(super) fn of(cluster: &Cluster, change: &SettingChange, all: &[SettingChange]) -> Rollback {
     if change.kind == SettingKind::User {
         return restore_caps(cluster, change, all).map_or(Rollback::Unknown, Rollback::Steps);
     }
-    let Some(words) = undo(change).filter(|it| !it.contains(REDACTED)) else { return Rollback::Unknown };
+    let Some(command) = undo(cluster, change) else { return Rollback::Unknown };
     let current: Value = change.new.as_deref().into();
-    let command = Command::changes(ceph_command(cluster, &words)).compared_with(&|_| Some(current.clone()));
-    let command = if cluster.external { command.on_external_ceph() } else { command };
-    if let Some(hazard) = command.hazard() {
+    let command = command.compared_with(&|_| Some(current.clone()));
+    if let Some(hazard) = command.hazard().filter(|it| *it != Hazard::Unlisted) {
         return Rollback::Unsafe(hazard);
     }
     Rollback::Steps(vec![match command.operations() {
@@ -71,11 +71,10 @@ fn old_caps<'c>(change: &SettingChange, all: &'c [SettingChange]) -> Option<Vec<
 fn restore_caps(cluster: &Cluster, change: &SettingChange, all: &[SettingChange]) -> Option<Vec<Command>> {
     let user = &change.name;
     let caps = old_caps(change, all).filter(|_| !cluster.external && is_name(user))?;
-    let caps: Vec<String> = caps.iter().map(|(daemon, caps)| format!("{daemon} {}", quoted(caps))).collect();
-    let restore = Command::changes(ceph_command(cluster, &format!("auth caps {user} {}", caps.join(" "))));
+    let caps = caps.into_iter().flat_map(<[&str; 2]>::from).map(str::to_owned).collect();
+    let restore = ceph(cluster, CephChange::Caps { entity: user.clone(), caps });
     let daemon = rook_users::daemon(user).map(|(kind, id)| {
-        let restart =
-            Command::disrupts(format!("kubectl -n {} rollout restart deployment rook-ceph-{kind}-{id}", cluster.ns));
+        let restart = Command::from(Write::Restart(Object::deployment(&cluster.ns, &format!("rook-ceph-{kind}-{id}"))));
         if kind == "osd" { restart.when("if the OSD stays down") } else { restart }
     });
     let provisioner = user.strip_prefix("client.csi-").and_then(|it| it.split_once("-provisioner"));
@@ -84,28 +83,41 @@ fn restore_caps(cluster: &Cluster, change: &SettingChange, all: &[SettingChange]
     Some([restore].into_iter().chain(daemon).chain(plugin).collect())
 }
 
-/// The arguments of `ceph` that restore the old value.
-fn undo(SettingChange { kind, name, field, old, .. }: &SettingChange) -> Option<String> {
-    if !is_name(field) || !(name.is_empty() || is_name(name.trim_start_matches('.'))) {
+/// The command that restores the old value.
+fn undo(cluster: &Cluster, SettingChange { kind, name, field, old, .. }: &SettingChange) -> Option<Command> {
+    let is_redacted = old.as_ref().is_some_and(|it| it.contains(REDACTED));
+    if is_redacted || !is_name(field) || !(name.is_empty() || is_name(name.trim_start_matches('.'))) {
         return None;
     }
-    let Some(old) = old.as_deref().map(|it| if is_name(it) { it.to_owned() } else { quoted(it) }) else {
-        return (*kind == SettingKind::Config).then(|| format!("config rm {name} {field}"));
-    };
-    Some(match (kind, field.as_str()) {
-        (SettingKind::Config, _) => format!("config set {name} {field} {old}"),
-        (SettingKind::Map, ratio) if ratio.ends_with("_ratio") => format!("osd set-{} {old}", ratio.replace('_', "-")),
-        (SettingKind::Map, flag) => {
-            format!("osd {} {}", if old == "true" { "set" } else { "unset" }, flag.replace("pauserd", "pause"))
-        }
-        (SettingKind::Pool, _) => match field.strip_prefix("quota_") {
-            Some(quota) => format!("osd pool set-quota {name} {quota} {old}"),
-            None => format!("osd pool set {name} {field} {old}"),
-        },
-        (SettingKind::Osd, "crush_weight") => format!("osd crush reweight {name} {old}"),
-        (SettingKind::Osd, _) => format!("osd {} {name} {old}", field.replace('_', "-")),
-        (SettingKind::Filesystem, _) => format!("fs set {name} {field} {old}"),
+    let advice = |words: String| ceph_call(Effect::Changes, cluster, &words);
+    let change = match (kind, old.clone()) {
+        (SettingKind::Config, value) => CephChange::Config { section: name.clone(), name: field.clone(), value },
         // `auth caps` replaces the caps for all daemons at once.
-        (SettingKind::User, _) => return None,
-    })
+        (SettingKind::User, _) | (_, None) => return None,
+        (SettingKind::Map, Some(value)) => match field.strip_suffix("_ratio") {
+            Some(ratio) => CephChange::Ratio { name: ratio.to_owned(), value },
+            None => CephChange::Flag { set: value == "true", flag: field.replace("pauserd", "pause"), of: Vec::new() },
+        },
+        (SettingKind::Pool, Some(value)) => match field.strip_prefix("quota_") {
+            Some(quota) => CephChange::Quota { pool: name.clone(), field: quota.to_owned(), value },
+            None => CephChange::Pool { pool: name.clone(), field: field.clone(), value },
+        },
+        (SettingKind::Osd, Some(weight)) => {
+            let osd = name.trim_start_matches("osd.").parse().ok()?;
+            let set = advice(format!("osd {} {name} {}", field.replace('_', "-"), quoted(&weight)));
+            return Some(match (field.as_str(), weight.parse::<f64>()) {
+                ("crush_weight", _) => ceph_task(cluster, CephTask::CrushWeight { osd, weight }),
+                ("reweight", Ok(1.0)) => ceph_task(cluster, CephTask::ResetWeight(osd)),
+                ("reweight", Ok(0.0)) => set.with_hazard(Hazard::LowerRedundancy),
+                _ => set,
+            });
+        }
+        (SettingKind::Filesystem, Some(value)) if field == "joinable" && value == "true" => {
+            CephChange::Joinable(name.clone())
+        }
+        (SettingKind::Filesystem, Some(value)) => {
+            return Some(advice(format!("fs set {name} {field} {}", quoted(&value))));
+        }
+    };
+    Some(ceph(cluster, change))
 }

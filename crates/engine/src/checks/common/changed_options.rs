@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Support, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, json_patch_cluster};
 use crate::checks::common::osds::id_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
@@ -13,8 +14,8 @@ use crate::knowledge::{Choice, Mclock, Product, Versions, Words, choices, versio
 use crate::lang::{clauses, listed};
 use crate::objects::ceph::{Setting, Status};
 use crate::objects::kube::ConfigMap;
+use crate::operation::{CephChange, Resource};
 use crate::say;
-use crate::shell::Command;
 
 /// The ConfigMap with what Rook puts into `ceph.conf`.
 const OVERRIDE: &str = "rook-config-override";
@@ -241,7 +242,7 @@ fn who(set: &Setting) -> String {
 
 fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding) -> Result<Finding, Gap> {
     let cluster = facts.cluster()?;
-    let (ns, name) = (&cluster.ns, &cluster.name);
+    let ns = &cluster.ns;
     let mut by: BTreeMap<(bool, By), Vec<&Blamed<'_>>> = BTreeMap::new();
     for one in found {
         by.entry((one.other.is_some(), one.by)).or_default().push(one);
@@ -251,7 +252,7 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
         match (unlike, by) {
             (true, By::Cluster) => say!("move {} to spec.cephConfig.global in the CephCluster, so that all daemons use the same value", options),
             (true, By::Ceph) => say!("set {} for all daemons (global), so that they use the same value", options),
-            (true, By::File) => say!("move {} to the [global] section of ConfigMap {}, and restart the daemons", options, OVERRIDE),
+            (true, By::File) => say!("move {} to the [global] section of ConfigMap {}, and restart the daemons one at a time", options, OVERRIDE),
             (false, By::Cluster) => say!("remove {} from spec.cephConfig in the CephCluster, and then from Ceph, as Rook does not unset what it once set: the default applies again immediately", options),
             (false, By::Ceph) => say!("remove {} from the Ceph config: the default applies again immediately", options),
             (false, By::File) => say!("remove {} from ConfigMap {}, and restart the daemons one at a time: the default then applies again", options, OVERRIDE),
@@ -264,21 +265,19 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
     });
     let in_spec: Vec<Value> = in_spec.collect();
     if !in_spec.is_empty() {
-        let patch = Value::Array(in_spec);
-        remedy =
-            remedy.step(Command::changes(format!("kubectl -n {ns} patch cephcluster {name} --type=json -p '{patch}'")));
+        remedy = remedy.step(json_patch_cluster(cluster, in_spec.into()));
     }
     if found.iter().any(|one| one.by == By::File) {
-        remedy = remedy.step(Command::changes(format!("kubectl -n {ns} edit configmap {OVERRIDE}")));
+        remedy = remedy.step(Write::OpenEditor(Object::of(Resource::ConfigMap, ns, OVERRIDE)).into());
     }
     for one in found.iter().filter(|one| one.by != By::File) {
         let Setting { name, value, .. } = one.set;
+        let config = |section, value| ceph(cluster, CephChange::Config { section, name: name.clone(), value });
         if one.other.is_some() {
-            remedy = remedy
-                .step(Command::changes(ceph_command(cluster, &format!("config set global {name} {}", plain(value)))));
+            remedy = remedy.step(config("global".into(), Some(plain(value).into())));
         }
         for set in one.all() {
-            remedy = remedy.step(Command::changes(ceph_command(cluster, &format!("config rm {} {name}", who(set)))));
+            remedy = remedy.step(config(who(set), None));
         }
     }
     let evidence = found.iter().flat_map(|one| one.all().take(SHOWN).map(|set| (one.by, set))).map(|(by, set)| {

@@ -1,6 +1,7 @@
 //! The DaemonSets and pods of Multus.
 
 use crate::check::Remedy;
+use crate::checks::common::pods::delete;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::DaemonSet;
@@ -43,7 +44,6 @@ pub(crate) fn multus_pods<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
 
 /// A remedy that changes the DaemonSet of a pod, and replaces that pod. The update strategy stays: OnDelete is someone's decision.
 pub(crate) fn change_daemon_set(remedy: Remedy, pod: &Pod, change: Command) -> Remedy {
-    let delete = Command::disrupts(format!("kubectl -n {} delete pod {}", pod.metadata.namespace, pod.metadata.name));
     let summary = say!("{}; the pods on other nodes follow the DaemonSet's updateStrategy", remedy.summary);
-    Remedy { summary, ..remedy }.step(change).step(delete.note("a rolling update may have replaced it already"))
+    Remedy { summary, ..remedy }.step(change).step(delete(pod).note("a rolling update may have replaced it already"))
 }

@@ -1,11 +1,14 @@
 //! The networks that Ceph uses.
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Unknown, kinds, masked};
 use crate::objects::kube::Pod;
 use crate::objects::multus::{Interface, Ipam, NetworkAttachment, Plugin, Selection, interfaces, selections};
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 /// A network that the CephCluster puts its daemons on.
 pub struct StorageNetwork<'s> {
@@ -76,17 +79,17 @@ impl StorageNetwork<'_> {
 }
 
 pub(crate) fn change_nad(remedy: Remedy, ns: &str, name: &str, config: Option<&str>) -> Remedy {
-    let patch = config.map(|config| quoted(&serde_json::json!({"spec": {"config": config}}).to_string()));
-    let patch = patch.map(|patch| format!("kubectl -n {ns} patch net-attach-def {name} --type=merge -p {patch}"));
+    let object = Object::new("net-attach-def", ns, name);
+    let patch = config.map(|config| Command::from(Write::patch(object, json!({"spec": {"config": config}}))));
     // A patch too long to show is useless to the reader.
-    let patch = patch.filter(|patch| patch.len() <= crate::clean::COMMAND);
+    let patch = patch.filter(|patch| patch.text.len() <= crate::clean::COMMAND);
     remedy
         .step(Command::reads(format!("kubectl -n {ns} get net-attach-def {name} -o yaml > {name}.backup.yaml")))
-        .step(patch.map_or_else(|| edit_nad(ns, name), Command::changes))
+        .step(patch.unwrap_or_else(|| edit_nad(ns, name)))
 }
 
 pub(crate) fn edit_nad(ns: &str, name: &str) -> Command {
-    Command::changes(format!("kubectl -n {ns} edit net-attach-def {name}"))
+    Write::OpenEditor(Object::new("net-attach-def", ns, name)).into()
 }
 
 /// The networks that the CephCluster's selectors name, `public` before `cluster`; each NAD once, as both

@@ -3,16 +3,17 @@
 use serde_json::json;
 
 use crate::check::Text;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, patch_spec};
 use crate::checks::common::known::is_name;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::ceph::Setting;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 pub(crate) fn remove_from_database(cluster: &Cluster, section: &str, name: &str) -> Option<Command> {
     (is_name(section) && name.split('/').all(is_name))
-        .then(|| Command::changes(ceph_command(cluster, &format!("config rm {section} {name}"))))
+        .then(|| ceph(cluster, CephChange::Config { section: section.into(), name: name.into(), value: None }))
 }
 
 /// The place that sets an option of the database, and the steps that remove it. Rook copies `cephConfig` into the database, and
@@ -23,8 +24,7 @@ pub(crate) fn removal(facts: &Facts<'_>, Setting { section, name, .. }: &Setting
     if facts.ceph_cluster()?.spec.all["cephConfig"][section].get(name).is_none() {
         return Ok((say!("section {} of Ceph's configuration database", section), Vec::from_iter(remove)));
     }
-    let patch = quoted(&json!({"spec": {"cephConfig": {section: {name: null}}}}).to_string());
-    let patch = format!("kubectl -n {} patch cephcluster {} --type merge -p {patch}", cluster.ns, cluster.name);
-    let steps = [Command::disrupts(patch)].into_iter().chain(remove.map(Command::after_that)).collect();
+    let patch = patch_spec(cluster, json!({"cephConfig": {section: {name: null}}}));
+    let steps = [patch].into_iter().chain(remove.map(Command::after_that)).collect();
     Ok((say!("spec.cephConfig.{} of the CephCluster", section), steps))
 }

@@ -4,6 +4,7 @@ use super::commands::ceph_command;
 use super::crush::room_on;
 use super::operator;
 use super::recovery::plugin;
+use crate::action::Write;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
 use crate::objects::ceph::{CrushRule, Osd, OsdDump, OsdTree, Pool};
 use crate::shell::{Command, quoted};
@@ -53,10 +54,7 @@ impl<'s> Removal<'s> {
     pub fn replace(&self, precondition: &str, wipe: Option<(&str, &str)>) -> Vec<Command> {
         let mut steps = Vec::new();
         for Osd { osd, uuid, .. } in &self.osds {
-            let stop = Command::disrupts(format!(
-                "kubectl -n {} scale deployment rook-ceph-osd-{osd} --replicas=0",
-                self.cluster.ns
-            ));
+            let stop = Command::from(Write::scale(&self.cluster.ns, &format!("rook-ceph-osd-{osd}"), 0));
             steps.push(if steps.is_empty() { stop.when(precondition) } else { stop.after_that() });
             // Before the purge, after which the operator may prepare the disk at any time.
             steps
@@ -103,7 +101,8 @@ fn down_osd(dump: &OsdDump, id: i64) -> Option<&Osd> {
 
 fn if_same_osd(cluster: &Cluster, osd: &Osd, command: &str) -> Command {
     let info = ceph_command(cluster, &format!("osd info {} -f json", osd.osd));
-    Command::destroys(format!("{info} | grep -q {} && {command}", osd.uuid))
+    let command = Command::destroys(format!("{info} | grep -q {} && {command}", osd.uuid));
+    if cluster.external { command.on_external_ceph() } else { command }
 }
 
 /// BlueStore repeats its label at these offsets. A block is erased only if it holds this OSD's uuid.

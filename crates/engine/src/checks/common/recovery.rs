@@ -1,10 +1,11 @@
 //! Procedures that give up a daemon or its data. Each is one option of a remedy: a step with a precondition, and the steps
 //! that follow it. `fix` walks a person through them, and never runs one that can lose data.
 
-use super::commands::patch_cluster_json;
+use super::commands::json_patch_cluster;
+use crate::action::{Object, Write};
 use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::objects::ceph::MonStatus;
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Platform, quoted};
 
 /// A command of the plugin rook-ceph.
 pub(crate) fn plugin(cluster: &Cluster, words: &str) -> String {
@@ -41,8 +42,9 @@ pub(crate) fn resynchronize_mon(ns: &str, pod: &str, node: &str, store: &str) ->
     [
         Command::changes(format!("mv -T {store} {aside}"))
             .on(node)
+            .needs(Platform::Rook)
             .when("if the disk is healthy, to copy the store from the other monitors"),
-        Command::disrupts(format!("kubectl -n {ns} delete pod {pod}")).after_that(),
+        Command::from(Write::Restart(Object::pod(ns, pod))).after_that(),
     ]
 }
 
@@ -54,7 +56,7 @@ pub(crate) fn remove_node(facts: &Facts<'_>, node: &str, host: &str, purge: Vec<
     let unlist = at.map(|at| {
         let path = format!("/spec/storage/nodes/{at}");
         let patch = serde_json::json!([{"op": "test", "path": format!("{path}/name"), "value": host}, {"op": "remove", "path": path}]);
-        Command::changes(patch_cluster_json(cluster, &patch)).after_that()
+        json_patch_cluster(cluster, patch).after_that()
     });
     let delete = Command::disrupts(format!("kubectl delete node {node}")).when("only if it is gone for good");
     Ok([delete].into_iter().chain(unlist).chain(purge).collect())

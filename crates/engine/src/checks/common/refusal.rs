@@ -5,10 +5,13 @@ pub(crate) mod misbound;
 mod roles;
 pub(crate) mod unbound;
 
+use serde_json::json;
+
+use crate::action::{Object, Upgrade, Write};
 use crate::check::{Remedy, Text};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
+use crate::hazard::Hazard;
 use crate::objects::kube::Deployment;
-use crate::products::rook;
 use crate::say;
 use crate::shell::Command;
 use roles::Role;
@@ -130,7 +133,7 @@ impl<'t> Refusal<'t> {
             )),
         };
         let Some(role) = role.filter(|role| role.is_bound) else {
-            return Ok(remedy.steps(self.grants().map(Command::changes)));
+            return Ok(remedy.steps(self.grants()));
         };
         let reapply = remedy.current_steps().first().cloned();
         let rule = self.rule_for(&role);
@@ -166,6 +169,7 @@ impl<'t> Refusal<'t> {
             role.kind.to_lowercase(),
             role.name
         ))
+        .with_hazard(Hazard::LoosenSecurity)
     }
 
     /// Get usually comes with list and watch; a lease is also created and renewed.
@@ -178,20 +182,35 @@ impl<'t> Refusal<'t> {
     }
 
     /// A role of its own with this right and its binding: no manifest takes it back.
-    fn grants(&self) -> [String; 2] {
-        let Self { ns, account, resource, group, place, .. } = self;
+    fn grants(&self) -> [Command; 2] {
+        let Self { account, resource, group, place, .. } = self;
         let verbs = self.verbs();
         let dot = if group.is_empty() { "" } else { "." };
         let name = format!("{account}-{}", resource.replace('/', "-"));
         let (kind, within) = match place {
-            Some(place) => ("role", format!("-n {place} ")),
-            None => ("clusterrole", String::new()),
+            Some(place) => ("Role", format!("-n {place} ")),
+            None => ("ClusterRole", String::new()),
         };
-        [
-            format!("kubectl {within}create {kind} {name} --verb={verbs} --resource={resource}{dot}{group}"),
-            format!("kubectl {within}create {kind}binding {name} --{kind}={name} --serviceaccount={ns}:{account}"),
-        ]
+        let create = format!(
+            "kubectl {within}create {} {name} --verb={verbs} --resource={resource}{dot}{group}",
+            kind.to_lowercase()
+        );
+        [Command::changes(create).with_hazard(Hazard::LoosenSecurity), bind(*place, &name, (kind, &name), self.who())]
     }
+}
+
+/// Binds a role, by kind and name, to a ServiceAccount: in one namespace, or else in all.
+fn bind(within: Option<&str>, name: &str, (role_kind, role): (&str, &str), (ns, account): (&str, &str)) -> Command {
+    let (kind, metadata) = match within {
+        Some(within) => ("RoleBinding", json!({"name": name, "namespace": within})),
+        None => ("ClusterRoleBinding", json!({"name": name})),
+    };
+    let whole = json!({
+        "apiVersion": "rbac.authorization.k8s.io/v1", "kind": kind, "metadata": metadata,
+        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": role_kind, "name": role},
+        "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": ns}],
+    });
+    Write::Create(Object::new(kind, within.unwrap_or_default(), name), whole).into()
 }
 
 /// The release of Rook brings the role, in this manifest.
@@ -214,15 +233,14 @@ fn of_rook(facts: &Facts<'_>, cluster: &Cluster, manifest: &str, role: Option<St
         ),
     });
     let chart = operator.and_then(|it| it.metadata.annotations.get("meta.helm.sh/release-name"));
-    Ok(match (chart, version) {
-        (Some(chart), Some(version)) => {
-            remedy.step(Command::disrupts(rook::upgrade_chart(chart, &cluster.operator_ns, version)))
+    let upgrade = version.map(str::to_owned).map(|version| {
+        let Cluster { ns, operator_ns, .. } = cluster.clone();
+        match chart {
+            Some(release) => Upgrade::OperatorChart { release: release.clone(), ns: operator_ns, version },
+            None => Upgrade::Manifest { file: manifest.into(), version, ns, operator_ns },
         }
-        (None, Some(version)) => {
-            remedy.step(Command::changes(rook::apply_file(manifest, version, &cluster.ns, &cluster.operator_ns)))
-        }
-        (_, None) => remedy,
-    })
+    });
+    Ok(remedy.steps(upgrade.map(|it| Command::from(Write::Upgrade(it)))))
 }
 
 #[cfg(test)]
@@ -257,7 +275,7 @@ mod tests {
             let found = refusal(&text).map(|it| (it.words().english(), it.grants()));
             assert_eq!(found.is_some(), expected.is_some(), "{text}");
             if let (Some((words, [role, _])), Some((what, command))) = (found, expected) {
-                assert!(words.contains(what) && role == command, "{words}\n{role}");
+                assert!(words.contains(what) && role.text == command, "{words}\n{role:?}");
             }
         }
     }

@@ -3,12 +3,15 @@
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
+use serde_json::json;
 
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Settled, both};
 use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, Pod};
+use crate::operation::{Edit, Resource};
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -92,13 +95,15 @@ impl Rollout {
             "roll back to the previous image, also in the manifest, chart or GitOps repository that defines {}, or the new one will come back; the new pods then start",
             ObjectRef::of::<DaemonSet>(&set.metadata)
         ));
+        let object = Object::of(Resource::DaemonSet, ns, name);
         if self.images.is_empty() {
             return remedy
                 .step(Command::reads(format!("kubectl -n {ns} rollout history daemonset {name}")))
-                .step(Command::disrupts(format!("kubectl -n {ns} rollout undo daemonset {name}")));
+                .step(Write::RollBack(object, None).into());
         }
-        let images: Vec<String> = self.images.iter().map(|(name, image)| format!("{name}={image}")).collect();
-        remedy.step(Command::disrupts(format!("kubectl -n {ns} set image daemonset {name} {}", images.join(" "))))
+        remedy.step(Command::of(self.images.iter().map(|(name, image)| {
+            Write::Edit(object.clone(), Edit::Container { name: name.clone(), patch: json!({"image": image}) })
+        })))
     }
 }
 
@@ -114,7 +119,6 @@ pub(crate) fn is_silent(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn a_brother_tells_which_image_is_new() {

@@ -3,14 +3,19 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
+use crate::checks::common::commands::edit_cluster;
 use crate::checks::common::pods::bound_to;
 use crate::facts::{Facts, Gap, Select, Why, optional};
 use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Node, Pod, Taint, Toleration};
+use crate::operation::Edit;
 use crate::products::kubernetes::UNNAMED_TAINTS;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
@@ -59,18 +64,12 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     };
     let mut taints = node.spec.taints.iter().filter(|taint| !is_tolerated(taint, &pod.spec.tolerations));
     let Some(taint) = taints.find(is_custom).filter(|_| is_tainted) else { return Ok(None) };
-    let cluster = facts.cluster()?;
+    let untaint = Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() };
     let remedy = Remedy::proved(say!(
         "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
     ))
-    .step(
-        Command::changes(format!("kubectl taint node {host} {}", quoted(&format!("{taint}-"))))
-            .when("if it is a leftover"),
-    )
-    .step(
-        Command::disrupts(format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name))
-            .when("to add the toleration"),
-    );
+    .step(Command::from(Write::Edit(Object::node(host), untaint)).when("if it is a leftover"))
+    .step(edit_cluster(facts.cluster()?).when("to add the toleration"));
     Ok(Some(Tainted {
         cause: say!("its node {} has the taint {}, which it does not tolerate", host, taint),
         remedy,
@@ -85,7 +84,7 @@ fn relabelled(facts: &Facts<'_>, node: &Node, host: &str) -> Result<Option<Taint
     Ok(labelled.filter(|nodes| nodes.is_empty()).map(|_| Tainted {
         cause: say!("it selects the hostname label {}, which was changed to {} on that node", host, label),
         remedy: Remedy::proved(say!("restore the label: monitors and OSDs are bound to their node by it"))
-            .step(Command::changes(format!("kubectl label node {host} --overwrite {HOSTNAME}={host}"))),
+            .step(Write::patch(Object::node(host), json!({"metadata": {"labels": {HOSTNAME: host}}})).into()),
         evidence: Evidence::field(&ObjectRef::node(host), format!("metadata.labels[{HOSTNAME}]"), label),
     }))
 }

@@ -105,6 +105,9 @@ impl Nearby {
     pub fn of_field(&self, facts: &Facts<'_>, change: &Change, field: &Field) -> Option<Link> {
         let (link, keys) = (self.of_subject(facts, change), &field.values.path.keys);
         let [quotes_old, quotes_new] = self.quotes(field);
+        if self.is_lifted_limit(field) {
+            return None;
+        }
         let Some(object) = change.object() else {
             let is_named = field.path.len() >= DISTINCT && has_word(&self.text, &field.path);
             return if is_named || quotes_new { Some(Link::Value) } else { link };
@@ -141,6 +144,26 @@ impl Nearby {
             () if is_cluster && (self.is_about_cluster || is_its_component.is_none()) => Link::Remote,
             () => link,
         })
+    }
+
+    /// Whether a quota of a pool, a namespace or a bucket was raised or removed, or a threshold of a health warning raised.
+    fn is_lifted_limit(&self, Field { values, old, .. }: &Field) -> bool {
+        const THRESHOLDS: [&str; 4] = ["full_ratio", "backfillfull_ratio", "nearfull_ratio", "mon_max_pg_per_osd"];
+        // A default is recorded as `250 (default)`.
+        let number = |it: &Value| it.as_f64().or_else(|| bytes(it.as_str()?.split(' ').next()?));
+        let quota = |it: &Value| if it.is_null() { Some(f64::INFINITY) } else { number(it) };
+        let of_pool = |it: &Value| quota(it).map(|it| if it > 0.0 { it } else { f64::INFINITY });
+        let limit: &dyn Fn(&Value) -> Option<f64> = match Vec::from_iter(values.path.keys.iter().map(String::as_str))[..]
+        {
+            ["quota_max_bytes" | "quota_max_objects"] => &of_pool,
+            ["spec", "hard", _] => &quota,
+            ["spec", "additionalConfig", key] if key.ends_with("axObjects") || key.ends_with("axSize") => &quota,
+            [key] if THRESHOLDS.contains(&key) && self.is_health_warning && !self.letters.contains("outoforder") => {
+                &number
+            }
+            _ => return false,
+        };
+        old.is_some() && limit(&values.old).zip(limit(&values.new)).is_some_and(|(before, after)| after > before)
     }
 
     /// Whether a limit, a ratio or a quota was raised, or a request lowered. A limit is also the default of its request.

@@ -16,7 +16,10 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
         |it: &Command| it.text == first.text || (!it.operations().is_empty() && it.operations() == first.operations());
     if let Some(at) = own.steps.iter().position(is_same) {
         if first.restores().is_some() && !own.steps[at].acts_now() {
-            own.edit_steps(|steps| steps[at] = steps[at].clone().restoring(Recorded::InObject));
+            own.edit_steps(|steps| {
+                let rest = steps[at + 1..].iter().take_while(|it| it.is_continuation()).count();
+                steps[at..=at + rest].iter_mut().for_each(|it| *it = it.clone().restoring(Recorded::InObject));
+            });
             own.summary = say!("roll back that change. Or, if it is intended: {}", own.summary);
         }
         return own;

@@ -45,12 +45,15 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
         let is_reliable = labelled >= running && (labelled > 0 || output.detects_bluestore);
         // With more labels than running OSDs, one of them may be this OSD's under another name.
         let replace = |precondition, wipe| if labelled > running { Vec::new() } else { replace(precondition, wipe) };
+        let loss = say!(
+            "a purged OSD cannot return, so objects that only it holds are lost; keep its disk until all PGs are clean"
+        );
         let look = Command::reads("lsblk -f").on(node.name);
         match output.disks.iter().find(|disk| disk.name == name && disk.sectors > 0) {
             None => proved(
                 "osd-device-missing",
                 say!("its device {} is missing on {}", path, node.name),
-                Remedy::proved(say!("attach the disk again; the OSD then starts on its own. If the disk is dead, purge the OSD once all PGs are active, and add a new disk"))
+                Remedy::proved(say!("attach the disk again; the OSD then starts on its own").then_losing(loss, say!("If the disk is dead, purge the OSD once all PGs are active, and add a new disk")))
                     .step(look)
                     .step(Command::reads("dmesg -T").on(node.name))
                     .steps(replace("if the disk is dead, and a new one is in", None)),
@@ -66,7 +69,7 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
             Some(Disk { signature: Signature::None, .. }) if is_reliable => proved(
                 "osd-device-wiped",
                 say!("its device {} on {} has no BlueStore label: it was wiped or replaced", path, node.name),
-                Remedy::proved(say!("the data of osd.{} is gone. Purge it once all PGs are active, and restart the operator, which creates a new OSD on the disk", id))
+                Remedy::proved(say!("the data of osd.{} is gone, so the OSD must be replaced. First check that this is its disk, and wait until all PGs are active", id).then_losing(say!("if the OSD's disk is another one, objects that only it holds are lost"), say!("Purge it once all PGs are active, and restart the operator, which creates a new OSD on the disk")))
                     .step(look)
                     .steps(replace("if this is the disk of the OSD", Some((node.name, path)))),
                 node.evidence(&format!("blkid -p {path}"), "no signature"),

@@ -1,13 +1,12 @@
 //! An account lacking a permission, and the binding that grants it to a same-named account in another namespace, as when a
 //! chart was rendered without its namespace.
 
-use super::Refusal;
+use super::{Refusal, bind};
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::checks::common::namespaces::system_namespaces;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{ClusterRoleBinding, RoleBinding, RoleRef, Subject};
 use crate::say;
-use crate::shell::{Command, quoted};
 
 /// Roles for people, which no chart gives to its ServiceAccounts.
 const USER_ROLES: &[&str] = &["cluster-admin", "admin", "edit", "view"];
@@ -91,14 +90,12 @@ impl Binding {
     /// Adds a binding. The existing one is never changed: a second cluster has accounts of the same names.
     pub fn remedy(&self) -> Remedy {
         let Self { object, role, account, is_in, .. } = self;
-        let ns = if object.namespace.is_empty() { String::new() } else { format!("-n {} ", object.namespace) };
-        let (kind, role_kind) = (object.kind.to_lowercase(), role.kind.to_lowercase());
-        let (name, role) = (quoted(&format!("{}-{is_in}", object.name)), quoted(&role.name));
+        let within = Some(object.namespace.as_str()).filter(|it| !it.is_empty());
         Remedy::guided(say!(
             "add a binding of that role for the ServiceAccount in {}, and likewise for the other roles of the chart. If Helm, kustomize or Argo CD creates them, render the chart with that namespace",
             is_in
         ))
-        .step(Command::changes(format!("kubectl {ns}create {kind} {name} --{role_kind}={role} --serviceaccount={is_in}:{account}")))
+        .step(bind(within, &format!("{}-{is_in}", object.name), (&role.kind, &role.name), (is_in, account)))
     }
 }
 

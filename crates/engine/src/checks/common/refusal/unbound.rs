@@ -1,12 +1,11 @@
 //! The role that was written for a denied ServiceAccount, allows the request, and is not bound to it.
 
-use super::Refusal;
+use super::{Refusal, bind};
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::checks::common::namespaces::system_namespaces;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::kube::{ClusterRole, ClusterRoleBinding, Role, RoleBinding, RoleRule, ServiceAccount, Subject};
 use crate::say;
-use crate::shell::Command;
 
 /// The roles that Rook's chart binds to a ServiceAccount, beside the role of the account's own name.
 const ROOK_ROLES: &[(&str, &[&str])] = &[
@@ -73,14 +72,9 @@ fn find(facts: &Facts<'_>, refusal: &Refusal<'_>) -> Result<Option<(Text, Remedy
     // Rook also binds ClusterRoles in one namespace only. The ceph-csi-operator binds those that end in `-cr` everywhere.
     let is_enough_here = refusal.place == Some(ns) && !role.name.ends_with("-cr");
     let is_local = binding.map_or(is_enough_here, |(it, _)| !it.namespace.is_empty());
-    let create = if is_local { format!("-n {ns} create rolebinding") } else { "create clusterrolebinding".to_owned() };
-    let command = format!(
-        "kubectl {create} {name} --{}={} --serviceaccount={home}:{account}",
-        role.kind.to_lowercase(),
-        role.name
-    );
+    let command = bind(is_local.then_some(ns), &name, (&role.kind, &role.name), refusal.who());
     let remedy = Remedy::proved(say!("bind {} to the ServiceAccount again, also in the manifest or chart", role));
-    Ok(Some((cause, remedy.step(Command::changes(command)))))
+    Ok(Some((cause, remedy.step(command))))
 }
 
 /// Whether a chart has this role for this account. No chart has a wildcard.
