@@ -10,6 +10,7 @@ expect:
   - code: CSI004
     severity: critical
     says:
+    - The next step can cause an outage
     - remove this layout's Deployments and DaemonSets
   roots:
   - CSI004

@@ -18,5 +18,5 @@ expect:
   finds:
     - code: CSI004
       severity: critical
-      says: ["ports, 9072 and 9073", '"CSIADDONS_RBD_PROVISIONER_PORT":"9072","CSIADDONS_CEPHFS_PROVISIONER_PORT":"9073"}}']
+      says: ["ports, 9072 and 9073", '"CSIADDONS_CEPHFS_PROVISIONER_PORT":"9073","CSIADDONS_RBD_PROVISIONER_PORT":"9072"}}']
   roots: [CSI004]

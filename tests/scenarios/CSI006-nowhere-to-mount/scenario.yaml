@@ -15,4 +15,4 @@ patch:
 expect:
   finds:
     - {code: CSI006, id: "CSI006/CSINode/birch-cp1#rook-ceph.rbd.csi.ceph.com", severity: critical, says: ["does not tolerate the taint node-role.kubernetes.io/control-plane:NoSchedule", "CSI_PLUGIN_TOLERATIONS"]}
-    - {code: CSI006, id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com", severity: critical, says: ["trace node/birch-w1", "rbd-nbd"], never: [kubectl drain]}
+    - {code: CSI006, id: "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com", severity: critical, says: ["The next step can cause an outage", "trace node/birch-w1", "rbd-nbd"], never: [kubectl drain]}

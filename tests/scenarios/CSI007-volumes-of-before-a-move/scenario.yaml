@@ -20,5 +20,5 @@ add:
     status: {phase: Pending, containerStatuses: [{name: reader, ready: false, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}
 expect:
   finds:
-  - {code: CSI007, says: [rook-ceph-system.cephfs.csi.ceph.com, CSI_DRIVER_NAME_PREFIX]}
+  - {code: CSI007, says: ["The next step can cause an outage", rook-ceph-system.cephfs.csi.ceph.com, CSI_DRIVER_NAME_PREFIX]}
   below: {CSI011: CSI007}

@@ -24,6 +24,6 @@ expect:
     - code: CSI008
       id: "CSI008/Secret/storage/rook-csi-rbd-provisioner"
       severity: warning
-      says: ["StorageClass block-copied references Secret storage/rook-csi-rbd-provisioner, which does not exist", "rook-csi-rbd-provisioner in rook-ceph", "secret-namespace|clusterID): storage$", "kubectl replace --force -f -"]
+      says: ["StorageClass block-copied references Secret storage/rook-csi-rbd-provisioner, which does not exist", "rook-csi-rbd-provisioner in rook-ceph", 'node-stage-secret-namespace":"rook-ceph"', 'provisioner-secret-namespace":"rook-ceph"', "kubectl replace --force -f -"]
   roots: [CSI008]
   below: {CSI010: CSI008}

@@ -19,5 +19,5 @@ expect:
   finds:
     - code: CSI011
       severity: critical
-      says: ["its mountOptions include ro, but the first mount writes to the", "kubectl edit persistentvolume pvc-2db0ad94-eb0c-4384-a63d-c190a8a5a951"]
+      says: ["its mountOptions include ro, but the first mount writes to the", "kubectl edit pv pvc-2db0ad94-eb0c-4384-a63d-c190a8a5a951"]
   roots: [CSI011]

@@ -16,5 +16,5 @@ add:
         status: {phase: Running, podIP: 10.244.1.131, podIPs: [{ip: 10.244.1.131}], conditions: [{type: Ready, status: "True"}], containerStatuses: [{name: nvmeof, ready: true, restartCount: 0, state: {running: {startedAt: "2024-07-09T06:00:00Z"}}}]}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["it points to 10.244.3.47, an old address of the NVMe-oF gateway, now at 10.244.1.131", "persistentVolumeReclaimPolicy", "hostname"]}
+    - {code: CSI011, severity: critical, says: ["The next step can lose data", "it points to 10.244.3.47, an old address of the NVMe-oF gateway, now at 10.244.1.131", "persistentVolumeReclaimPolicy", "hostname"]}
   roots: [CSI011]

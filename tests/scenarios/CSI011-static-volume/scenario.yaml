@@ -20,5 +20,5 @@ write:
     status: {phase: Bound}
 expect:
   finds:
-    - {code: CSI011, severity: critical, says: ["static volume archive (apps/archive)", "rook-ceph/rook-csi-cephfs-node is missing the keys userID and userKey", "name: rook-csi-cephfs-node-user/' | kubectl create -f -"]}
+    - {code: CSI011, severity: critical, says: ["The next step can lose data", "static volume archive (apps/archive)", "rook-ceph/rook-csi-cephfs-node is missing the keys userID and userKey", "name: rook-csi-cephfs-node-user/' | kubectl create -f -"]}
   roots: [CSI011]

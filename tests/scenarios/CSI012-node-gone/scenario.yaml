@@ -8,5 +8,6 @@ expect:
     id: CSI012/Node/birch-w1
     severity: warning
     says:
+    - The next step can lose data
     - Node object for birch-w1 is gone
     - kubectl delete volumeattachment csi-2348bcd2

@@ -13,5 +13,5 @@ expect:
     - code: CSI018
       id: "CSI018/DaemonSet/rook-ceph/csi-rbdplugin"
       severity: warning
-      says: ["runs in two layouts", "no such mount lives in it: kubectl -n rook-ceph delete daemonset csi-rbdplugin"]
+      says: ["The next step can cause an outage", "runs in two layouts", "no such mount lives in it: kubectl -n rook-ceph delete daemonset csi-rbdplugin"]
   roots: [CSI018]

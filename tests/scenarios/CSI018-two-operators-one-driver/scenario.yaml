@@ -10,4 +10,4 @@ add:
         status: {desiredNumberScheduled: 3, currentNumberScheduled: 3, numberReady: 3, updatedNumberScheduled: 3}
 expect:
   finds:
-    - {code: CSI018, severity: warning, says: ["node plugins in several namespaces", "rook-second/csi-rbdplugin"]}
+    - {code: CSI018, severity: warning, says: ["The next step can cause an outage", "node plugins in several namespaces", "rook-second/csi-rbdplugin"]}

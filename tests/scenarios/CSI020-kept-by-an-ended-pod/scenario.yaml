@@ -15,5 +15,5 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: CSI020, severity: critical, says: ["pods still reference it (postgres-0)", "train-2 cannot start", "persistentVolumeReclaimPolicy", "delete pod postgres-0"]}
+    - {code: CSI020, severity: critical, says: ["The next step can lose data", "pods still reference it (postgres-0)", "train-2 cannot start", "persistentVolumeReclaimPolicy", "delete pod postgres-0"]}
   roots: [CSI020]

@@ -15,5 +15,5 @@ write:
     2024-07-09T07:49:30.101Z unable to open database file (14) SQLITE_CANTOPEN
 expect:
   finds:
-    - {code: CSI024, severity: critical, says: ['patch deployment blog', '"strategy":{"type":"Recreate"', '"fsGroup":1000']}
+    - {code: CSI024, severity: critical, says: ['patch deployment blog', '"strategy":{"rollingUpdate":null,"type":"Recreate"', '"fsGroup":1000']}
   roots: [CSI024]

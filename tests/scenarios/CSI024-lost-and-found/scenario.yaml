@@ -17,5 +17,6 @@ expect:
       id: CSI024/Pod/apps/postgres@birch-w1
       severity: critical
       reason: csi-file-access-lost-and-found
-      says: ["patch statefulset postgres", '"mountPath":"/var/lib/postgresql/data","subPath":"data"']
+      says: ["patch statefulset postgres", '"mountPath":"/var/lib/postgresql/data"', '"subPath":"data"']
+      never: [postgres --type merge]
   roots: [CSI024]

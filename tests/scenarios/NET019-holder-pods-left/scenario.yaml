@@ -68,6 +68,7 @@ expect:
     severity: warning
     says:
     - csi-rbdplugin-holder-rook-ceph
+    - The next step can cause an outage
     - 6 holder pods
     - kubectl -n rook-ceph delete pod -l
   roots:

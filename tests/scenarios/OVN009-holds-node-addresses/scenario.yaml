@@ -16,5 +16,5 @@ expect:
     - code: OVN009
       id: "OVN009/Subnet/lab#nodes"
       severity: warning
-      says: ['"name":"lab-2"', "the addresses of 6 node(s)", "elm-01 (172.22.8.14): its"]
+      says: ["The next step can cause an outage", '"name":"lab-2"', "the addresses of 6 node(s)", "elm-01 (172.22.8.14): its"]
   roots: [OVN009]

@@ -45,6 +45,9 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 
+use serde_json::{Value, json};
+
+use crate::action::{Object, Write};
 use crate::check::{ObjectRef, Place, Remedy};
 use crate::checks::common::operator::restart;
 use crate::checks::common::standalone_csi::is_ours;
@@ -110,26 +113,29 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
         let remedy = Remedy::open(say!(
             "fix what keeps the ceph-csi-operator from deploying the driver; if it reports nothing, restart it"
         ));
-        return Ok(remedy.step(
-            Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {MANAGER}"))
-                .when("if it names no error"),
-        ));
+        return Ok(
+            remedy.step(Command::from(Write::Restart(Object::deployment(ns, MANAGER))).when("if it names no error"))
+        );
     }
     Ok(Remedy::open(say!("restart the Rook operator: it then redeploys the drivers")).step(restart(ns)))
 }
 
 /// The command that merges these fields into the specification of a Driver of the ceph-csi-operator.
-fn patch_driver(ns: &str, driver: &str, spec: &str) -> Command {
-    Command::disrupts(format!(
-        r#"kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p '{{"spec":{{{spec}}}}}'"#
-    ))
+fn patch_driver(ns: &str, driver: &str, spec: Value) -> Command {
+    Write::patch(Object::new("drivers.csi.ceph.io", ns, driver), json!({"spec": spec})).into()
+}
+
+fn delete_pods<'n>(ns: &str, names: impl IntoIterator<Item = &'n str>) -> Command {
+    Command::of(names.into_iter().map(|name| Write::Restart(Object::pod(ns, name))))
+}
+
+fn edit(kind: &str, ns: &str, name: &str) -> Command {
+    Write::OpenEditor(Object::new(kind, ns, name)).into()
 }
 
 /// The command that keeps the data of a volume whatever happens to its objects.
 fn retain(volume: &str) -> Command {
-    Command::changes(format!(
-        r#"kubectl patch persistentvolume {volume} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#
-    ))
+    Write::patch(Object::new("pv", "", volume), json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}})).into()
 }
 
 fn claim_place(ns: &str, pvc: &str) -> Place {

@@ -1,22 +1,27 @@
 use std::net::IpAddr;
 
+use serde_json::json;
+
 use super::support::errors::Cause;
 use super::support::events::{current, pod_of};
 use super::support::mounts::node_plugin;
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::checks::common::findings::grouped;
 use crate::checks::common::inspections;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Select, both, kinds, optional};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{OsdDump, host};
 use crate::objects::csi_addons::NetworkFence;
 use crate::objects::kube::Event;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 const FENCES: &str = "networkfences.csiaddons.openshift.io";
 /// Until then an old mount may write what it still holds.
@@ -42,9 +47,10 @@ check! {
     /// node is a range, or ends in `:0/0`.
     ///
     /// # Fix
-    /// Reboot the node (or make sure that it was rebooted after it was fenced). Then set the NetworkFence to Unfenced,
-    /// and delete it once its result is Succeeded; remove an entry that has no NetworkFence with `ceph osd blocklist
-    /// rm`. Remove the taint `node.kubernetes.io/out-of-service` as well.
+    /// An old mount may hold stale data, and write it once the fence is lifted: first reboot the node (or make sure
+    /// that it was rebooted after it was fenced). Then set the NetworkFence to Unfenced, and delete it once its result
+    /// is Succeeded; remove an entry that has no NetworkFence with `osd blocklist rm`. Remove the taint
+    /// `node.kubernetes.io/out-of-service` as well.
     ///
     /// # References
     /// Rook: Storage-Configuration/Block-Storage-RBD/rbd-async-disaster-recovery-failover-failback; Rook 1.12 to
@@ -106,12 +112,13 @@ fn by_fence(fence: &NetworkFence, nodes: &[NodeRow]) -> Option<Finding> {
     let names = listed(held.iter().map(|node| &node.name));
     let object = ObjectRef::of::<NetworkFence>(&fence.metadata);
     let name = &fence.metadata.name;
+    let unfence = Write::patch(Object::new(FENCES, "", name), json!({"spec": {"fenceState": "Unfenced"}}));
     let summary = say!("{} is Ready but still fenced by NetworkFence {}: Ceph rejects its requests", names, name);
     let remedy = Remedy::proved(say!(
         "make sure that {} was rebooted after it was fenced (an old mount may hold stale data), then lift the fence, and delete it once its result is Succeeded",
         names
     ))
-    .step(Command::changes(format!(r#"kubectl patch {FENCES} {name} --type merge -p '{{"spec":{{"fenceState":"Unfenced"}}}}'"#)).when(REBOOTED))
+    .step(Command::from(unfence).with_hazard(Hazard::Unfence).when(REBOOTED))
     .step(Command::reads(format!("kubectl get {FENCES} {name} -o jsonpath='{{.status.result}}'")).when("it has worked when this prints Succeeded"));
     let addresses = held.iter().map(|node| Evidence::field(&ObjectRef::node(&node.name), "InternalIP", &node.address));
     let finding = Finding::critical(object.clone(), summary, remedy)
@@ -154,9 +161,7 @@ fn by_blocklist(cluster: &Cluster, name: &str, events: &[&Event], entries: &[&En
         name
     ));
     let lift = entries.iter().enumerate().map(|(at, entry)| {
-        let range = if entry.is_range { "range " } else { "" };
-        let lift =
-            Command::changes(ceph_command(cluster, &format!("osd blocklist {range}rm {}", quoted(&entry.address))));
+        let lift = ceph(cluster, CephChange::Unblock { is_range: entry.is_range, address: entry.address.to_owned() });
         if at == 0 { lift.when(REBOOTED) } else { lift.after_that() }
     });
     Finding::critical(ObjectRef::node(name), summary, remedy.steps(lift))

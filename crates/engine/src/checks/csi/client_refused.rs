@@ -3,15 +3,16 @@ use jiff::{SignedDuration, Timestamp};
 use super::support::failing_apps::{failing, last_run, unless_blind};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::findings::{grouped, name_some};
 use crate::checks::common::known::{named_by, remedy_by, running};
 use crate::checks::mon::ENDPOINTS;
 use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, Why, both, optional};
+use crate::hazard::Hazard;
 use crate::knowledge;
 use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Effect, quoted};
 
 check! {
     /// # What it finds
@@ -173,12 +174,12 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
         }
         None => {
             let user = entity(client.pod, &client.status.name).map_or("client.<user>".to_owned(), |it| quoted(&it));
-            let ceph = |words: String| ceph_command(cluster, &words);
+            let caps = ceph_call(Effect::Changes, cluster, &format!("auth caps {user} mon '<caps>' osd '<caps>'"));
             let remedy = Remedy::open(say!(
                 "if the quoted line says Permission denied, give the program the key that Ceph has for its user; if Operation not permitted, give that user the missing caps; if it times out, give the program the current monitor addresses"
             ))
-            .step(Command::reads(ceph(format!("auth get {user}"))).when("for its key and caps"))
-            .step(Command::changes(ceph(format!("auth caps {user} mon '<caps>' osd '<caps>'"))).when("with all the caps that it has and needs, as these replace the existing ones"));
+            .step(ceph_call(Effect::Reads, cluster, &format!("auth get {user}")).when("for its key and caps"))
+            .step(caps.with_hazard(Hazard::LoosenSecurity).when("with all the caps that it has and needs, as these replace the existing ones"));
             let endpoints = optional(facts.object::<ConfigMap>(ns, ENDPOINTS))?.flatten();
             monitors = endpoints.and_then(|map| {
                 Some(Evidence::field(&ObjectRef::of::<ConfigMap>(&map.metadata), "data.data", map.data.get("data")?))

@@ -2,12 +2,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
+use serde_json::json;
+
 use super::support::own_config;
 use super::{ceph_classes, driver_object};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::{about, class_objects, grouped};
+use crate::checks::csi::edit;
 use crate::facts::{Facts, Gap, both, kinds, masked, optional};
 use crate::lang::listed;
 use crate::objects::address::is_masked;
@@ -193,9 +197,9 @@ fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
     }
     // The writer cannot add a key to a ConfigMap without data.
     if config.is_some_and(|it| it.data.is_empty()) {
-        let patch = format!(r#"kubectl -n {ns} patch configmap {name} --type merge -p '{{"data":{{"{key}":"[]"}}}}'"#);
+        let patch = Write::patch(Object::new("configmap", ns, name), json!({"data": {key: "[]"}}));
         let remedy = Remedy::guided(say!("add {} as an empty list, then restart {}, which fills it in", key, writer));
-        return restart(remedy.step(Command::changes(patch)), ns, writer);
+        return restart(remedy.step(patch.into()), ns, writer);
     }
     let remedy = Remedy::guided(say!(
         "fix {} manually, keeping every entry, then restart {}: it only adds its own entries, and stops at text it cannot parse",
@@ -203,7 +207,7 @@ fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
         writer
     ))
     .step(Command::reads(format!("kubectl -n {ns} get configmap {name} -o yaml > {name}.yaml")))
-    .step(Command::changes(format!("kubectl -n {ns} edit configmap {name}")));
+    .step(edit("configmap", ns, name));
     restart(remedy, ns, writer)
 }
 
@@ -286,7 +290,7 @@ fn without_entry(
         let remedy = if id == own {
             restart(Remedy::guided(advice), &object.namespace, CLASSIC.writer).auto()
         } else {
-            let change = serde_json::json!({"parameters": {"clusterID": own}});
+            let change = json!({"parameters": {"clusterID": own}});
             let corrected = classes.iter().filter(|_| entries.iter().any(|entry| entry.id == own)).map(|class| {
                 super::recreate_class(&class.metadata.name, &change).when(format!("if it is meant for the cluster in {own}"))
             });
@@ -315,6 +319,6 @@ pub(super) fn of_id(id: &str, classes: &[&StorageClass], summary: Text, remedy: 
 
 fn restart(remedy: Remedy, ns: &str, writer: &str) -> Remedy {
     remedy
-        .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {writer}")))
+        .step(Write::Restart(Object::deployment(ns, writer)).into())
         .step(Command::reads(format!("kubectl -n {ns} rollout status deployment {writer} --timeout=10m")))
 }

@@ -6,6 +6,7 @@ use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::about;
 use crate::checks::common::known::{named_by, remedy_of};
+use crate::checks::csi::delete_pods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::knowledge::Step;
@@ -13,7 +14,6 @@ use crate::lang::{cause, listed};
 use crate::objects::csi_addons::CsiAddonsNode;
 use crate::objects::kube::Pod;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -142,10 +142,7 @@ fn missing(facts: &Facts<'_>, lacking: &[(Plugin<'_>, &PodRow)]) -> Result<Optio
     );
     let remedy =
         Remedy::open(say!("fix the error that the sidecar reports, then delete the pod: its sidecar re-registers"))
-            .step(
-                Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" ")))
-                    .when("if it names no error that lasts"),
-            );
+            .step(delete_pods(ns, names).when("if it names no error that lasts"));
     let log = optional(facts.log(ns, name, "csi-addons"))?;
     let error = log.and_then(|log| log.lines.iter().rfind(|line| line.text.starts_with(['E', 'F'])));
     Ok(about(Severity::Warning, &objects, summary, remedy).map(|finding| {

@@ -1,3 +1,5 @@
+use serde_json::json;
+
 use super::support::clash::Clash;
 use super::support::ports::{Clashes, clashes, free};
 use crate::check;
@@ -5,11 +7,12 @@ use crate::check::{Answered, Remedy};
 use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::operator::{configure, rook_version};
 use crate::facts::{Facts, Gap};
+use crate::hazard::Hazard;
 use crate::products::version::Version;
 use crate::say;
 use crate::shell::Command;
 
-const SWITCH_OFF: &str = r#""CSI_ENABLE_CSIADDONS":"false""#;
+const ENABLE: &str = "CSI_ENABLE_CSIADDONS";
 
 check! {
     /// # What it finds
@@ -63,14 +66,13 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
     }
     let mut free = free(&found.taken);
     let [rbd, cephfs] = [(); 2].map(|()| free.next().unwrap_or(9071));
-    let ports = format!(r#""CSIADDONS_RBD_PROVISIONER_PORT":"{rbd}","CSIADDONS_CEPHFS_PROVISIONER_PORT":"{cephfs}""#);
-    let set_ports = configure(ns, &ports);
-    let set_ports_again = configure(ns, &format!(r#"{ports},"CSI_ENABLE_CSIADDONS":"true""#));
-    let switch_off = configure(ns, SWITCH_OFF);
+    let mut ports = json!({"CSIADDONS_RBD_PROVISIONER_PORT": rbd.to_string(), "CSIADDONS_CEPHFS_PROVISIONER_PORT": cephfs.to_string()});
+    let set_ports = configure(ns, ports.clone());
+    ports[ENABLE] = "true".into();
+    let set_ports_again = configure(ns, ports);
+    let switch_off = configure(ns, json!({ENABLE: "false"}));
     Ok(match version {
-        Some(version) if version >= (1, 20, 0) => Remedy::proved(say!(
-            "remove this layout's Deployments and DaemonSets once the ceph-csi-operator serves their drivers: as of v1.20, Rook neither manages them nor reads the CSI keys in rook-ceph-operator-config"
-        ))
+        Some(version) if version >= (1, 20, 0) => Remedy::proved(say!("check that the ceph-csi-operator serves the drivers of this layout: as of v1.20, Rook neither manages them nor reads the CSI keys in rook-ceph-operator-config").then_interrupting(say!("ceph-fuse and rbd-nbd mounts die with their node plugin, so drain a node first if it has any"), say!("Then remove this layout's Deployments and DaemonSets")))
         .step(remove_classic(ns, clash).when("when the new plugins are Ready")),
         Some(version) if knows_ports(version) && clash.ends_without_provisioners() => roll_out(
             Remedy::proved(say!(
@@ -88,7 +90,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
                 rbd,
                 cephfs
             ))
-            .step(configure(ns, &format!(r#""CSIADDONS_PORT":"{rbd}""#))),
+            .step(configure(ns, json!({"CSIADDONS_PORT": rbd.to_string()}))),
             ns,
         ),
         Some((major, minor, patch)) => Remedy::proved(say!(
@@ -112,7 +114,7 @@ fn remove_classic(ns: &str, clash: &Clash<'_>) -> Command {
     let classic = clash.plugins().filter(|plugin| !plugin.is_of_csi_operator());
     let names: Vec<String> =
         classic.map(|it| format!("{}/{}", it.kind.kind.to_lowercase(), it.metadata.name)).collect();
-    Command::disrupts(format!("kubectl -n {ns} delete {}", names.join(" ")))
+    Command::disrupts(format!("kubectl -n {ns} delete {}", names.join(" "))).with_hazard(Hazard::StopIo)
 }
 
 /// Any change to its ConfigMap makes the operator redeploy CSI (`pkg/operator/ceph/csi/predicate.go`); only a removed key
@@ -143,7 +145,7 @@ fn of_csi_operator(ns: &str, clash: &Clash<'_>, version: Option<Version>) -> Rem
         return Remedy::proved(say!(
             "upgrade Rook to 1.18 or later: its ceph-csi-operator gives each CSI-Addons sidecar its own port, while the installed one uses 9070 for all. Until then, disable CSI-Addons if it is not needed"
         ))
-        .step(configure(ns, SWITCH_OFF));
+        .step(configure(ns, json!({ENABLE: "false"})));
     }
     let remedy = if clash.is_foreign() {
         clash.edit_strangers(Remedy::proved(say!(

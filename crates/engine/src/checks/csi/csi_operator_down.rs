@@ -1,3 +1,6 @@
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -7,9 +10,9 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::objects::ceph_csi::ClientProfile;
 use crate::objects::kube::{Deployment, Pod, condition};
+use crate::operation::Edit;
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
-use crate::shell::Command;
 use crate::status;
 use crate::subject::Subject;
 use crate::time;
@@ -79,7 +82,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     if is_off {
         let summary = say!("the ceph-csi-operator is scaled to 0: changes to drivers and monitors do not reach CSI");
         let remedy = Remedy::proved(say!("find out who scaled it down, and scale it back up"))
-            .step(Command::changes(format!("kubectl -n {ns} scale deployment {MANAGER} --replicas=1")));
+            .step(Write::scale(ns, MANAGER, 1).into());
         let evidence = Evidence::field(&object, "spec.replicas", "0");
         return Ok(Some(Finding::warning(object, summary, remedy).evidence([evidence])));
     }
@@ -88,10 +91,11 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let ended = |pod: &Pod| Some(status_evidence(pod, pod.statuses().find(|it| it.terminated().is_some())?));
     let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| ended(pod)).collect();
     let remedy = if ends.iter().any(|end| end.excerpt.contains("OOMKilled")) {
+        let patch = json!({"resources": {"limits": {"memory": "512Mi"}}});
         Remedy::proved(say!("raise the memory limit of the manager container: it is repeatedly killed at its limit"))
-            .step(Command::disrupts(format!(
-                "kubectl -n {ns} set resources deployment {MANAGER} -c manager --limits=memory=512Mi"
-            )))
+            .step(
+                Write::Edit(Object::deployment(ns, MANAGER), Edit::Container { name: "manager".into(), patch }).into(),
+            )
     } else {
         Remedy::open(say!("fix what keeps its pod from becoming Ready; running drivers continue to work"))
     };

@@ -1,5 +1,7 @@
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
 use super::support::refused_driver::owner;
 use super::{ceph_classes, driver_object, maker};
 use crate::check;
@@ -112,7 +114,7 @@ fn absent(
     let remedy = match (off, of_admin) {
         (Some((key, is, wanted)), _) => {
             Remedy::guided(say!("change the operator setting {} from {} if these volumes are needed", key, is))
-                .step(configure(ns, &format!("\"{key}\":\"{wanted}\"")))
+                .step(configure(ns, json!({key: wanted})))
         }
         (None, Some((major, minor, patch))) => Remedy::guided(say!(
             "reapply this version's csi-operator.yaml and operator.yaml, or the ceph-csi-drivers Helm chart: as of Rook 1.20, the administrator creates the Driver resources"

@@ -31,8 +31,9 @@ check! {
     ///
     /// # Fix
     /// For a new class: recreate it with the name that is served, as its provisioner cannot be changed. If volumes
-    /// exist under the old name: serve that name again, with the operator in its old namespace or with
-    /// `CSI_DRIVER_NAME_PREFIX`; from Rook 1.20, with a Driver resource of that name.
+    /// exist under the old name, serve that name again: from Rook 1.20, with a Driver resource of that name. Before
+    /// 1.20 that renames the drivers, and cuts off the volumes of the present name. Only if there are none, move the
+    /// operator to its old namespace or set `CSI_DRIVER_NAME_PREFIX`.
     ///
     /// # References
     /// Rook: Storage-Configuration/Block-Storage-RBD/block-storage, "provisioner"; Helm chart value
@@ -97,10 +98,7 @@ fn finding(driver: &str, users: &Users<'_>, drivers: &BTreeSet<&str>) -> Finding
             served
         ))
     } else {
-        Remedy::guided(say!(
-            "redeploy {} (operator namespace, CSI_DRIVER_NAME_PREFIX, or a Driver resource with that name): volumes cannot change their driver, and without it these cannot be detached or mounted elsewhere",
-            driver
-        ))
+        Remedy::guided(say!("redeploy {}, as of Rook 1.20 with a Driver resource of that name: volumes cannot change their driver, and without it these cannot be detached or mounted elsewhere", driver).then_interrupting(say!("the volumes of the present driver name are then no longer served, so check that there are none"), say!("Before 1.20, restore the name with the operator namespace or CSI_DRIVER_NAME_PREFIX")))
     };
     let fitting = drivers.iter().find(|other| family(other) == family(driver));
     let remedy = match fitting.filter(|_| users.attachments.is_empty()) {

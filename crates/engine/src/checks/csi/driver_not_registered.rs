@@ -9,6 +9,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::inspections::is_unavailable;
+use crate::checks::csi::delete_pods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
 use crate::lang::listed;
@@ -39,11 +40,12 @@ check! {
     /// `driver-registrar` of the node plugin's pod there.
     ///
     /// # Fix
-    /// Restart the node plugin pod on that node: it re-registers. If ceph-fuse or rbd-nbd is used, its mounts live in
-    /// that pod and die with it: recreate the pods that use them. `kubectl rookdoctor fix CSI006` restarts it only if the
-    /// PersistentVolumes, StorageClasses and the node's kernel prove that there is no such mount. If the driver is not
-    /// registered on any node, compare `ROOK_CSI_KUBELET_DIR_PATH` (`nodePlugin.kubeletDirPath` in the Driver) with the
-    /// kubelet's `--root-dir`; on the host, `ls <kubelet directory>/plugins_registry` shows the sockets.
+    /// If ceph-fuse or rbd-nbd is used, its mounts live in the node plugin pod and die when that is restarted or its
+    /// settings change: stop the pods that use them first. Restart the node plugin pod on that node: it re-registers.
+    /// `kubectl rookdoctor fix CSI006` restarts it only if the PersistentVolumes, StorageClasses and the node's kernel
+    /// prove that there is no such mount. If the driver is not registered on any node, compare
+    /// `ROOK_CSI_KUBELET_DIR_PATH` (`nodePlugin.kubeletDirPath` in the Driver) with the kubelet's `--root-dir`; on the
+    /// host, `ls <kubelet directory>/plugins_registry` shows the sockets.
     ///
     /// # References
     /// rook issues 4183 and 8791; ceph-csi issues 710 and 1218.
@@ -205,14 +207,11 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
                 node,
                 driver
             );
-            let restart = format!("kubectl -n {ns} delete pod {}", row.name);
+            let restart = delete_pods(ns, [row.name.as_str()]);
             let remedy = if lives_in_pod {
-                Remedy::proved(say!(
-                    "restart the node plugin on {}, and recreate the pods there that use its volumes: a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts die with the plugin. Stop applications that write first",
-                    node
-                ))
+                Remedy::proved(say!("stop the applications on {} that use the driver's volumes, before its node plugin is restarted", node).then_interrupting(say!("a StorageClass mounts with rbd-nbd or ceph-fuse, whose mounts die with the plugin"), say!("Then restart the node plugin, and recreate the pods there that use its volumes")))
                 .step(Command::reads(format!("kubectl rookdoctor trace node/{node}")).note("it lists the volumes and their pods"))
-                .step(Command::disrupts(restart).when("when those pods can be interrupted"))
+                .step(restart.when("when those pods can be interrupted"))
             } else {
                 Remedy::proved(say!(
                     "check whether ceph-fuse or rbd-nbd is running in the {} node plugin on {}: if so, stop the pods that use its volumes first, as their mounts die with the pod. Then restart the pod, which re-registers. If that does not help, compare the kubelet's --root-dir with the path that the registrar uses",
@@ -220,7 +219,7 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
                     node
                 ))
                 .step(Command::reads(format!("{} | grep -e ceph-fuse -e rbd-nbd", list_processes(ns, &row.name, driver))))
-                .step(Command::disrupts(restart).when("if that prints nothing"))
+                .step(restart.when("if that prints nothing"))
                 .auto()
             };
             (summary, remedy, Vec::new())

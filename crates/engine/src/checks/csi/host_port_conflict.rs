@@ -1,3 +1,5 @@
+use serde_json::json;
+
 use super::support::clash::Clash;
 use super::support::ports::{Clashes, clashes, free};
 use crate::check;
@@ -29,12 +31,12 @@ check! {
     /// node, `ss -ltnp 'sport = :9081'` shows which process holds the port.
     ///
     /// # Fix
-    /// A ceph-csi-operator Driver has one metrics port for both its node plugin and its controller plugin. Rook 1.18.2
-    /// put both on the host network, and Rook 1.18.3 stopped setting `liveness`: upgrade. From 1.20 on, the
-    /// administrator manages the Drivers: remove `liveness` from them. In the classic layout, turn
-    /// `CSI_ENABLE_LIVENESS` off, or, if an unrelated workload holds the port, give the metrics another one
-    /// (`CSI_RBD_LIVENESS_METRICS_PORT`, `CSI_CEPHFS_LIVENESS_METRICS_PORT`). All of these replace the node plugins, so
-    /// the tool leaves it to you.
+    /// Each of these changes replaces the node plugins, and ceph-fuse and rbd-nbd mounts die with them: stop the pods
+    /// that use such mounts first. A ceph-csi-operator Driver has one metrics port for both its node plugin and its
+    /// controller plugin. Rook 1.18.2 put both on the host network, and Rook 1.18.3 stopped setting `liveness`:
+    /// upgrade. From 1.20 on, the administrator manages the Drivers: remove `liveness` from them. In the classic
+    /// layout, turn `CSI_ENABLE_LIVENESS` off, or, if an unrelated workload holds the port, give the metrics another
+    /// one (`CSI_RBD_LIVENESS_METRICS_PORT`, `CSI_CEPHFS_LIVENESS_METRICS_PORT`).
     ///
     /// # References
     /// rook issue 16473 and commit 46c7d2cc; ceph-csi-operator issue 319.
@@ -100,7 +102,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
     Remedy::proved(say!(
         "disable the liveness metrics: in this layout a driver's node plugin and provisioner use the same port, so they cannot share a host"
     ))
-    .step(configure(ns, r#""CSI_ENABLE_LIVENESS":"false""#))
+    .step(configure(ns, json!({"CSI_ENABLE_LIVENESS": "false"})))
 }
 
 /// A driver of the classic layout that is in the way of something else than itself can have another port for its
@@ -122,5 +124,5 @@ fn other_metrics_port(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version:
         plugin.driver(),
         port
     ));
-    Some(on_host(clash, remedy).step(configure(ns, &format!(r#""{key}":"{port}""#))))
+    Some(on_host(clash, remedy).step(configure(ns, json!({key: port.to_string()}))))
 }

@@ -1,17 +1,18 @@
 use super::claim_place;
 use super::support::caps::Need;
 use super::support::pending_pvcs::unprovisioned;
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::findings::grouped;
 use crate::facts::query::{CephUser, newest_user};
 use crate::facts::{Fact, Facts, Gap, Unknown, Why};
 use crate::objects::kube::{Claim, StorageClass};
+use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::{Command, quoted};
 
 check! {
     /// # What it finds
@@ -101,14 +102,14 @@ fn finding(facts: &Facts<'_>, user: &CephUser, waiting: &[(&Claim, &StorageClass
         let grants = caps.entry(need.daemon().to_owned()).or_default();
         *grants = format!("{grants}, {}", need.grant()).trim_start_matches(", ").to_owned();
     }
-    let caps: Vec<String> = caps.iter().flat_map(|(daemon, caps)| [quoted(daemon), quoted(caps)]).collect();
+    let caps: Vec<String> = caps.into_iter().flat_map(|(daemon, caps)| [daemon, caps]).collect();
     let mut remedy = Remedy::proved(say!(
         "add that to the caps, and restart the controller plugin, whose connections keep the old ones"
     ))
-    .step(Command::changes(ceph_command(facts.cluster()?, &format!("auth caps {} {}", user.entity, caps.join(" ")))));
+    .step(ceph(facts.cluster()?, CephChange::Caps { entity: user.entity.clone(), caps }));
     for plugin in plugins(facts)?.iter().filter(|it| it.is_controller() && it.driver() == class.provisioner) {
         let (ns, name) = (&plugin.metadata.namespace, &plugin.metadata.name);
-        remedy = remedy.step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {name}")));
+        remedy = remedy.step(Write::Restart(Object::deployment(ns, name)).into());
     }
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
     let summary = say!(

@@ -128,28 +128,22 @@ fn well_named(class: &StorageClass, home: &str) -> Option<Evidence> {
     Some(Evidence::field(&ObjectRef::of::<StorageClass>(&class.metadata), format!("parameters[{key}]"), ns))
 }
 
-/// Recreates a class with the Secrets of another namespace. Nothing else can change its parameters.
-fn recreated(class: &str, from: &str, to: &str) -> Command {
-    Command::changes(format!(
-        "kubectl get storageclass {class} -o yaml | sed -E 's/(secret-namespace|clusterID): {from}$/\\1: {to}/' | kubectl replace --force -f -"
-    ))
-}
-
 /// The Secret of Rook that this name is a typo of.
 fn misspelled(name: &str) -> Option<&'static str> {
     SECRETS.into_iter().find(|secret| (1..=2).contains(&strsim::damerau_levenshtein(name, secret)))
 }
 
-/// Recreates each class with another name for this Secret.
-fn renamed(group: &[Complaint<'_>], name: &str, meant: &str) -> Vec<Command> {
+/// Recreates the StorageClasses with `meant` in place of `name`, in the parameters that end in one of `keys`.
+fn renamed(group: &[Complaint<'_>], keys: &[&str], name: &str, meant: &str) -> Vec<Command> {
     let classes: BTreeMap<&str, &StorageClass> =
         group.iter().map(|it| (it.class.metadata.name.as_str(), it.class)).collect();
     let recreate = |(class, it): (&str, &StorageClass)| {
-        let wrong = it.parameters.iter().filter(|(key, value)| key.ends_with("-secret-name") && *value == name);
+        let wrong =
+            it.parameters.iter().filter(|(key, value)| keys.iter().any(|end| key.ends_with(end)) && *value == name);
         let parameters: BTreeMap<&String, &str> = wrong.map(|(key, _)| (key, meant)).collect();
-        recreate_class(class, &serde_json::json!({"parameters": parameters}))
+        (!parameters.is_empty()).then(|| recreate_class(class, &serde_json::json!({"parameters": parameters})))
     };
-    classes.into_iter().map(recreate).collect()
+    classes.into_iter().filter_map(recreate).collect()
 }
 
 /// The keys that CSI wants: those of CephFS had other names up to Rook 1.17.
@@ -197,10 +191,7 @@ fn finding(
             ns,
             home
         ));
-        // The class may say anything; only a name belongs into a command.
-        let is_name = !ns.is_empty() && ns.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-        let classes = classes.iter().filter(|_| is_name);
-        classes.fold(remedy, |remedy, class| remedy.step(recreated(&class.name, ns, home)))
+        remedy.steps(renamed(group, &["secret-namespace", "clusterID"], ns, home))
     } else if external {
         let remedy = Remedy::proved(say!(
             "rerun the import script with the variables that the provider printed for the installed Rook version; restricted users have Secrets named after the pool and cluster, and the StorageClass must reference those"
@@ -211,7 +202,7 @@ fn finding(
             "Rook creates no Secret of that name: recreate the StorageClass with {}, as its parameters are immutable",
             meant
         ))
-        .steps(renamed(group, name, meant))
+        .steps(renamed(group, &["-secret-name"], name, meant))
     } else if is_rooks && wanted(group)[0] == "adminID" && rook.is_some_and(|rook| rook >= USER_KEYS_ONLY) {
         Remedy::proved(say!(
             "this ceph-csi is too old for Rook 1.18 and later, which write only userID and userKey: remove the override of its image, so that the one that comes with Rook runs"

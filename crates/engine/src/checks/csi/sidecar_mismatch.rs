@@ -1,3 +1,5 @@
+use serde_json::json;
+
 use super::is_auxiliary;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -28,8 +30,9 @@ check! {
     /// `kubectl -n <operator namespace> logs <pod> -c <container>`, first line.
     ///
     /// # Fix
-    /// Remove the image override, or set the version that this Rook version was built for; the operator rolls out the
-    /// pods automatically.
+    /// If the node plugins use that image they are replaced, and ceph-fuse and rbd-nbd mounts die with them: stop the
+    /// pods that use such mounts first. Remove the image override, or set the version that this Rook version was built
+    /// for; the operator rolls out the pods automatically.
     ///
     /// # References
     /// rook issues 15219 and 15234 (csi-snapshotter v8.2.0 with Rook v1.16). Go's flag package, spf13/pflag.
@@ -112,7 +115,7 @@ fn finding(facts: &Facts<'_>, flag: &str, pods: &[Unaware<'_>]) -> Result<Option
     let pinned = config.into_iter().flat_map(|config| &config.data).find(|(_, value)| *value == image);
     // The operator keeps the last value of a key that was taken out.
     let remedy = match pinned {
-        Some((key, _)) => remedy.step(configure(ns, &format!(r#""{key}":null"#))).step(restart(ns)),
+        Some((key, _)) => remedy.step(configure(ns, json!({key: null}))).step(restart(ns)),
         None => remedy,
     };
     let config = ObjectRef::new(kinds::CONFIG_MAP, ns, OPERATOR_CONFIG);

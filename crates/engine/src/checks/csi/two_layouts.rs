@@ -6,6 +6,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::about;
 use crate::facts::{Facts, Gap, both, kinds};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::Meta;
 use crate::say;
@@ -30,9 +31,9 @@ check! {
     /// `kubectl get daemonsets,deployments -A | grep -e csi-rbdplugin -e csi-cephfsplugin -e csi.ceph.com`
     ///
     /// # Fix
-    /// Keep the layout that the operator is configured for and delete the workloads of the other. Kernel mounts
-    /// survive; ceph-fuse and rbd-nbd mounts live in the node plugin pod and die with it, so drain the node first if
-    /// they are used.
+    /// Kernel mounts survive the loss of their node plugin if it is on the host network; ceph-fuse and rbd-nbd mounts
+    /// die with it, so drain the node first if they are used. Keep the layout that the operator is configured for and
+    /// delete the workloads of the other.
     ///
     /// # References
     /// Rook: Storage-Configuration/Ceph-CSI/ceph-csi-drivers; rook issue 5629 (two Rooks on one host network);
@@ -79,13 +80,12 @@ fn layouts(old: &[&Plugin<'_>], new: &[&Plugin<'_>]) -> Option<Finding> {
     let names = |plugins: &[&Plugin<'_>]| listed(plugins.iter().map(|plugin| plugin.object()));
     let summary = say!("{} runs in two layouts: {} alongside {}", first.driver(), names(old), names(new));
     let ns = &first.metadata.namespace;
-    let remedy = Remedy::proved(say!(
-        "if ROOK_USE_CSI_OPERATOR is true, or Rook is 1.20 or later, delete the classic layout's workloads one at a time; drain a node first if its node plugin holds ceph-fuse or rbd-nbd mounts"
-    ));
+    let remedy = Remedy::proved(say!("check which layout is left over: the classic one if ROOK_USE_CSI_OPERATOR is true, or Rook is 1.20 or later").then_interrupting(say!("ceph-fuse and rbd-nbd mounts die with their node plugin, so drain a node first if it has any"), say!("If so, delete the classic layout's workloads one at a time")));
     let remedy = old.iter().fold(remedy, |remedy, plugin| {
         let delete = format!("kubectl -n {ns} delete {} {}", plugin.kind.kind.to_lowercase(), plugin.metadata.name);
         remedy.step(
             Command::disrupts(delete)
+                .with_hazard(Hazard::StopIo)
                 .when("if the operator is set to the ceph-csi-operator, and no such mount lives in it"),
         )
     });
@@ -104,9 +104,7 @@ fn namespaces(driver: &str, metas: &[&Meta]) -> Option<Finding> {
         metas.iter().map(|meta| ObjectRef::new(kinds::DAEMON_SET, &meta.namespace, &meta.name)).collect();
 
     let summary = say!("{} is served by node plugins in several namespaces: {}", driver, listed(&objects));
-    let remedy = Remedy::proved(say!(
-        "keep one operator's node plugins, or give the other operator's drivers their own name (its namespace, or CSI_DRIVER_NAME_PREFIX)"
-    ));
+    let remedy = Remedy::proved(say!("find out which operator's node plugins serve the existing volumes, and keep those").then_interrupting(say!("a volume cannot change its driver, so check that the other operator has none"), say!("Remove the other operator's node plugins, or give its drivers their own name (its namespace, or CSI_DRIVER_NAME_PREFIX)")));
     let finding = about(Severity::Warning, &objects, summary, remedy)?.also([driver_object(driver)]);
     Some(finding.evidence(objects.iter().map(|object| Evidence::field(object, "--drivername", driver))))
 }

@@ -1,5 +1,8 @@
+use serde_json::{Value, json};
+
 use super::ceph_classes;
 use super::support::events::{current, newest_by, subject};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, grouped, name_some};
@@ -44,7 +47,9 @@ const OWNERS: &str = "VolumePermissionChangeInProgress";
 const LABELS: &str = "stage container volume configuration";
 
 /// With it the kubelet looks at the top directory alone.
-pub(super) const ON_ROOT_MISMATCH: &str = r#"{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}"#;
+pub(super) fn on_root_mismatch() -> Value {
+    json!({"securityContext": {"fsGroupChangePolicy": "OnRootMismatch"}})
+}
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let events = |reason: &str| facts.list::<Event>(None, Select::field(format!("reason={reason}")));
@@ -69,7 +74,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// The command that merges this into the specification of a pod, if its workload has a template that can be changed.
-pub(super) fn patch_template(pod: &Pod, spec: &str, pvcs: &[&Claim]) -> Option<Command> {
+pub(super) fn patch_template(pod: &Pod, spec: &Value, pvcs: &[&Claim]) -> Option<Command> {
     let (kind, name) = pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
     // A rolling update would wait for the volume, which the old pod holds until the new one is Ready.
     let is_exclusive = |pvc: &&Claim| pvc.spec.access_modes.iter().all(|it| it.starts_with("ReadWriteOnce"));
@@ -77,13 +82,16 @@ pub(super) fn patch_template(pod: &Pod, spec: &str, pvcs: &[&Claim]) -> Option<C
         pvc.metadata.namespace == pod.metadata.namespace && pod.claims().any(|it| it == pvc.metadata.name)
     };
     let would_stall = kind == "Deployment" && pvcs.iter().filter(is_its).any(is_exclusive);
-    let strategy = if would_stall { r#""strategy":{"type":"Recreate","rollingUpdate":null},"# } else { "" };
-    let patch = quoted(&format!(r#"{{"spec":{{{strategy}"template":{{"spec":{spec}}}}}}}"#));
-    Some(Command::disrupts(format!(
-        "kubectl -n {} patch {} {name} -p {patch}",
-        pod.metadata.namespace,
-        kind.to_lowercase()
-    )))
+    let (ns, mut patch) = (&pod.metadata.namespace, json!({"spec": {"template": {"spec": spec}}}));
+    if would_stall {
+        patch["spec"]["strategy"] = json!({"type": "Recreate", "rollingUpdate": null});
+    }
+    // A merge patch would replace the whole list of containers.
+    if spec.get("containers").is_some() {
+        let (kind, patch) = (kind.to_lowercase(), quoted(&patch.to_string()));
+        return Some(Command::disrupts(format!("kubectl -n {ns} patch {kind} {name} -p {patch}")));
+    }
+    Some(Write::patch(Object::new(kind, ns, name), patch).into())
 }
 
 /// Of the pods of one workload, to whose files the same is done.
@@ -100,14 +108,14 @@ fn finding(pods: &[(&Pod, &Event)], pvcs: &[&Claim]) -> Option<Finding> {
                 "{} is waiting while the kubelet changes ownership of every file in its volume to the pod's fsGroup",
                 names
             ),
-            remedy.steps(patch_template(pod, ON_ROOT_MISMATCH, pvcs)),
+            remedy.steps(patch_template(pod, &on_root_mismatch(), pvcs)),
         )
     } else {
         const WHEN: &str = "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions";
         let remedy = Remedy::proved(say!(
             "mount the whole volume with one label: set seLinuxMount to true in the CSIDriver and seLinuxChangePolicy to MountOption in the pod (Kubernetes 1.33 or later), or mount it with the context=... option in the StorageClass. With CRI-O, a RuntimeClass with the annotation io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel skips files that are already labeled"
         ));
-        let patch = patch_template(pod, r#"{"securityContext":{"seLinuxChangePolicy":"MountOption"}}"#, pvcs);
+        let patch = patch_template(pod, &json!({"securityContext": {"seLinuxChangePolicy": "MountOption"}}), pvcs);
         (
             say!(
                 "{} does not start: the container runtime relabels every file in its volume for SELinux, and does not finish in time",

@@ -43,8 +43,9 @@ check! {
     ///
     /// # Fix
     /// Fix the cause; the driver retries automatically. A Terminating PVC waits for every pod that references it,
-    /// including those that have finished: delete those. Do not remove finalizers: the image would stay in the pool
-    /// with nothing tracking it.
+    /// including those that have finished. Its data is deleted with it unless the reclaim policy of its volume is
+    /// Retain: set that if the data is needed, and then delete those pods. Do not remove finalizers: the image would
+    /// stay in the pool with nothing tracking it.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-csi-common-issues; ceph-csi internal/rbd/controllerserver.go.

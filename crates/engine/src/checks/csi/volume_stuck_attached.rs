@@ -10,6 +10,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::common::csi_plugins::is_ceph_driver;
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Node, Pod, VolumeAttachment, condition};
 use crate::say;
@@ -33,16 +34,15 @@ check! {
     /// writing. A StatefulSet does not even replace its pod, which stays Terminating.
     ///
     /// # Confirm by hand
-    /// `kubectl get volumeattachments | grep <node>`, `kubectl get pods -A -o wide | grep Terminating`. After the pod
-    /// is force-deleted, the volume is free in eight to ten minutes. `ceph osd blocklist add <address of the node>
-    /// 86400` cuts off, for a day, a node that cannot be confirmed to be powered off: without the seconds, the entry
-    /// expires after an hour.
+    /// `kubectl get volumeattachments | grep <node>`, `kubectl get pods -A -o wide | grep Terminating`.
     ///
     /// # Fix
-    /// Bring the node back, or confirm that it is powered off and taint it with
-    /// `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`: its pods are then removed and its volumes detached.
-    /// If the node is still running, that taint lets two nodes write to one volume. If both pods are alive, the
-    /// workload itself requests the volume twice: use `Recreate`, or a second PVC.
+    /// Bring the node back. Any other way lets two nodes write to one volume if the node is still running, so first
+    /// confirm that it is powered off. Then taint it with `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`:
+    /// its pods are removed and its volumes detached. After a pod is force-deleted instead, its volume is free in eight
+    /// to ten minutes. If the node cannot be confirmed to be powered off, cut off all its Ceph clients first, with `osd
+    /// blocklist add` and a duration in seconds: without one, the entry expires after an hour. If both pods are alive,
+    /// the workload itself requests the volume twice: use `Recreate`, or a second PVC.
     ///
     /// # References
     /// Kubernetes: Non-graceful node shutdown; Rook: Storage-Configuration/Block-Storage-RBD, RBD async fencing.
@@ -187,10 +187,7 @@ fn on_lost_node(node: &str, is_gone: bool, since: Option<Timestamp>, held: &[Hel
 
 /// The taint is only tried out: applied to a node that still runs it lets two nodes write to one volume.
 fn of_dark_node(node: &str) -> Remedy {
-    Remedy::proved(say!(
-        "bring {} back; only if it is confirmed to be powered off, and stays off, taint it out-of-service (the command without --dry-run=server): its pods are then removed and its volumes detached; remove the taint before it boots again",
-        node
-    ))
+    Remedy::proved(say!("bring {} back; or confirm that it is powered off, and stays off, so that it can be tainted out-of-service", node).then_losing(say!("if the machine is still running, two nodes could write to one volume"), say!("Only then taint it out-of-service (the command without --dry-run=server): its pods are then removed and its volumes detached; remove the taint before it boots again")))
     .step(Command::reads(format!(
         "kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute --dry-run=server"
     )))
@@ -198,13 +195,23 @@ fn of_dark_node(node: &str) -> Remedy {
 
 /// A node that does not exist cannot be tainted. The controller detaches its volumes after some minutes.
 fn of_gone_node(node: &str, held: &[Held<'_>]) -> Remedy {
-    let remedy = Remedy::proved(say!(
-        "wait up to ten minutes: the Node object for {} is gone, so Kubernetes detaches its volumes automatically. If one stays attached, confirm that the machine is powered off, then delete that VolumeAttachment: while the machine is running, two nodes could write to one volume",
-        node
-    ));
+    let remedy = Remedy::proved(
+        say!(
+            "wait up to ten minutes: the Node object for {} is gone, so Kubernetes detaches its volumes automatically",
+            node
+        )
+        .then_losing(
+            say!("if the machine is still running, two nodes could write to one volume"),
+            say!("If one stays attached, confirm that the machine is powered off, then delete that VolumeAttachment"),
+        ),
+    );
     held.iter().take(4).fold(remedy, |remedy, held| {
         let delete = format!("kubectl delete volumeattachment {}", held.attachment.name);
-        remedy.step(Command::disrupts(delete).when("if it stays, and the machine is proven to be powered off"))
+        remedy.step(
+            Command::disrupts(delete)
+                .with_hazard(Hazard::LoseData)
+                .when("if it stays, and the machine is proven to be powered off"),
+        )
     })
 }
 

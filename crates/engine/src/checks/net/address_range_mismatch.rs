@@ -2,6 +2,7 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::failures::innermost;
@@ -12,7 +13,6 @@ use crate::facts::{Facts, Gap, Settled};
 use crate::objects::ceph::Osd;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -104,9 +104,9 @@ fn osd_outside<'o>(osd: &'o Osd, role: &str, ranges: &[IpNet]) -> Option<(&'o Os
 /// A finding about the ranges of one role, whose remedy changes them.
 fn finding(cluster: &CephCluster, role: &str, ranges: &[IpNet], summary: Text, fix: Text) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let edit = format!("kubectl -n {} edit cephcluster {}", object.namespace, object.name);
+    let edit = Write::OpenEditor(Object::new("cephcluster", &object.namespace, &object.name));
     let field = Evidence::field(&object, format!("spec.network.addressRanges.{role}"), list(ranges));
-    Finding::warning(object, summary, Remedy::guided(fix).step(Command::changes(edit))).evidence([field])
+    Finding::warning(object, summary, Remedy::guided(fix).step(edit.into())).evidence([field])
 }
 
 fn mismatch(

@@ -4,7 +4,7 @@ use super::support::never_attached::never_attached;
 use super::{daemon_rows, multus_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_shell;
 use crate::checks::common::findings::list;
 use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::tables::PodRow;
@@ -12,7 +12,6 @@ use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NETWORK_STATUS, NETWORKS, Selection, interfaces, wanted_networks};
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -98,11 +97,7 @@ fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Select
         node
     );
     let restart = match daemon_place(pod).as_ref().and_then(|place| place.as_daemon("osd")) {
-        Some(id) => Command::disrupts(format!(
-            "{} && {}",
-            ceph_command(cluster, &format!("osd ok-to-stop {id}")),
-            delete(pod).text
-        )),
+        Some(id) => delete(pod).if_osds_can_stop(ceph_shell(cluster), [id]),
         None => delete(pod),
     };
     let remedy = if may_double {

@@ -2,6 +2,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::operator::{OPERATOR_CONFIG, operator};
 use crate::facts::{Facts, Gap};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{ConfigMap, DaemonSet, Deployment};
 use crate::products::version::minor;
@@ -26,8 +27,9 @@ check! {
     /// `kubectl -n <operator-ns> get daemonset | grep plugin-holder`.
     ///
     /// # Fix
-    /// First make sure that every node can reach the OSDs on the public network. Then, node by node: drain, delete the
-    /// holder pods there, uncordon. Delete the DaemonSets last.
+    /// Mounts that still use a holder pod hang when it is deleted. First make sure that every node can reach the OSDs
+    /// on the public network. Then, node by node: drain, delete the holder pods there, uncordon. Delete the DaemonSets
+    /// last.
     ///
     /// # References
     /// Rook v1.15: CRDs/Cluster/network-providers, "Disabling Holder Pods"; rook #13055, #14819.
@@ -80,19 +82,18 @@ fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: S
         listed(&names),
         tag
     );
-    let remedy = Remedy::guided(say!(
-        "do not delete them yet: mounts that still use them would lose I/O. Check that every node can ping the OSDs' public addresses, then, node by node, drain it, delete its holder pods and uncordon it. Finally, delete the DaemonSets {}",
-        listed(&names)
-    ));
+    let remedy = Remedy::guided(say!("do not delete them yet: mounts that still use them would lose I/O. Check that every node can ping the OSDs' public addresses").then_interrupting(say!("mounts hang on a node that was not drained first"), say!("Then, node by node, drain it, delete its holder pods and uncordon it. Finally, delete the DaemonSets {}", listed(&names))));
     let remedy = holders.iter().fold(remedy, |remedy, it| {
         let labels = crate::shell::quoted(&it.pod_labels());
         remedy.step(
             Command::disrupts(format!("kubectl -n {ns} delete pod -l {labels} --field-selector spec.nodeName=<node>"))
+                .with_hazard(Hazard::StopIo)
                 .when("when a node is drained"),
         )
     });
     let remedy = remedy.step(
         Command::disrupts(format!("kubectl -n {ns} delete daemonset {}", names.join(" ")))
+            .with_hazard(Hazard::StopIo)
             .when("when every node is done"),
     );
     let image = operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());

@@ -1,3 +1,4 @@
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::common::agent;
@@ -11,7 +12,6 @@ use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::products::multus::DAEMON_SET;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -77,9 +77,8 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
 fn remedy(pod: &Pod, text: &str) -> Remedy {
     let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
     let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
-    let edit = |remedy: Remedy| {
-        change_daemon_set(remedy, pod, Command::disrupts(format!("kubectl -n {ns} edit daemonset {owner}")))
-    };
+    let edit =
+        |remedy: Remedy| change_daemon_set(remedy, pod, Write::OpenEditor(Object::new("daemonset", ns, owner)).into());
     if let Some(status) = killed(pod) {
         return edit(Remedy::proved(say!("raise the memory limit of init container {}", status.name)));
     }

@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::daemon_rows;
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::list;
@@ -102,11 +103,12 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
     let daemon_set = ObjectRef::of::<DaemonSet>(&set.metadata);
     let selector = set.spec.template.spec.node_selector.iter().map(|(key, value)| format!("{key}={value}"));
     let severity = if daemons.iter().all(|row| row.is_well()) { Severity::Warning } else { Severity::Critical };
+    let edit = Write::OpenEditor(Object::new("daemonset", &daemon_set.namespace, &daemon_set.name));
     let remedy = Remedy::proved(say!(
-        "let the DaemonSet run on node {}: compare its tolerations and node selector with the node's taints and labels; then delete the pods that started without their interface, one at a time",
+"let the DaemonSet run on node {}: compare its tolerations and node selector with the node's taints and labels; then delete the pods that started without their interface, one at a time",
         node
     ))
-    .step(Command::disrupts(format!("kubectl -n {} edit daemonset {}", daemon_set.namespace, daemon_set.name)).when("to add a toleration or widen its selector"));
+    .step(Command::from(edit).when("to add a toleration or widen its selector"));
     let summary =
         say!("node {} runs Ceph daemons ({}) but has no Multus pod", node, list(daemons.iter().map(|row| &row.name)));
     Finding::new(severity, daemon_set.clone(), summary, remedy)

@@ -33,7 +33,8 @@ check! {
     /// `ip route`: two default routes, or one over `net1`.
     ///
     /// # Fix
-    /// Remove the default route from the NAD and keep only specific routes, such as one to the hosts' storage
+    /// Hosts or clients outside the network may reach the daemons over that route, and are cut off without it: find out
+    /// which. Remove the default route from the NAD and keep only specific routes, such as one to the hosts' storage
     /// addresses; then restart the pods that have the interface, monitors one by one, before mgr and OSDs. `fix` does
     /// so if no OSD, pool or volume exists, NET012 reports nothing about the NAD, and no host that mounts volumes is
     /// outside its subnets; otherwise it prints the changed configuration and the restarts.

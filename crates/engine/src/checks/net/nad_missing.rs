@@ -1,5 +1,8 @@
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::findings::some_of;
@@ -79,9 +82,8 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
     let mut finding = (!exists).then(|| missing(Severity::Critical, &selection, who, attachments).evidence([field]))?;
     // A selector that says more than a name would lose the rest.
     if let Some(near) = nearest(&selection, attachments).filter(|_| !text.contains(['{', '@', ','])) {
-        let patch = serde_json::json!({"spec": {"network": {"selectors": {role: near}}}}).to_string();
-        let (ns, name, patch) = (&object.namespace, &object.name, crate::shell::quoted(&patch));
-        let command = Command::disrupts(format!(" kubectl -n {ns} patch cephcluster {name} --type merge -p {patch}"))
+        let patch = json!({"spec": {"network": {"selectors": {role: near}}}});
+        let command = Command::from(Write::patch(Object::new("cephcluster", &object.namespace, &object.name), patch))
             .when(format!("if {near} is meant"));
         finding.remedy.edit_steps(|steps| steps.insert(0, command));
     }
@@ -91,7 +93,7 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
 fn unreadable(cluster: &CephCluster, role: &str, error: Text) -> Finding {
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let remedy = Remedy::guided(say!("write the selector as <namespace>/<name> of a single NAD"))
-        .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
+        .step(Write::OpenEditor(Object::new("cephcluster", ns, name)).into());
     let summary = say!("the selector for the cluster's {} network cannot be parsed: {}", role, error);
     Finding::critical(ObjectRef::of::<CephCluster>(&cluster.metadata), summary, remedy).detail(role)
 }

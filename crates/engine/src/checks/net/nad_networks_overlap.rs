@@ -23,8 +23,9 @@ check! {
     /// `kubectl -n <ns> get net-attach-def -o yaml`: the ranges in `ipam` of both.
     ///
     /// # Fix
-    /// Give the cluster network a subnet of its own, then restart the OSDs one failure domain at a time. If both
-    /// are one physical network, use one NAD for both selectors, or only the public one.
+    /// OSDs in the old and the new subnet may not reach each other, so I/O can stop until all have restarted: plan a
+    /// maintenance window. Give the cluster network a subnet of its own, then restart the OSDs one failure domain at a
+    /// time. If both are one physical network, use one NAD for both selectors, or only the public one.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Selectors". Ceph: network configuration reference. whereabouts:
@@ -74,9 +75,7 @@ fn finding(public: &StorageNetwork<'_>, cluster: &StorageNetwork<'_>, (a, b): (&
         cluster.name(),
         written(b)
     );
-    let remedy = Remedy::proved(say!(
-        "give the cluster network a subnet that nothing else uses, then restart the OSDs one failure domain at a time"
-    ));
+    let remedy = Remedy::proved(say!("choose a subnet that nothing else uses for the cluster network, and plan a maintenance window").then_interrupting(say!("daemons in the old and the new subnet may not reach each other, so I/O can stop until all have restarted"), say!("Give the cluster network that subnet, then restart the OSDs one failure domain at a time")));
     let evidence = [(public, a), (cluster, b)].map(|(network, span)| network.config("ipam", written(span).english()));
     let finding = cluster.finding(Severity::Warning, summary, cluster.changed(remedy, None));
     finding.also([public.object()]).at([public.place()]).evidence(evidence)

@@ -32,8 +32,9 @@ check! {
     /// inside a Ceph pod `ip route`.
     ///
     /// # Fix
-    /// Give the NAD a subnet that nothing else uses, or exclude the nodes' addresses from its range; then restart
-    /// the daemons one failure domain at a time.
+    /// If the range only holds nodes' addresses, exclude them from it. Otherwise plan a maintenance window: daemons in
+    /// the old and the new subnet may not reach each other, so I/O can stop until all have restarted. Give the NAD a
+    /// subnet that nothing else uses, then restart the daemons one failure domain at a time.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Multus Prerequisites". whereabouts: README, `exclude`.
@@ -86,9 +87,7 @@ fn routed(network: &StorageNetwork<'_>, met: &[&Own], severity: Severity) -> Fin
         network.name(),
         what
     );
-    finding(network, severity, summary, Remedy::proved(say!(
-        "give the NAD a subnet that is not used by pods, Services or nodes, then restart the daemons one failure domain at a time, monitors first"
-    ))).evidence(met.iter().take(4).map(|own| own.evidence.clone()))
+    finding(network, severity, summary, Remedy::proved(say!("choose a subnet that is not used by pods, Services or nodes for the NAD, and plan a maintenance window").then_interrupting(say!("daemons in the old and the new subnet may not reach each other, so I/O can stop until all have restarted"), say!("Give the NAD that subnet, then restart the daemons one failure domain at a time, monitors first")))).evidence(met.iter().take(4).map(|own| own.evidence.clone()))
 }
 
 /// Nodes may share the subnet, but not what is handed out of it.

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 use super::support::policies::{Direction, Leg, blockers};
 use super::support::traffic::{AMONG_DAEMONS, DAEMON_PORTS, MON_PORTS, Party, Pods, TO_MONS, parties, suffers};
 use super::support::{bucket_clients, gateway_egress};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
@@ -16,7 +17,6 @@ use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;
 use crate::objects::kube::NetworkPolicy;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -174,7 +174,8 @@ fn finding(facts: &Facts<'_>, severity: Severity, group: &[&Blocked<'_>]) -> Res
     };
     let remedy = Remedy::guided(say!(
         "allow pods in the cluster and operator namespaces to reach the monitors (3300, 6789), mgr and OSDs (6800-7568), in egress rules too if there are any; policies are additive, so one more that allows this is enough"
-    )).steps(objects.iter().map(|it| Command::changes( format!("kubectl -n {} edit networkpolicy {}", it.namespace, it.name))));
+    ))
+    .steps(objects.iter().map(|it| Write::OpenEditor(Object::new("networkpolicy", &it.namespace, &it.name)).into()));
     let evidence = group.iter().flat_map(|it| it.policies.iter().map(move |policy| evidence(it, policy)));
     let mut finding = Finding::new(severity, objects[0].clone(), summary, remedy)
         .also(objects[1..].iter().cloned())

@@ -1,6 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::namespace;
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
@@ -8,7 +9,6 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::kube_ovn::Subnet;
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
-use crate::shell::Command;
 use crate::time;
 
 check! {
@@ -83,13 +83,13 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
         name,
         subnet.spec.provider
     );
-    let patch = crate::shell::quoted(&serde_json::json!({"spec": {"provider": provider}}).to_string());
+    let patch = serde_json::json!({"spec": {"provider": provider}});
     let remedy = Remedy::proved(say!(
         "Set spec.provider of the Subnet {} to {}, then delete the pods on this network: new ones get an address from it",
         name,
         provider
     ))
-    .step(Command::changes(format!("kubectl patch subnets.kubeovn.io {name} --type merge -p {patch}")));
+    .step(Write::patch(Object::new("subnets.kubeovn.io", "", name), patch).into());
     Finding::warning(object, summary, remedy).evidence([config, provider_of(subnet)])
 }
 

@@ -2,6 +2,7 @@ use jiff::SignedDuration;
 
 use super::support::controller_missed::unserved;
 use super::{LOG_ERRORS, namespace, pods, scale_up};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::agent;
@@ -133,13 +134,13 @@ fn leaderless(facts: &Facts<'_>, ns: &str, rows: &[PodRow]) -> Result<Option<Fin
     let remedy = Remedy::proved(say!(
         "delete the pod that holds the Lease but is not renewing it; if there is still no leader, restart kube-ovn-controller. Running pods keep their addresses"
     ));
-    let restart = format!("kubectl -n {ns} rollout restart deployment {CONTROLLER}");
+    let restart = Command::from(Write::Restart(Object::deployment(ns, CONTROLLER)));
     let remedy = match holder {
         Some(row) => remedy
-            .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", row.name)))
-            .step(Command::disrupts(restart).when("if there is still no leader"))
+            .step(Write::Restart(Object::pod(ns, &row.name)).into())
+            .step(restart.when("if there is still no leader"))
             .auto(),
-        None => remedy.step(Command::disrupts(restart)),
+        None => remedy.step(restart),
     };
     let summary = say!("kube-ovn-controller is Ready but has no leader: new pods get no address");
     let held = Evidence::field(&object, "spec.renewTime", format!("{renewed}, held by {}", lease.spec.holder_identity));

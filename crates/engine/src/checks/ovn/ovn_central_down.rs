@@ -1,4 +1,5 @@
 use super::{central, central_object, namespace, scale_up};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::facts::{Facts, Gap};
@@ -28,8 +29,9 @@ check! {
     /// and in such a pod `ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound`.
     ///
     /// # Fix
-    /// Bring the ovn-central pods back, one by one; do not restart ovs-ovn in the meantime. If a database does not
-    /// regain quorum, restore it with `kubectl ko nb restore` after checking the backup's age.
+    /// Bring the ovn-central pods back, one by one; do not restart ovs-ovn in the meantime. A restore can lose part of
+    /// the database, and with it the ports of running pods: first save `/etc/origin/ovn` of every member. Only if a
+    /// database does not regain quorum, restore it with `nb restore` of the `ko` plugin.
     ///
     /// # References
     /// Kube-OVN: operation manual, "OVN DB backup and recovery"; kube-ovn #3919, #1575.
@@ -99,7 +101,7 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
             let status = "ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound";
             remedy
                 .step(Command::reads(format!("kubectl -n {ns} exec {} -- {status}", pod.metadata.name)))
-                .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")).when(when))
+                .step(Command::from(Write::Restart(Object::pod(ns, name))).when(when))
                 .step(
                     Command::destroys("kubectl ko nb restore")
                         .when("only if no quorum forms again, with /etc/origin/ovn of every member saved"),

@@ -38,9 +38,10 @@ check! {
     /// OVN_Northbound` (must be `status: ok`) and `… cluster/status OVN_Northbound`; the same for ovnsb_db.
     ///
     /// # Fix
-    /// If the disk is full, free up space first, and restart the pod. One bad member of three: remove it with `kubectl
-    /// ko nb kick`, move its database file away and let it rejoin, while the other two have a leader. If the majority
-    /// is bad: `kubectl ko nb restore`, from a backup whose age is known. Delete pods without a port one by one.
+    /// If the disk is full, free up space first, and restart the pod. The other repairs can lose part of the database,
+    /// and with it the ports of running pods: first save `/etc/origin/ovn` of every member. One bad member of three,
+    /// while the other two have a leader: remove it with `nb kick` of the `ko` plugin, move its database file away and
+    /// let it rejoin. If the majority is bad: `nb restore`. Delete pods without a port one by one.
     ///
     /// # References
     /// Kube-OVN: operation manual, "OVN DB backup and recovery"; dist/images/start-db.sh, ovn-healthcheck.sh;

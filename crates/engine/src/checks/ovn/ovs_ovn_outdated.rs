@@ -1,6 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::{app_of, namespace, wait};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Facts, Gap, Select};
@@ -9,7 +10,6 @@ use crate::objects::kube::{DaemonSet, Pod};
 use crate::products::kube_ovn::{APP, OVS, OVS_DPDK};
 use crate::products::version::minor;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -82,7 +82,7 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
         "delete the ovs-ovn pods one node at a time, {} first: the node's pods lose their network for a minute. Continue when ovs-ovn and kube-ovn-cni there are Ready again, the monitors have quorum and all placement groups are active+clean",
         node
     ))
-    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", first.metadata.name)))
+    .step(Write::Restart(Object::pod(ns, &first.metadata.name)).into())
     .step(wait(ns, app_of(set).unwrap_or(OVS), node));
     let severity = if minor(&has) == minor(&wants) { Severity::Info } else { Severity::Warning };
     let evidence =

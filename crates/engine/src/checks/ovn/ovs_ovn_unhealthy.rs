@@ -1,4 +1,7 @@
+use serde_json::json;
+
 use super::{namespace, pods, wait};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::common::agent;
@@ -9,7 +12,6 @@ use crate::facts::{Facts, Gap};
 use crate::objects::kube::Pod;
 use crate::products::kube_ovn::{OVS, OVS_FAULTS};
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -56,12 +58,12 @@ fn remedy(pod: &Pod) -> Remedy {
     let replaced = |remedy: Remedy| remedy.step(delete(pod)).step(wait(ns, OVS, node));
     if killed(pod).is_some() {
         let owner = pod.metadata.controller().map_or("ovs-ovn", |owner| owner.name.as_str());
-        let strategy = r#"{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}"#;
+        let strategy = json!({"spec": {"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}});
         let remedy = Remedy::proved(say!(
             "give openvswitch more memory. With OnDelete, no pod is replaced until it is deleted: start with {}, and move on to each further node only when the monitors have quorum and PGs are clean; stop at the first node that is not Ready",
             node
         ))
-        .step(Command::changes(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{strategy}'")))
+        .step(Write::patch(Object::new("daemonset", ns, owner), strategy).into())
         .step(set_memory(pod, "daemonset", owner, "openvswitch"));
         return replaced(remedy);
     }

@@ -1,6 +1,7 @@
 use jiff::Timestamp;
 
 use super::{LogOf, namespace, pods, proof, wait};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::node::{Boot, boots};
@@ -9,7 +10,6 @@ use crate::facts::{Facts, Gap, LogLine, Unknown, both};
 use crate::objects::kube::Pod;
 use crate::products::kube_ovn::{CNI, OVS, OVS_FAULTS};
 use crate::say;
-use crate::shell::Command;
 use crate::time;
 
 check! {
@@ -113,7 +113,7 @@ fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence) -> Finding {
         node,
         cni_name
     ))
-    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", ovs.name)))
+    .step(Write::Restart(Object::pod(ns, &ovs.name)).into())
     .step(wait(ns, OVS, node))
     .step(wait(ns, CNI, node))
     .auto();

@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::{leader_log, namespace};
+use crate::action::{Pods, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -91,11 +92,11 @@ fn finding(ns: &str, pod: &str, node: &str, lines: &[&LogLine], annotated: Optio
         "OVN's southbound database has a wrong or duplicate chassis for {}: the node's tunnels to other nodes are flapping",
         node
     );
-    let on_node = format!("--field-selector spec.nodeName={node}");
+    let restart = |app| Command::from(Write::RestartPods(Pods::new(ns, "app", &[app], Some(node))));
     let remedy = Remedy::guided(say!("compare the chassis of {} with its system-id and its annotation. If ovn-central is healthy, delete that node's ovs-ovn pod and, when the new one is Ready, its kube-ovn-cni pod; one node at a time", node))
         .step(Command::reads(format!("kubectl -n {ns} exec deploy/ovn-central -- ovn-sbctl --no-leader-only --columns=name,hostname list chassis")))
-        .step(Command::disrupts(format!("kubectl -n {ns} delete pod -l app=ovs {on_node}")).when("if ovn-central is healthy"))
-        .step(Command::disrupts(format!("kubectl -n {ns} delete pod -l app=kube-ovn-cni {on_node}")).when("when the new one is Ready"));
+        .step(restart("ovs").when("if ovn-central is healthy"))
+        .step(restart("kube-ovn-cni").when("when the new one is Ready"));
     let annotation =
         annotated.map(|id| Evidence::field(&object, "metadata.annotations[ovn.kubernetes.io/chassis]", id));
     let quoted = [lines.first(), lines.last()].into_iter().flatten();

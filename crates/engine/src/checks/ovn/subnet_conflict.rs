@@ -3,6 +3,7 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 
 use super::namespace;
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::networks::network;
@@ -36,7 +37,9 @@ check! {
     /// NodeAddressConflictWithSubnet and ValidateLogicalSwitchFailed.
     ///
     /// # Fix
-    /// Create a Subnet with a free range, move the namespaces to it, recreate their pods, and delete the other Subnet.
+    /// Create a Subnet with a free range. Every pod of the other Subnet must restart with a new address, and one that
+    /// is left loses its network: move the namespaces, recreate their pods one at a time, and delete the other Subnet
+    /// only when no pod has an address of it.
     ///
     /// # References
     /// Kube-OVN: guide, "Preparation" (ranges must not overlap); pkg/controller/node.go, pkg/util/validator.go.
@@ -80,7 +83,7 @@ fn unreadable(subnet: &Subnet, nodes: &[NodeRow]) -> Option<Finding> {
         "correct spec.cidrBlock of the Subnet, or delete it if no pod uses it; the agents then restart on their own"
     ))
     .step(Command::reads(format!("kubectl get subnets.kubeovn.io {name} -o yaml > {name}.backup.yaml")))
-    .step(Command::changes(format!("kubectl edit subnets.kubeovn.io {name}")));
+    .step(Write::OpenEditor(Object::new("subnets.kubeovn.io", "", name)).into());
     let everywhere = nodes.iter().map(|node| Place::node(&node.name));
     let finding = Finding::critical(object, summary, remedy).detail("range").at(everywhere);
     Some(finding.since(subnet.metadata.creation_timestamp).evidence([range(subnet)]))
@@ -160,22 +163,25 @@ fn as_refused(subnet: &Subnet) -> Option<Finding> {
 fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
     let name = &subnet.metadata.name;
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);
-    let remedy = Remedy::proved(say!(
-        "create a Subnet with a range that nothing else uses, move the namespaces of {} to it, recreate their pods one at a time, and delete {} last",
-        name,
-        name
-    ));
+    let remedy = Remedy::proved(
+        say!("create a Subnet with a range that nothing else uses, to take the place of {}", name).then_interrupting(
+            say!("every pod in it restarts with another address, and one that is left loses its network"),
+            say!("Move the namespaces of {} to it, recreate their pods one at a time, and delete {} last", name, name),
+        ),
+    );
     let spec = &subnet.spec;
     // The ranges of Kube-OVN's own Subnets are also set in its controller's flags.
     let remedy = if spec.default || name == "join" || !spec.vlan.is_empty() {
         remedy
     } else {
         let other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": spec.namespaces});
-        let unbind =
-            format!(r#"kubectl patch subnets.kubeovn.io {name} --type merge -p '{{"spec":{{"namespaces":null}}}}'"#);
+        let unbind = Write::patch(
+            Object::new("subnets.kubeovn.io", "", name),
+            serde_json::json!({"spec": {"namespaces": null}}),
+        );
         remedy
             .step(super::new_subnet(&format!("{name}-2"), other).when("with a free range"))
-            .step(Command::changes(unbind).after_that())
+            .step(Command::from(unbind).after_that())
             .step(
                 Command::changes(format!("kubectl delete subnets.kubeovn.io {name}"))
                     .when("when no pod has an address of it"),

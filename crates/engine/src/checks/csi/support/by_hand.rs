@@ -44,10 +44,7 @@ pub(crate) fn explain(facts: &Facts<'_>, row: &VolumeRow, said: &str, finding: F
     let (ns, copy) = (quoted(ns), format!("{name}-user"));
     let remedy = if name.starts_with("rook-csi-") {
         let renamed = quoted(&format!(r"s/^  admin(ID|Key):/  user\1:/; s/^  name: .*/  name: {copy}/"));
-        Remedy::proved(say!(
-            "Create a copy of the Secret, {}, with userID and userKey instead of adminID and adminKey: the operator overwrites its own. Then recreate the PersistentVolume with the copy as nodeStageSecretRef, which is immutable; with reclaim policy Retain its data stays in Ceph",
-            copy
-        ))
+        Remedy::proved(say!("Create a copy of the Secret, {}, with userID and userKey instead of adminID and adminKey: the operator overwrites its own", copy).then_losing(say!("unless the reclaim policy is Retain, the data is deleted with the volume, so check that first"), say!("Then recreate the PersistentVolume with the copy as nodeStageSecretRef, which is immutable")))
         .step(Command::changes(format!("kubectl -n {ns} get secret {} -o yaml | sed -E {renamed} | kubectl create -f -", quoted(name))))
         .step(Command::reads(format!("kubectl get pv {0} -o yaml > {0}.yaml", row.name)))
     } else {

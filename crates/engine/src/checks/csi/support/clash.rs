@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::json;
+
 use super::ports::{Listener, Victim};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::csi_plugins::Plugin;
@@ -9,13 +11,13 @@ use crate::checks::common::findings::{about, grouped};
 use crate::checks::common::operator::configure;
 use crate::checks::common::operator::upgrade;
 use crate::checks::csi::csi_addons_port_conflict::port_key;
-use crate::checks::csi::patch_driver;
+use crate::checks::csi::{edit, patch_driver};
 use crate::facts::{Facts, Gap, Select, Settled};
+use crate::hazard::Hazard;
 use crate::lang::{Listed, listed};
 use crate::objects::kube::{Node, Taint, condition};
 use crate::products::version::Version;
 use crate::say;
-use crate::shell::Command;
 
 /// At most this many pods or nodes of a workload are named.
 const SHOWN: usize = 4;
@@ -62,8 +64,10 @@ impl Clash<'_> {
         let strangers =
             self.listeners.iter().filter(|it| it.plugin.is_none() && !it.metadata.name.starts_with("rook-ceph-"));
         strangers.fold(remedy, |remedy, Listener { kind, metadata, container, .. }| {
-            let edit = format!("kubectl -n {} edit {} {}", metadata.namespace, kind.kind.to_lowercase(), metadata.name);
-            remedy.step(Command::disrupts(edit).when(format!("to give container {container} another port")))
+            remedy.step(
+                edit(kind.kind, &metadata.namespace, &metadata.name)
+                    .when(format!("to give container {container} another port")),
+            )
         })
     }
 
@@ -87,14 +91,15 @@ impl Clash<'_> {
     /// Adds how the controller plugins of the ceph-csi-operator leave the host network, in the releases where that is known.
     pub fn off_host_network(&self, remedy: Remedy, ns: &str, version: Option<Version>) -> Remedy {
         const WHEN: &str = "if pods reach monitors and OSDs from the pod network";
-        let off = |plugin: Plugin<'_>| patch_driver(ns, plugin.driver(), r#""controllerPlugin":{"hostNetwork":false}"#);
+        let off =
+            |plugin: Plugin<'_>| patch_driver(ns, plugin.driver(), json!({"controllerPlugin": {"hostNetwork": false}}));
         match version {
             Some(version) if version >= (1, 20, 0) => {
                 self.plugins().filter(Plugin::is_controller).fold(remedy, |remedy, it| remedy.step(off(it).when(WHEN)))
             }
-            Some(version) if version < (1, 18, 3) => {
-                remedy.step(configure(ns, r#""ROOK_ENFORCE_HOST_NETWORK":"false""#).when(WHEN))
-            }
+            Some(version) if version < (1, 18, 3) => remedy.step(
+                configure(ns, json!({"ROOK_ENFORCE_HOST_NETWORK": "false"})).with_hazard(Hazard::StopIo).when(WHEN),
+            ),
             _ => remedy,
         }
     }
@@ -109,15 +114,13 @@ impl Clash<'_> {
                 "remove `liveness` from the Drivers: Rook v1.18.3 and later does not set it, so it is a leftover or was set manually"
             ),
             _ => {
-                let remedy = Remedy::proved(say!(
-                    "upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Until then, move the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK), but only if monitors and OSDs are reachable from the pod network: this moves every other Rook pod as well. Do not edit a Driver: Rook overwrites it"
-                ));
+                let remedy = Remedy::proved(say!("upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Do not edit a Driver: Rook overwrites it").then_interrupting(say!("this moves every other Rook pod as well, so take it only if monitors and OSDs are reachable from the pod network"), say!("Until the upgrade, move the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK)")));
                 let remedy = remedy.step(upgrade(ns, "<release>").when("by Rook's upgrade guide, to v1.18.3 or later"));
                 return self.off_host_network(remedy, ns, version);
             }
         };
         let drivers: BTreeSet<&str> = self.plugins().map(|plugin| plugin.driver()).collect();
-        let patches = drivers.into_iter().map(|driver| patch_driver(ns, driver, r#""liveness":null"#));
+        let patches = drivers.into_iter().map(|driver| patch_driver(ns, driver, json!({"liveness": null})));
         Remedy::proved(summary).steps(patches)
     }
 

@@ -6,14 +6,17 @@ use jiff::Timestamp;
 
 use super::fault::Fault;
 use super::volume_fault::{Reason, Use};
+use crate::action::{Object, Write};
 use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::known::where_set;
+use crate::checks::csi::delete_pods;
 use crate::facts::tables::{NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, LogLine, Select, Settled, Unknown, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
 use crate::objects::kube::{Claim, ContainerStatus, PersistentVolume, Pod, StorageClass};
+use crate::operation::Edit;
 use crate::products::ceph_csi::family;
 use crate::reads::Reads;
 use crate::say;
@@ -61,8 +64,7 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
             && pod.claims().any(|pvc| pvc == at.claim.metadata.name)
     };
     let also: Vec<ObjectRef> = pods.iter().filter(shares_mount).map(ObjectRef::pod).collect();
-    let names: Vec<&str> = also.iter().map(|pod| pod.name.as_str()).collect();
-    let delete = Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))).after_that();
+    let delete = delete_pods(ns, also.iter().map(|pod| pod.name.as_str())).after_that();
     let why = say!("Ceph has blocklisted the client on {}, so all access to the mounted volume fails", name);
     let remedy = match at
         .volume
@@ -94,10 +96,10 @@ fn remount_kernel(name: &str, delete: Command) -> Remedy {
         "Move the pods with Ceph volumes off {}, or reboot it. Its volumes share one client, which stays locked out as long as any of them is mounted, even after the entry expires. No data in Ceph is damaged. Then find out why it was blocklisted: usually the node was unresponsive for a few minutes, or another node took over its volume",
         name
     ))
-    .step(Command::changes(format!("kubectl cordon {name}")).untrusted())
+    .step(Command::from(Write::Edit(Object::node(name), Edit::Cordon(true))).untrusted())
     .step(delete)
-    .step(Command::disrupts(format!("kubectl drain {name} --ignore-daemonsets")).when("then, if other pods there use Ceph volumes"))
-    .step(Command::changes(format!("kubectl uncordon {name}")).when("then, when no pod there uses a Ceph volume any more"))
+    .step(Command::from(Write::Drain(name.to_owned())).next_when("then, if other pods there use Ceph volumes"))
+    .step(Command::from(Write::uncordon(name)).next_when("then, when no pod there uses a Ceph volume any more"))
 }
 
 /// The initiator of any blocklisting of the node's clients since a volume was mounted, as the monitors logged it: blocklist
@@ -164,8 +166,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
             ),
         )
     };
-    let names: Vec<&str> = cut_off.iter().map(|pod| pod.metadata.name.as_str()).collect();
-    let remedy = Remedy::proved(fix).step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))));
+    let remedy = Remedy::proved(fix).step(delete_pods(ns, cut_off.iter().map(|pod| pod.metadata.name.as_str())));
     let state = if killed.is_some() { "restarted after OOMKilled" } else { "started" };
     let object = ObjectRef::pod(server.pod);
     let evidence = Evidence::field(&object, format!("container {}", server.status.name), state).at(Some(server.since));

@@ -2,17 +2,19 @@
 
 use serde::Deserialize;
 
+use crate::action::{Pods, Write};
 use crate::check::{Remedy, Text};
-use crate::checks::common::commands::ceph_command;
-use crate::checks::common::commands::import_again;
+use crate::checks::common::commands::{ceph, import_again};
 use crate::checks::common::operator::restart;
 use crate::checks::csi::named_reasons;
 use crate::clean::telling;
 use crate::facts::Cluster;
+use crate::hazard::Hazard;
 use crate::knowledge::{Failure, Step};
+use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 use crate::state::State;
 
 /// The reason CSI refused, named as in the knowledge base. Ordered: if several were seen, act on the first. Messages that
@@ -80,10 +82,11 @@ impl Cause {
                 Command::disrupts(
                     "kubectl taint nodes <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
                 )
+                .with_hazard(Hazard::LoseData)
                 .when("if the node of the watcher is powered off for certain"),
             ),
             Self::Fenced => remedy.step(
-                Command::changes(ceph_command(cluster, "osd blocklist rm <address>"))
+                ceph(cluster, CephChange::Unblock { is_range: false, address: "<address>".into() })
                     .when("when the node has rebooted"),
             ),
             _ if cluster.without_rook => remedy,
@@ -98,17 +101,11 @@ impl Cause {
 /// The command that restarts a driver's plugin on a node, or else its controller, in either layout of Rook.
 pub(crate) fn restart_plugin(cluster: &Cluster, driver: &str, node: Option<&str>) -> Option<Command> {
     let family = family(driver).filter(|_| !cluster.without_rook)?;
-    let (apps, on) = match node {
-        Some(node) => {
-            (format!("csi-{family}plugin,{driver}-nodeplugin"), format!(" --field-selector spec.nodeName={node}"))
-        }
-        None => (format!("csi-{family}plugin-provisioner,{driver}-ctrlplugin"), String::new()),
+    let [classic, of_operator] = match node {
+        Some(_) => [format!("csi-{family}plugin"), format!("{driver}-nodeplugin")],
+        None => [format!("csi-{family}plugin-provisioner"), format!("{driver}-ctrlplugin")],
     };
-    Some(Command::disrupts(format!(
-        "kubectl -n {} delete pod -l {}{on}",
-        cluster.operator_ns,
-        quoted(&format!("app in ({apps})"))
-    )))
+    Some(Write::RestartPods(Pods::new(&cluster.operator_ns, "app", &[&classic, &of_operator], node)).into())
 }
 
 #[cfg(test)]

@@ -3,12 +3,13 @@
 use super::fault::Fault;
 use super::volume_fault::{Reason, Use};
 use crate::check::{Evidence, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::img::running;
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
+use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Effect, quoted};
 use crate::state::State;
 
 /// Stray directories are split since (pull request 33479 of Ceph).
@@ -43,7 +44,7 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
         ));
         return Ok(Reason::new(
             why,
-            remedy.step(Command::changes(ceph_command(cluster, &raise)).when("with the size that is needed")),
+            remedy.step(ceph_call(Effect::Changes, cluster, &raise).when("with the size that is needed")),
             Vec::new(),
         ));
     };
@@ -55,7 +56,7 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
         "Raise the filesystem's max_file_size, for example to {}: no data is changed, and existing files stay as they are. Or use a block volume (RBD) for files this large",
         in_tebibytes(wanted)
     ))
-    .step(Command::changes(ceph_command(cluster, &format!("fs set {} max_file_size {wanted}", quoted(fs)))));
+    .step(ceph_call(Effect::Changes, cluster, &format!("fs set {} max_file_size {wanted}", quoted(fs))));
     let evidence = Evidence::ceph("fs dump", format!("{fs}: max_file_size {limit}"));
     Ok(Reason::new(why, remedy, vec![evidence]))
 }
@@ -89,7 +90,7 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
         let reason = Reason::new(say!("the filesystem's pool is full, not the PVC"), remedy, evidence);
         return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));
     }
-    let more = ceph_command(cluster, "config set mds mds_bal_fragment_size_max 200000");
+    let more = set_mds_option(cluster, "mds_bal_fragment_size_max", "200000");
     if !deletes {
         let why = say!(
             "one of its directories has more entries than CephFS allows (mds_bal_fragment_size_max); a full PVC is reported as quota exceeded"
@@ -97,7 +98,7 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
         let remedy = Remedy::proved(say!(
             "Spread the files across several directories, or delete some. Until then, raise mds_bal_fragment_size_max in small steps: very large directories strain the MDS and OSDs"
         ))
-        .step(Command::changes(more));
+        .step(more);
         return Ok(Some(Reason::new(why, remedy, Vec::new())));
     }
     let releases = facts.ceph_cluster().settled()?.map(running).unwrap_or_default();
@@ -107,14 +108,14 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
     );
     let fix = match old {
         Some((major, minor, patch)) => say!(
-            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete old snapshots: what they still hold stays in the stray directories. Upgrade Ceph from {} to 16 or later, which fragments these directories",
+            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete unneeded snapshots: what they still hold stays in the stray directories. Upgrade Ceph from {} to 16 or later, which fragments these directories",
             format!("{major}.{minor}.{patch}")
         ),
         None => say!(
-            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete old snapshots: what they still hold stays in the stray directories"
+            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete unneeded snapshots: what they still hold stays in the stray directories"
         ),
     };
-    Ok(Some(Reason::new(why, Remedy::proved(fix).step(Command::changes(more)), Vec::new())))
+    Ok(Some(Reason::new(why, Remedy::proved(fix).step(more), Vec::new())))
 }
 
 fn snapshots(cluster: &Cluster) -> Reason {
@@ -122,8 +123,12 @@ fn snapshots(cluster: &Cluster) -> Reason {
     let remedy = Remedy::proved(say!(
         "Delete unneeded snapshots (rmdir in the .snap directory), and keep fewer. If you need more, raise mds_max_snaps_per_dir in small steps"
     ))
-    .step(Command::changes(ceph_command(cluster, "config set mds mds_max_snaps_per_dir 150")).when("if more than 100 are wanted"));
+    .step(set_mds_option(cluster, "mds_max_snaps_per_dir", "150").when("if more than 100 are wanted"));
     Reason::new(why, remedy, Vec::new())
+}
+
+fn set_mds_option(cluster: &Cluster, name: &str, value: &str) -> Command {
+    ceph(cluster, CephChange::Config { section: "mds".into(), name: name.into(), value: Some(value.into()) })
 }
 
 #[cfg(test)]

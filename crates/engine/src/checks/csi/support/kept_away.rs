@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::settings::TOLERATIONS;
+use crate::action::{Object, Write};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::placement::{Barred, barred};
@@ -13,6 +14,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::{Node, Taint, Toleration};
+use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 
@@ -51,11 +53,13 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
             let remedy = change.add_to(remedy);
             // The role of a node is nothing to be taken away.
             let untaint = taints.iter().filter(|taint| !taint.key.starts_with("node-role.kubernetes.io/"));
-            let untaint = untaint.map(|taint| format!("kubectl taint node {name} {}:{}-", taint.key, taint.effect));
+            let untaint = untaint.map(|taint| Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() });
             Some(Reason {
                 words: say!("{} does not tolerate the taint {}", plugin.object(), listed(&written)),
                 remedy: untaint.fold(remedy, |remedy, untaint| {
-                    remedy.step(Command::changes(untaint).when("or, if the taint is not needed"))
+                    remedy.step(
+                        Command::from(Write::Edit(Object::node(name), untaint)).when("or, if the taint is not needed"),
+                    )
                 }),
                 evidence: vec![
                     Evidence::field(&object, "spec.taints", written.join(", ")),

@@ -4,10 +4,10 @@
 use jiff::Timestamp;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::csi::{delete_pods, edit};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Pod, VolumeMount};
 use crate::say;
-use crate::shell::Command;
 
 /// Where the kubelet mounts volumes.
 const VOLUMES: &str = "/var/lib/kubelet/pods";
@@ -54,13 +54,8 @@ pub(crate) fn explain(
     let remedy = Remedy::proved(say!(
         "Delete that pod: the volume is released immediately and attached to the other node automatically. Set mountPropagation: HostToContainer for that mount in its workload, or it will happen again"
     ))
-    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")));
-    let remedy = match pod.workload() {
-        Some((kind, owner)) => {
-            remedy.step(Command::disrupts(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase())))
-        }
-        None => remedy,
-    };
+    .step(delete_pods(ns, [name.as_str()]))
+.steps(pod.workload().map(|(kind, owner)| edit(kind, ns, owner)));
     let told = Evidence::field(
         &object,
         format!("volumeMounts of {container}"),

@@ -6,14 +6,15 @@ use super::errors::Cause;
 use super::events::UNMOUNTED;
 use super::way::serves;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::common::findings::name_some;
 use crate::checks::csi::mount_failing::Failing;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::ceph::{CrushRule, OsdDump, Pool};
 use crate::objects::kube::Event;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 /// Kinds of CRUSH rules that no kernel can compute: `msr_firstn` and `msr_indep`, of Squid and later.
 const MSR: [i64; 2] = [4, 5];
@@ -73,8 +74,8 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
         let remedy = Remedy::proved(say!(
             "Set the balancer back to upmap mode and remove the mappings: no data moves, and the pods then get their volumes automatically. If this version does not have the last command yet, remove them one at a time with \"ceph osd rm-pg-upmap-primary\" and the placement group ID"
         ))
-        .step(Command::changes(ceph_command(cluster, "balancer mode upmap")))
-        .step(Command::disrupts(ceph_command(cluster, "osd rm-pg-upmap-primary-all")));
+        .step(ceph_call(Effect::Changes, cluster, "balancer mode upmap"))
+        .step(ceph_call(Effect::Disrupts, cluster, "osd rm-pg-upmap-primary-all"));
         let why = say!(
             "the Ceph read balancer created {} pg-upmap-primary mappings, which the Linux kernel's Ceph client does not support: it waits for the wrong OSDs",
             dump.pg_upmap_primaries.len()
@@ -83,11 +84,12 @@ fn feature(facts: &Facts<'_>, pools: &BTreeSet<&str>) -> Result<Option<Feature>,
     }
     let Some((pool, rule)) = by_msr(all, rules, pools) else { return Ok(None) };
     let (name, rule_name) = (&pool.pool_name, &rule.rule_name);
+    let change = CephChange::Pool { pool: name.clone(), field: "crush_rule".into(), value: "<rule>".into() };
     let remedy = Remedy::proved(say!(
         "Give pool {} a CRUSH rule without MSR steps (for an erasure-coded pool, one from a profile without crush-osds-per-failure-domain): its data then moves. Or avoid the kernel client: use a StorageClass with mounter fuse (CephFS) or rbd-nbd (RBD)",
         name
     ))
-    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {} crush_rule <rule>", crate::shell::quoted(name)))).when("with such a rule, if data may move now"));
+    .step(ceph(cluster, change).when("with such a rule, if data may move now"));
     let why = say!(
         "pool {} uses CRUSH rule {} of type MSR, which the Linux kernel's Ceph client does not support",
         name,

@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
-use crate::checks::csi::{claim_place, retain};
+use crate::checks::csi::{claim_place, delete_pods, retain};
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Select, Unknown, both, kinds};
 use crate::lang::listed;
@@ -79,9 +79,7 @@ fn deleted_volume(row: &VolumeRow, since: Timestamp) -> Finding {
         object,
         row.claim
     );
-    let remedy = Remedy::proved(say!(
-        "Set its reclaim policy to Retain now: the data then stays in Ceph. A deletion cannot be undone, so save the PV and PVC manifests, and recreate both with the same volumeHandle when the application can be stopped"
-    ))
+    let remedy = Remedy::proved(say!("Set its reclaim policy to Retain now: the data then stays in Ceph. A deletion cannot be undone, so save the PV and PVC manifests").then_losing(say!("unless the reclaim policy is Retain, the data is deleted with the volume, so check that first"), say!("When the application can be stopped, recreate both with the same volumeHandle")))
     .step(retain(&row.name))
     .step(Command::reads(format!("kubectl get persistentvolume {} -o yaml > {}.yaml", row.name, row.name)));
     Finding::warning(object.clone(), summary, remedy)
@@ -104,11 +102,9 @@ fn finding(facts: &Facts<'_>, pvc: &Claim, volume: &VolumeRow, keepers: &Keepers
     let (summary, remedy) = if is_kept_by(BY_PODS) && running.is_empty() && !ended.is_empty() {
         let names: Vec<&str> = ended.iter().map(|pod| pod.metadata.name.as_str()).collect();
         let summary = say!("{} is stuck in Terminating: finished pods still reference it ({})", object, named(ended));
-        let remedy = Remedy::proved(say!(
-            "Delete these pods, or the jobs that created them: the PVC is then removed, along with its data. If anyone still needs the data, first set the reclaim policy of its volume to Retain (the first command). With ttlSecondsAfterFinished in their spec, jobs clean up their pods automatically"
-        ))
+        let remedy = Remedy::proved(say!("If anyone still needs the data, set the reclaim policy of its volume to Retain (the first command): the PVC is removed as soon as these pods are deleted. With ttlSecondsAfterFinished in their spec, jobs clean up their pods automatically").then_losing(say!("unless the reclaim policy is Retain, the data is deleted with the volume, so check that first"), say!("Delete these pods, or the jobs that created them")))
         .step(retain)
-        .step(Command::disrupts(format!("kubectl -n {ns} delete pod {}", names.join(" "))));
+        .step(delete_pods(ns, names));
         (summary, remedy)
     } else if is_kept_by(BY_PODS) && is_in_use {
         let summary = say!(
@@ -116,9 +112,7 @@ fn finding(facts: &Facts<'_>, pvc: &Claim, volume: &VolumeRow, keepers: &Keepers
             object,
             named(running)
         );
-        let remedy = Remedy::proved(say!(
-            "Set the reclaim policy of its volume to Retain now: the data then outlives the PVC. A deletion cannot be undone, so stop these pods when convenient, remove claimRef from the volume, and recreate the PVC with volumeName set to it"
-        ))
+        let remedy = Remedy::proved(say!("Set the reclaim policy of its volume to Retain now: the data then outlives the PVC. A deletion cannot be undone").then_losing(say!("unless the reclaim policy is Retain, the data is deleted with the volume, so check that first"), say!("Stop these pods when convenient, remove claimRef from the volume, and recreate the PVC with volumeName set to it")))
         .step(retain)
         .step(Command::reads(format!("kubectl -n {ns} get persistentvolumeclaim {name} -o yaml > {name}.yaml")));
         (summary, remedy)

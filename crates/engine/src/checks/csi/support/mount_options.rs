@@ -1,6 +1,7 @@
 //! Options that a volume is mounted with, and that keep it from being mounted.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::csi::edit;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::PersistentVolume;
@@ -33,7 +34,7 @@ pub(crate) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], said: &str, findin
         "Remove the option from spec.mountOptions in the PersistentVolume; the kubelet retries automatically. Recreate StorageClass {} without it, as its fields are immutable: no volume is affected. If a pod must only read, set readOnly: true in its volumeMounts",
         class
     ))
-    .step(Command::changes(format!("kubectl edit persistentvolume {name}")))
+    .step(edit("pv", "", name))
     .step(Command::reads(format!("kubectl get storageclass {class} -o yaml > {class}.yaml")));
     let object = ObjectRef::of::<PersistentVolume>(&volume.metadata);
     let told = Evidence::field(&object, "spec.mountOptions", options.join(", "));

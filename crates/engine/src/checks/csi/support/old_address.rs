@@ -115,11 +115,7 @@ pub(crate) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
         who,
         listed(&present)
     );
-    let remedy = Remedy::proved(say!(
-        "Recreate StorageClass {} with {}: its fields are immutable, and no volume is affected. This volume keeps the old address. Set its reclaim policy to Retain, save its manifest and its PVC's, delete both objects, and recreate them with the new address and the same volumeHandle: its data stays untouched",
-        class,
-        instead
-    ))
+    let remedy = Remedy::proved(say!("Recreate StorageClass {} with {}: its fields are immutable, and no volume is affected. This volume keeps the old address until it is recreated. Set its reclaim policy to Retain, and save its manifest and its PVC's", class, instead).then_losing(say!("unless the reclaim policy is Retain, the data is deleted with the volume, so check that first"), say!("Then delete both objects, and recreate them with the new address and the same volumeHandle")))
     .step(retain(name))
     .step(Command::reads(format!("kubectl get persistentvolume {name} -o yaml > {name}.yaml")))
     .step(Command::reads(format!("kubectl get storageclass {class} -o yaml > {class}.yaml")));

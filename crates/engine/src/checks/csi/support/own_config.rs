@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::findings::class_objects;
-use crate::checks::csi::ceph_classes;
 use crate::checks::csi::cluster_config_stale::{Entry, by_id, entries, of_id, unusable};
+use crate::checks::csi::{ceph_classes, edit};
 use crate::facts::{Facts, Gap, kinds, masked};
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;
@@ -56,7 +56,7 @@ fn remedy(object: &ObjectRef) -> Remedy {
         object
     ))
     .step(Command::reads("ceph mon dump").on_external_ceph().when("for the fsid and the monitors"))
-    .step(Command::changes(format!("kubectl -n {ns} edit configmap {name}")).when("without Helm"))
+    .step(edit("configmap", ns, name).when("without Helm"))
 }
 
 /// Classes whose clusterID maps to no monitors, by that ID.

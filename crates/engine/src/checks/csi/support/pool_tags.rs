@@ -1,13 +1,13 @@
 //! The tags by which the capabilities of CephFS users choose its pools: `tag cephfs metadata=myfs`, `tag cephfs data=myfs`.
 
+use crate::action::CephTask;
 use crate::check::{Evidence, Finding, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_task;
 use crate::checks::csi::provisioning_failing::Waiting;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;
 use crate::say;
-use crate::shell::{Command, quoted};
 
 const CEPHFS: &str = "cephfs";
 
@@ -44,9 +44,8 @@ pub(crate) fn explain(facts: &Facts<'_>, group: &[Waiting<'_>], finding: Finding
     );
     let remedy = Remedy::proved(say!("set the missing tags; pending PVCs then proceed automatically"));
     let remedy = pools.iter().fold(remedy, |remedy, (pool, tag)| {
-        let words =
-            format!("osd pool application set {} {CEPHFS} {tag} {}", quoted(&pool.pool_name), quoted(filesystem));
-        remedy.step(Command::changes(ceph_command(cluster, &words)))
+        let (pool, role) = (pool.pool_name.clone(), tag.to_string());
+        remedy.step(ceph_task(cluster, CephTask::TagPool { pool, role, filesystem: filesystem.clone() }))
     });
     let tags = pools.iter().map(|(pool, _)| {
         let tags = serde_json::to_string(&pool.application_metadata).unwrap_or_default();

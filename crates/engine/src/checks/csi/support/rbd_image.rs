@@ -2,13 +2,14 @@
 
 use crate::activity::recovering;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::checks::common::commands::data_call;
 use crate::checks::common::known::is_name;
 use crate::facts::query::RbdImage;
 use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::objects::ceph::host;
 use crate::objects::kube::PersistentVolume;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 /// No kernel supports it.
 const JOURNALING: &str = "journaling";
@@ -20,14 +21,11 @@ pub(crate) fn explain(facts: &Facts<'_>, volume: &str, error: &str, mut finding:
     }
     let Some((spec, image)) = optional(read(facts, volume))?.flatten() else { return Ok(finding) };
     let (cause, remedy, excerpt) = if is_about_features && image.features.iter().any(|it| it == JOURNALING) {
-        let disable = format!(
-            "kubectl -n {} exec deploy/rook-ceph-tools -- rbd feature disable {spec} {JOURNALING}",
-            facts.cluster()?.ns
-        );
+        let disable = data_call(Effect::Changes, facts, &format!("rbd feature disable {spec} {JOURNALING}"))?;
         (
             say!("image {} has the feature journaling, which no kernel supports", spec),
             Remedy::proved(say!("disable the feature; journal-based mirroring needs it, and then mounter: rbd-nbd"))
-                .step(Command::changes(disable).when("if the image is not mirrored")),
+                .step(disable.when("if the image is not mirrored")),
             format!("features: {}", image.features.join(", ")),
         )
     } else if let Some(watcher) = image.watchers.first().filter(|_| !is_about_features) {

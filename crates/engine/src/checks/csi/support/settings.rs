@@ -3,13 +3,13 @@
 use serde_json::{Value, json};
 
 use crate::check::{Remedy, Text};
-use crate::checks::common::operator::OPERATOR_CONFIG;
-use crate::checks::common::operator::rook_version;
+use crate::checks::common::operator::{OPERATOR_CONFIG, configure, rook_version};
+use crate::checks::csi::patch_driver;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::kube::ConfigMap;
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 /// A setting by the three names that it has.
 pub(crate) struct Setting {
@@ -69,10 +69,7 @@ impl Setting {
         let (version, map) = both(rook_version(facts), facts.object::<ConfigMap>(ns, OPERATOR_CONFIG).settled())?;
         if version.is_some_and(|version| version >= (1, 20, 0)) {
             let spec = self.field.rsplit('.').fold(wanted.clone(), |within, key| json!({key: within}));
-            let patch = quoted(&json!({"spec": spec}).to_string());
-            let command = |driver: &&str| {
-                Command::disrupts(format!("kubectl -n {ns} patch drivers.csi.ceph.io {driver} --type merge -p {patch}"))
-            };
+            let command = |driver: &&str| patch_driver(ns, driver, spec.clone());
             let place = say!("`{}` in the Driver", self.field);
             return Ok(Change { place, commands: drivers.iter().map(command).collect() });
         }
@@ -85,7 +82,7 @@ impl Setting {
         let key = own.as_deref().unwrap_or(self.key);
         // Strings are written as is, everything else as YAML, a superset of JSON.
         let text = wanted.as_str().map_or_else(|| wanted.to_string(), str::to_owned);
-        let patch = quoted(&json!({"data": {key: text}}).to_string());
+
         let by_helm = |map: &ConfigMap| map.metadata.annotations.contains_key("meta.helm.sh/release-name");
         let place = match map {
             Some(map) if by_helm(map) => {
@@ -93,8 +90,6 @@ impl Setting {
             }
             _ => say!("`{}` in ConfigMap {}", key, OPERATOR_CONFIG),
         };
-        let command =
-            Command::disrupts(format!("kubectl -n {ns} patch configmap {OPERATOR_CONFIG} --type merge -p {patch}"));
-        Ok(Change { place, commands: vec![command] })
+        Ok(Change { place, commands: vec![configure(ns, json!({key: text}))] })
     }
 }

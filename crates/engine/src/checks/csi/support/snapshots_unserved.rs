@@ -1,5 +1,7 @@
 //! Snapshots that wait for a driver whose controller runs without `csi-snapshotter`.
 
+use serde_json::json;
+
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::Plugin;
@@ -52,12 +54,12 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
             "set snapshotPolicy in Driver {} to volumeSnapshot; if the ceph-csi-drivers chart created it, do so in the chart values",
             driver
         ))
-        .step(patch_driver(ns, driver, r#""snapshotPolicy":"volumeSnapshot""#))
+        .step(patch_driver(ns, driver, json!({"snapshotPolicy": "volumeSnapshot"})))
     } else {
         let key = if controller.is_of_family("cephfs") { "CEPHFS" } else { "RBD" };
         let key = format!("CSI_ENABLE_{key}_SNAPSHOTTER");
         Remedy::proved(say!("set {} to true in the rook-ceph-operator-config ConfigMap (or in the chart values)", key))
-            .step(configure(ns, &format!(r#""{key}":"true""#)))
+            .step(configure(ns, json!({key: "true"})))
     };
     let containers: Vec<&str> = controller.template.spec.containers.iter().map(|it| it.name.as_str()).collect();
     let object = controller.object();

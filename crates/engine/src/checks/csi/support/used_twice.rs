@@ -1,13 +1,18 @@
 //! Two pods on two nodes that want one volume, which one node at a time may use: who has to give way.
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::csi::edit;
 use crate::checks::csi::volume_files_slow::patch_template;
 use crate::checks::csi::volume_stuck_attached::Held;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Event, Pod};
+use crate::operation::Edit;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 /// `user` holds the volume, if it can be seen who does.
 pub(crate) fn finding(held: &Held<'_>, pod: &Pod, event: &Event, user: Option<&&Pod>) -> Finding {
@@ -61,12 +66,12 @@ fn remedy(pvc: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
             "Run {} and the waiting pod, which belongs to another workload, on the same node (podAffinity in the waiting one), or move the data to a ReadWriteMany PVC from a CephFS StorageClass. Until then, the waiting pod gets the volume once the other one exits",
             format!("{kind} {owner}")
         ));
-        let there = serde_json::json!({"nodeSelector": {"kubernetes.io/hostname": node}}).to_string();
+        let there = json!({"nodeSelector": {"kubernetes.io/hostname": node}});
         let can_move = pod.workload().is_some_and(|(kind, _)| kind != "DaemonSet");
         let Some(patch) = patch_template(pod, &there, &[]).filter(|_| can_move) else {
             return match kind {
                 "Deployment" | "StatefulSet" => remedy.step(
-                    Command::disrupts(format!("kubectl -n {ns} scale {} {owner} --replicas=0", kind.to_lowercase()))
+                    Command::from(Write::Edit(Object::new(kind, ns, owner), Edit::Scale(0)))
                         .when(format!("to hand the volume over, if {owner} may stop")),
                 ),
                 _ => remedy,
@@ -79,12 +84,12 @@ fn remedy(pvc: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
             "run a single replica of {}, or give each replica its own PVC: one volume is for one pod. All replicas can share one ReadWriteMany PVC from a CephFS StorageClass",
             format!("{kind} {owner}")
         ))
-        .step(Command::disrupts(format!("kubectl -n {ns} edit {} {owner}", kind.to_lowercase())));
+        .step(edit(kind, ns, owner));
     }
-    let patch = quoted(r#"{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}"#);
+    let patch = json!({"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}});
     Remedy::proved(say!(
         "Set the strategy of Deployment {} to Recreate: it then stops the old pod before the new one starts. With RollingUpdate the old one stays until the new one is ready, and each waits for the other. Keep it at one replica",
         owner
     ))
-    .step(Command::disrupts(format!("kubectl -n {ns} patch deployment {owner} -p {patch}")))
+    .step(Write::patch(Object::deployment(ns, owner), patch).into())
 }

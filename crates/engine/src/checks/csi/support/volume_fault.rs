@@ -1,13 +1,16 @@
 //! Diagnoses and fixes for a volume whose files an application cannot use.
 
+use serde_json::{Value, json};
+
 use super::fault::Fault;
 use super::settings::Change;
+use crate::action::{Object, Write};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
-use crate::checks::csi::volume_files_slow::{ON_ROOT_MISMATCH, patch_template};
+use crate::checks::csi::volume_files_slow::{on_root_mismatch, patch_template};
+use crate::checks::csi::{delete_pods, edit};
 use crate::objects::kube::{Claim, CsiDriver, PersistentVolume, Pod, VolumeMount};
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::{Command, quoted};
 use crate::state::State;
 
 /// Details of a volume that a container cannot use.
@@ -60,7 +63,7 @@ impl Fault {
             Self::Full => at.full(why, fix),
             Self::Denied | Self::Unopened => at.denied(why, fix),
             Self::LostAndFound | Self::NotEmpty => (why, at.with_directory(fix)),
-            Self::OpenToGroup => (why, at.patched(fix, ON_ROOT_MISMATCH)),
+            Self::OpenToGroup => (why, at.patched(fix, &on_root_mismatch())),
             Self::ReadOnly | Self::CutOff => (why, at.remounted(fix)),
             Self::OtherOwner | Self::Damaged | Self::Locked | Self::OtherMount => (why, at.edited(fix)),
             _ => (why, Remedy::proved(fix)),
@@ -98,7 +101,7 @@ impl Use<'_> {
             );
         }
         let Some(group) = self.pod.spec.security_context.fs_group else {
-            let spec = format!(r#"{{"securityContext":{{"fsGroup":{}}}}}"#, self.user().unwrap_or(1000));
+            let spec = json!({"securityContext": {"fsGroup": self.user().unwrap_or(1000)}});
             return (why, self.patched(fix, &spec));
         };
         match (self.without_group(), &self.policy) {
@@ -167,10 +170,10 @@ impl Use<'_> {
         let remedy = Remedy::proved(fix);
         let remedy = match doubled(asked) {
             Some(size) => {
-                let patch = format!(r#"{{"spec":{{"resources":{{"requests":{{"storage":"{size}"}}}}}}}}"#);
-                remedy.step(Command::changes(format!("kubectl -n {ns} patch pvc {name} -p {}", quoted(&patch))))
+                let patch = json!({"spec": {"resources": {"requests": {"storage": size}}}});
+                remedy.step(Write::patch(Object::new("pvc", ns, name), patch).into())
             }
-            None => remedy.step(Command::changes(format!("kubectl -n {ns} edit pvc {name}"))),
+            None => remedy.step(edit("pvc", ns, name)),
         };
         (if has.is_empty() { why } else { say!("its {} volume is full", has) }, remedy)
     }
@@ -178,24 +181,22 @@ impl Use<'_> {
     /// The template of a Job cannot be changed.
     fn edited(&self, summary: Text) -> Remedy {
         let (ns, owner) = (&self.pod.metadata.namespace, self.pod.workload().filter(|(kind, _)| *kind != "Job"));
-        let edit = owner.map(|(kind, name)| format!("kubectl -n {ns} edit {} {name}", kind.to_lowercase()));
-        Remedy::proved(summary).steps(edit.map(Command::disrupts))
+        Remedy::proved(summary).steps(owner.map(|(kind, name)| edit(kind, ns, name)))
     }
 
     fn remounted(&self, summary: Text) -> Remedy {
         let metadata = &self.pod.metadata;
-        Remedy::proved(summary)
-            .step(Command::disrupts(format!("kubectl -n {} delete pod {}", metadata.namespace, metadata.name)))
+        Remedy::proved(summary).step(delete_pods(&metadata.namespace, [metadata.name.as_str()]))
     }
 
     fn with_directory(&self, summary: Text) -> Remedy {
         let (container, mount) = (self.container, self.mount);
-        let mounts = format!(r#"[{{"name":"{}","mountPath":"{}","subPath":"data"}}]"#, mount.name, mount.mount_path);
-        self.patched(summary, &format!(r#"{{"containers":[{{"name":"{container}","volumeMounts":{mounts}}}]}}"#))
+        let mount = json!({"name": mount.name, "mountPath": mount.mount_path, "subPath": "data"});
+        self.patched(summary, &json!({"containers": [{"name": container, "volumeMounts": [mount]}]}))
     }
 
     /// A change of the pod's template, where its workload has one.
-    fn patched(&self, summary: Text, spec: &str) -> Remedy {
+    fn patched(&self, summary: Text, spec: &Value) -> Remedy {
         match patch_template(self.pod, spec, &[self.claim]) {
             Some(patch) => Remedy::proved(summary).step(patch),
             None => self.edited(summary),

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::json;
+
 use super::errors::Cause;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::csi_plugins::plugins;
@@ -9,6 +11,7 @@ use crate::checks::common::operator::OPERATOR_CONFIG;
 use crate::checks::csi::patch_driver;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, both, optional};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Address, OsdDump, Status};
@@ -62,10 +65,8 @@ pub(crate) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
         node,
         kernel
     );
-    let remedy = Remedy::proved(say!(
-        "Install kernel 5.8 or later on the nodes. Until then, let kube-proxy serve the hosts: disable Cilium's socket load balancing (Helm: socketLB.enabled=false and kubeProxyReplacement=false) and run kube-proxy"
-    ))
-    .step(Command::disrupts("helm -n kube-system upgrade cilium cilium/cilium --version <installed> --reuse-values --set socketLB.enabled=false,kubeProxyReplacement=false").when("when kube-proxy runs on all nodes"));
+    let remedy = Remedy::proved(say!("Install kernel 5.8 or later on the nodes").then_interrupting(say!("no Service is reachable from a node without kube-proxy, so first run kube-proxy on all nodes"), say!("Until then, let kube-proxy serve the hosts: disable Cilium's socket load balancing (Helm: socketLB.enabled=false and kubeProxyReplacement=false)")))
+    .step(Command::disrupts("helm -n kube-system upgrade cilium cilium/cilium --version <installed> --reuse-values --set socketLB.enabled=false,kubeProxyReplacement=false").with_hazard(Hazard::StopIo).when("when kube-proxy runs on all nodes"));
     let map = ObjectRef::of::<ConfigMap>(&config.metadata);
     let proofs = [
         Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kernelVersion", kernel),
@@ -149,7 +150,7 @@ fn off_host_network(facts: &Facts<'_>, driver: &str, finding: &Finding) -> Resul
         driver,
         SETTING
     ))
-    .step(patch_driver(ns, driver, r#""controllerPlugin":{"hostNetwork":true}"#));
+    .step(patch_driver(ns, driver, json!({"controllerPlugin": {"hostNetwork": true}})));
     let evidence = [
         Evidence::field(&controller.object(), "spec.template.spec.hostNetwork", "false"),
         Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), format!("data.{SETTING}"), "true"),

@@ -1,6 +1,7 @@
 //! NetworkPolicies that keep the known clients of a bucket from its gateway.
 
 use super::policies::{Leg, blockers};
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::support::gateways::{SAMPLE, clients, ready_gateway, requests, store_of};
 use crate::checks::common::findings::{grouped, name_some};
@@ -8,7 +9,6 @@ use crate::checks::common::{gateway_logs, inspections};
 use crate::facts::{Fact, Facts, Gap, Select, Unknown, both, optional};
 use crate::objects::kube::{NetworkPolicy, Pod};
 use crate::objects::object_bucket::BucketClaim;
-use crate::shell::Command;
 use crate::time::older;
 use crate::{say, time};
 
@@ -102,7 +102,7 @@ fn finding(group: &[Blocked<'_>]) -> Option<Finding> {
         *direction,
         client.metadata.namespace
     ))
-    .step(Command::changes(format!("kubectl -n {} edit networkpolicy {}", object.namespace, object.name)));
+    .step(Write::OpenEditor(Object::new("networkpolicy", &object.namespace, &object.name)).into());
     let evidence = Evidence::field(
         &object,
         format!("spec.{direction}"),

@@ -1,11 +1,11 @@
 //! Policies that let applications reach the object store at the port of its Service: what they see is the port of the pod.
 
 use super::policies::{Direction, admits_peer, admits_port, names_port};
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, known};
 use crate::objects::kube::{NetworkPolicy, Pod, PolicyRule, Service};
 use crate::say;
-use crate::shell::Command;
 
 pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let ns = &facts.cluster()?.ns;
@@ -67,7 +67,7 @@ fn finding(policy: &NetworkPolicy, service: &Service, asked: u16, listens: u16, 
         listens,
         asked
     ))
-    .step(Command::changes(format!("kubectl -n {ns} edit networkpolicy {name}")));
+    .step(Write::OpenEditor(Object::new("networkpolicy", ns, name)).into());
     let evidence = [
         Evidence::field(&object, "spec.egress[].ports", asked),
         Evidence::field(&ObjectRef::pod(pod), "spec.containers[].ports", listens),

@@ -1,5 +1,8 @@
 //! Pods without their storage network because Cilium keeps the CNI configuration of the nodes for itself.
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::multus::multus_daemon_sets;
 use crate::facts::{Facts, Gap, Settled};
@@ -23,11 +26,11 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         "set cni.exclusive: false in Cilium's Helm values, restart its agents and then Multus, which rewrites its configuration. After that, {}",
         way
     ))
-    .step(Command::changes(r#"kubectl -n kube-system patch configmap cilium-config --type merge -p '{"data":{"cni-exclusive":"false"}}'"#))
-    .step(Command::disrupts("kubectl -n kube-system rollout restart daemonset cilium"));
+    .step(Write::patch(Object::new("configmap", "kube-system", "cilium-config"), json!({"data": {EXCLUSIVE: "false"}})).into())
+    .step(Write::Restart(Object::new("daemonset", "kube-system", "cilium")).into());
     let remedy = multus_daemon_sets(facts)?.iter().fold(remedy, |remedy, set| {
-        let restart = format!("kubectl -n {} rollout restart daemonset {}", set.metadata.namespace, set.metadata.name);
-        remedy.step(Command::disrupts(restart).when("when its agents are Ready"))
+        let restart = Write::Restart(Object::new("daemonset", &set.metadata.namespace, &set.metadata.name));
+        remedy.step(Command::from(restart).when("when its agents are Ready"))
     });
     let remedy = remedy.steps(steps.into_iter().map(|step| step.or_when("when Multus is Ready again")));
     let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), "data.cni-exclusive", "true");

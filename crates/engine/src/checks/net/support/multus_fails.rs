@@ -1,5 +1,8 @@
 //! Multus daemon failures that a new pod would not fix: an eviction or a failed rollout.
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::agent::ends_by_itself;
 use crate::checks::common::multus::{change_daemon_set, multus_daemon_sets, multus_pods};
@@ -9,7 +12,6 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{DaemonSet, Pod};
 use crate::products::multus::DAEMON_SET;
-use crate::shell::Command;
 use crate::{plural, say};
 
 /// The kubelet ended the pod since the node was short of something.
@@ -38,12 +40,8 @@ pub(crate) fn evicted(pod: &Pod) -> Option<Finding> {
             short,
             node
         ));
-        let patch = r#"{"spec":{"template":{"spec":{"priorityClassName":"system-node-critical"}}}}"#;
-        change_daemon_set(
-            remedy,
-            pod,
-            Command::disrupts(format!("kubectl -n {ns} patch daemonset {owner} --type merge -p '{patch}'")),
-        )
+        let patch = json!({"spec": {"template": {"spec": {"priorityClassName": "system-node-critical"}}}});
+        change_daemon_set(remedy, pod, Write::patch(Object::new("daemonset", ns, owner), patch).into())
     };
     let object = ObjectRef::pod(pod);
     let finding = Finding::critical(object.clone(), summary, remedy)

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_shell;
 use crate::checks::common::operator::restart;
 use crate::checks::node::daemon_of;
 use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 
 /// So many nodes are named with their OSDs; the others go the same way.
 const NODES_BY_HAND: usize = 12;
@@ -28,9 +29,8 @@ pub(crate) fn readdressed(
     let remedy = Remedy::proved(fix)
         .step(Command::reads("ls /etc/cni/net.d").on(node))
         .step(Command::changes("mv /etc/cni/net.d/<file> /var/tmp/").on(node).when("for each file of another tool"));
-    let deletes =
-        pods.iter().take(4).map(|(row, _)| Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
-    let remedy = remedy.steps(restart.into_iter().chain(deletes).map(|step| step.when("then")));
+    let deletes = pods.iter().take(4).map(|(row, _)| Command::from(Write::Restart(Object::pod(&row.ns, &row.name))));
+    let remedy = remedy.steps(restart.into_iter().chain(deletes).map(Command::after_that));
     Finding::critical(ObjectRef::node(node), summary, remedy.step(others_on(node)))
         .at([Place::node(node)])
         .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))
@@ -39,7 +39,7 @@ pub(crate) fn readdressed(
 /// Pods are not read across all namespaces. A drain recreates them and respects their budgets.
 pub(crate) fn others_on(node: &str) -> Command {
     Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets; kubectl uncordon {node}"))
-        .when("then, for the pods of applications that still have an address of before")
+        .next_when("then, for the pods of applications that still have an address of before")
 }
 
 pub(crate) fn address_of(row: &PodRow, address: impl std::fmt::Display) -> Evidence {
@@ -52,8 +52,7 @@ pub(crate) fn address_of(row: &PodRow, address: impl std::fmt::Display) -> Evide
 pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Command> {
     let ns = &cluster.ns;
     let mut commands = Vec::new();
-    let delete = |pod: &str| format!("kubectl -n {ns} delete pod {pod}");
-    let if_spared = |ask: &str, pods: &str| format!("{} && {}", ceph_command(cluster, ask), delete(pods));
+    let delete = |pod: &str| Write::Restart(Object::pod(ns, pod));
     let wait = |label: &str| {
         Command::reads(format!("kubectl -n {ns} wait pod -l {label} --for=condition=Ready --timeout=10m"))
     };
@@ -62,11 +61,19 @@ pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Com
         let of_kind = rows.iter().filter_map(|row| Some((*row, row.daemon_id(&prefix)?)));
         for (row, id) in of_kind.filter(|(_, id)| !id.ends_with("-canary")) {
             let restart = match kind {
-                "mon" if !being_made => if_spared(&format!("mon ok-to-stop {id}"), &row.name),
-                _ => delete(&row.name),
+                "mon" if !being_made => {
+                    let then = format!(" && kubectl -n {ns} delete pod {}", row.name);
+                    Command::ceph_tool(
+                        Effect::Disrupts,
+                        ceph_shell(cluster),
+                        &format!("ceph mon ok-to-stop {id}"),
+                        &then,
+                    )
+                }
+                _ => delete(&row.name).into(),
             };
             let id = if kind == "rgw" { String::new() } else { format!(",ceph_daemon_id={id}") };
-            commands.extend([Command::disrupts(restart), wait(&format!("app=rook-ceph-{kind}{id}"))]);
+            commands.extend([restart, wait(&format!("app=rook-ceph-{kind}{id}"))]);
         }
         if kind == "mon" && being_made && !commands.is_empty() {
             commands.push(restart(&cluster.operator_ns));
@@ -80,13 +87,13 @@ pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Com
     let more = nodes.len() > NODES_BY_HAND;
     for (node, mut osds) in nodes.into_iter().take(NODES_BY_HAND) {
         osds.sort_unstable();
-        let ids: Vec<String> = osds.iter().map(|(id, _)| id.to_string()).collect();
-        let pods: Vec<&str> = osds.iter().map(|(_, name)| *name).collect();
-        commands.push(Command::disrupts(if_spared(&format!("osd ok-to-stop {}", ids.join(" ")), &pods.join(" "))));
+        let restart = Command::of(osds.iter().map(|(_, pod)| delete(pod)));
+        commands.push(restart.if_osds_can_stop(ceph_shell(cluster), osds.iter().map(|(id, _)| id)));
         commands.push(wait(&format!("app=rook-ceph-osd --field-selector spec.nodeName={node}")));
     }
     if more {
-        commands.push(Command::reads("kubectl rookdoctor diagnose").when("then, for the commands of the next nodes"));
+        commands
+            .push(Command::reads("kubectl rookdoctor diagnose").next_when("then, for the commands of the next nodes"));
     }
     commands
 }

@@ -4,12 +4,14 @@ use std::net::IpAddr;
 
 use serde_json::json;
 
+use crate::action::{Object, Write};
 use crate::check::{Evidence, ObjectRef};
 use crate::checks::common::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Select, kinds};
 use crate::objects::multus::{Ipam, Span};
 use crate::objects::whereabouts::{Allocation, IpPool, Reservation};
-use crate::shell::{Command, quoted};
+use crate::operation::Edit;
+use crate::shell::Command;
 
 /// A range of a storage network, and the pool that holds what is given out of it.
 pub struct Book<'n> {
@@ -102,19 +104,19 @@ pub(crate) fn release(book: &Book<'_>, given: &Given<'_>, reservations: &[Reserv
         {"op": "test", "path": format!("{path}/podref"), "value": allocation.podref},
         {"op": "remove", "path": path},
     ]);
-    let patch = quoted(&patch.to_string());
-    let mut command = format!("kubectl -n {ns} patch ippools.whereabouts.cni.cncf.io {pool} --type json -p {patch}");
+    let mut writes =
+        vec![Write::Edit(Object::new("ippools.whereabouts.cni.cncf.io", ns, pool), Edit::JsonPatch(patch))];
     let mut evidence =
         vec![Evidence::field(&book.object(), format!("spec.allocations[{key}]"), format!("{address} {of}/{pod}"))];
     if let Some(reservation) = reservation_of(*address, &allocation.podref, reservations) {
         let (ns, name) = (&reservation.metadata.namespace, &reservation.metadata.name);
         let kind = "overlappingrangeipreservations.whereabouts.cni.cncf.io";
-        command = format!("{command} && kubectl -n {ns} delete {kind} {name}");
+        writes.push(Write::Delete(Object::new(kind, ns, name)));
         let object = ObjectRef::of::<Reservation>(&reservation.metadata);
         let made = reservation.metadata.creation_timestamp;
         evidence.push(Evidence::field(&object, "spec.podref", &reservation.spec.podref).at(made));
     }
-    (Command::changes(command), evidence)
+    (Command::of(writes), evidence)
 }
 
 /// The reservation that stops another range from allocating this pod's address.

@@ -4,6 +4,7 @@
 use jiff::Timestamp;
 
 use super::miscounted::miscounted;
+use crate::action::{Object, Write};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::sandbox::{Failure, Failures, failures};
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
@@ -75,7 +76,7 @@ fn refused(facts: &Facts<'_>, leader: &Pod, log: &Log, hung: &[&Failure<'_>]) ->
         "delete the kube-ovn-controller leader pod: another replica takes over, and {}. Running pods keep their addresses, and waiting pods start on their own",
         why
     ))
-    .step(Command::disrupts(format!("kubectl -n {ns} delete pod {name}")));
+    .step(Write::Restart(Object::pod(ns, name)).into());
     let first = all.first().and_then(|line| line.at);
     let since = all.first().map(|line| Evidence::log(ns, name, CONTROLLER, line));
     let finding = Finding::critical(ObjectRef::pod(leader), summary, remedy)
@@ -140,8 +141,10 @@ fn full_name(meta: &Meta) -> String {
 /// A pod without an owner is not recreated automatically.
 fn delete_command(pod: &Pod) -> Command {
     let Meta { namespace, name, .. } = &pod.metadata;
-    Command::disrupts(match pod.metadata.controller() {
-        Some(_) => format!("kubectl -n {namespace} delete pod {name}"),
-        None => format!("kubectl -n {namespace} get pod {name} -o yaml | kubectl replace --force -f -"),
-    })
+    match pod.metadata.controller() {
+        Some(_) => Write::Restart(Object::pod(namespace, name)).into(),
+        None => {
+            Command::disrupts(format!("kubectl -n {namespace} get pod {name} -o yaml | kubectl replace --force -f -"))
+        }
+    }
 }
