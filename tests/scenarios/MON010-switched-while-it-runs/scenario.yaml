@@ -17,4 +17,4 @@ expect:
     - code: MON010
       id: "MON010/Deployment/rook-ceph/rook-ceph-mon-c"
       severity: warning
-      says: ["the host network was enabled on a running cluster (`spec.network.provider: host`", "mon.c restarted on it and cannot bind to 10.96.29.108", "mon.a, mon.b", '"path":"/spec/network/provider"']
+      says: ["the host network was enabled on a running cluster (`spec.network.provider: host`", "mon.c restarted on it and cannot bind to 10.96.29.108", "mon.a, mon.b", "# if no monitor has been failed over to the host network yet: kubectl", "# after that: kubectl", '"path":"/spec/network/provider"']

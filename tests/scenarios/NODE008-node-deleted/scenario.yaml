@@ -5,4 +5,4 @@ happens:
     message: "0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling."}
 remove: [cluster-scoped-resources/core/nodes/birch-w2.yaml]
 expect:
-  finds: [{code: NODE008, severity: warning, says: ["osd.4 cannot start: its node birch-w2 no longer exists in Kubernetes", "osd safe-to-destroy 4"]}]
+  finds: [{code: NODE008, severity: warning, says: ["osd.4 cannot start: its node birch-w2 no longer exists in Kubernetes", "osd safe-to-destroy 4", "The next step can lose data: while a placement group is inactive"]}]

@@ -43,3 +43,4 @@ expect:
     - osd.1
     - delete poddisruptionbudget rook-ceph-osd-host-birch-w2
     - uncordon
+    - 'The next step can cause an outage: without the PDB'

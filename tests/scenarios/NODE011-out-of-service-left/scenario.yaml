@@ -10,5 +10,5 @@ patch:
   - {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-osd-4-*, merge: {spec: {nodeSelector: {kubernetes.io/hostname: birch-w2}}}}
 expect:
   finds:
-    - {code: NODE011, id: NODE011/Node/birch-w2, severity: warning, says: ["kubectl taint nodes birch-w2 node.kubernetes.io/out-of-service-"]}
+    - {code: NODE011, id: NODE011/Node/birch-w2, severity: warning, says: ["kubectl taint node birch-w2 node.kubernetes.io/out-of-service-"]}
   below: {NODE008: NODE011}

@@ -20,7 +20,7 @@ expect:
     - code: OPR001
       id: OPR001/Deployment/rook-ceph/rook-ceph-operator
       severity: warning
-      says: ["kubectl-scale, 3 h ago", "scale deploy rook-ceph-operator --replicas=1", "rollout status"]
+      says: ["kubectl-scale, 3 h ago", "scale deployment rook-ceph-operator --replicas=1", "rollout status"]
     - {code: OPR005, severity: warning, reason: operator-down, says: [lastChecked]}
   roots: [OPR001]
   below: {OPR005: OPR001}

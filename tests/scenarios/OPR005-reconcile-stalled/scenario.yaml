@@ -20,4 +20,4 @@ expect:
   finds:
     - code: OPR005
       severity: warning
-      says: ["stuck at \"Configuring Ceph OSDs\" for 3 h", "rollout restart deploy/rook-ceph-operator", "not while quorum is lost"]
+      says: ["stuck at \"Configuring Ceph OSDs\" for 3 h", "rollout restart deployment rook-ceph-operator", "not while quorum is lost"]

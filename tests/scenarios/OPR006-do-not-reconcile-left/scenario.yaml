@@ -9,5 +9,5 @@ patch:
     merge: {metadata: {labels: {ceph.rook.io/do-not-reconcile: ""}}}
 expect:
   finds:
-    - {code: OPR006, id: OPR006/Deployment/rook-ceph/rook-ceph-mon-b, severity: warning, says: ["no monitor at all is watched or failed over", "label deploy rook-ceph-mon-b ceph.rook.io/do-not-reconcile-"]}
+    - {code: OPR006, id: OPR006/Deployment/rook-ceph/rook-ceph-mon-b, severity: warning, says: ["no monitor at all is watched or failed over", "label deployment rook-ceph-mon-b ceph.rook.io/do-not-reconcile-"]}
     - {code: OPR006, id: OPR006/CephCluster/rook-ceph/rook-ceph, severity: warning, says: ["label cephcluster rook-ceph ceph.rook.io/do-not-reconcile-"]}

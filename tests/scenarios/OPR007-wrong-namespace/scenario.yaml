@@ -5,5 +5,5 @@ add:
     objects:
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: rook-ceph-operator-config, namespace: storage}, data: {ROOK_ENABLE_DISCOVERY_DAEMON: "true"}}
 expect:
-  finds: [{code: OPR007, id: OPR007/ConfigMap/storage/rook-ceph-operator-config, severity: warning, says: ["the operator in rook-system does not read", ROOK_ENABLE_DISCOVERY_DAEMON, "kubectl -n rook-system edit cm"]}]
+  finds: [{code: OPR007, id: OPR007/ConfigMap/storage/rook-ceph-operator-config, severity: warning, says: ["the operator in rook-system does not read", ROOK_ENABLE_DISCOVERY_DAEMON, "kubectl -n rook-system edit configmap"]}]
   roots: [OPR007]

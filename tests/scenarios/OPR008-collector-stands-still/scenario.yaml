@@ -18,6 +18,6 @@ expect:
     - code: OPR008
       id: "OPR008/ConfigMap/rook-ceph/rook-ceph-detect-version"
       severity: warning
-      says: ["removes its finalizer foregroundDeletion", "conversion webhook old/gadgets is not responding", '"strategy":"None"', "timed out waiting for dependency graph builder sync"]
+      says: ["removes its finalizer foregroundDeletion", "conversion webhook old/gadgets is not responding", "The next step can lose data: deleting a CustomResourceDefinition", '"strategy":"None"', "timed out waiting for dependency graph builder sync"]
   roots: [OPR008]
   below: {OPR004: OPR008}

@@ -8,4 +8,4 @@ patch:
     name: "*"
     merge: {status: null}
 expect:
-  finds: [{code: OPR011, severity: critical, says: ["no operator watches namespace storage", "no operator ever saw it", "kubectl -n rook-system patch cm rook-ceph-operator-config"]}]
+  finds: [{code: OPR011, severity: critical, says: ["no operator watches namespace storage", "no operator ever saw it", "kubectl -n rook-system patch configmap rook-ceph-operator-config"]}]

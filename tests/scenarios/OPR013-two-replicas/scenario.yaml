@@ -5,4 +5,4 @@ patch:
     name: rook-ceph-operator
     merge: {spec: {replicas: 2}}
 expect:
-  finds: [{code: OPR013, severity: warning, says: ["2 operators", "scale deploy rook-ceph-operator --replicas=1"]}]
+  finds: [{code: OPR013, severity: warning, says: ["2 operators", "scale deployment rook-ceph-operator --replicas=1"]}]

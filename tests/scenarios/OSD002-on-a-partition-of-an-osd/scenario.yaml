@@ -12,4 +12,4 @@ expect:
     - code: OSD002
       id: "OSD002/Node/birch-w2#sdb"
       severity: critical
-      says: ["created on sdb2", "which belongs to osd.1", "scale deployment rook-ceph-operator --replicas=0", "ROOK_BLOCK_PATH"]
+      says: ["created on sdb2", "which belongs to osd.1", "scale deployment rook-ceph-operator --replicas=0", "ROOK_BLOCK_PATH", "The next step can lose data: wiping the disk destroys osd.1"]

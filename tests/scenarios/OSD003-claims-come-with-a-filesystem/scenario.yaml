@@ -34,4 +34,4 @@ write:
     2024-07-09 07:30:32.320913 W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "set1-data-0gdmmj"
 expect:
   finds:
-  - {code: OSD003, severity: warning, says: [csi.cloud.example, has put a filesystem (ext4) on them, another StorageClass]}
+  - {code: OSD003, severity: warning, says: [csi.cloud.example, has put a filesystem (ext4) on them, another StorageClass, "The next step can lose data: deleting a PVC"]}

@@ -36,4 +36,4 @@ expect:
   finds:
   - code: OSD006
     id: OSD006/Deployment/rook-ceph/rook-ceph-osd-2
-    says: ["osd.2 was destroyed but not purged", "osd purge 2", "delete deployment rook-ceph-osd-2"]
+    says: ["osd.2 was destroyed but not purged", "osd purge 2", "The next step can lose data: wiping", "delete deployment rook-ceph-osd-2"]

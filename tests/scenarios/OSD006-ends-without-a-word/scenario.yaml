@@ -8,4 +8,4 @@ write:
     2024-07-09T07:48:56.000000000Z debug 2024-07-09T07:48:56.000+0000 7f4268f9c380  1 freelist init
 expect:
   finds:
-  - {code: OSD006, says: [last line, freelist init, ceph osd add-noout osd.5]}
+  - {code: OSD006, says: [last line, freelist init, ceph osd set-group noout osd.5]}

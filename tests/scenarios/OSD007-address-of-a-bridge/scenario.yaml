@@ -5,4 +5,4 @@ happens:
 - answer: {to: osd dump, set: {/osds/3/public_addrs/addrvec/0/addr: "172.17.0.1:6808"}}
 expect:
   finds:
-  - {code: OSD007, says: ["osd.3 172.17.0.1", "192.168.60.0/24", "# when the operator has taken it up: kubectl -n storage rollout restart deployment rook-ceph-osd-3"]}
+  - {code: OSD007, says: ["osd.3 172.17.0.1", "192.168.60.0/24", "The next step can cause an outage: an OSD whose node has no address", "# when the operator has taken it up: kubectl -n storage rollout restart deployment rook-ceph-osd-3"]}

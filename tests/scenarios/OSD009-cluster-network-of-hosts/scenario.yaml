@@ -10,4 +10,4 @@ patch:
   set: {/spec/network/addressRanges: {public: [192.168.60.0/24], cluster: [192.168.61.0/24]}}
 expect:
   finds:
-  - {code: OSD009, says: [If the cluster network (192.168.61.0/24) stays unreliable, config rm global cluster_network]}
+  - {code: OSD009, says: [If the cluster network (192.168.61.0/24) stays unreliable, config rm global cluster_network, "The next step can cause an outage: changing the network"]}

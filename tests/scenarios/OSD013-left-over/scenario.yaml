@@ -15,6 +15,9 @@ expect:
     says:
     - 'left over from a removal: osd.6'
     - osd safe-to-destroy 6
+    - 'The next step can lose data: a purged OSD'
+    never:
+    - --yes-i-really-mean-it
   silent:
   - OSD007
   - OSD005

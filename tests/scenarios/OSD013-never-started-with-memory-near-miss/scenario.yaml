@@ -13,4 +13,4 @@ write:
 patch:
 - {path: namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml, name: rook-ceph, merge: {spec: {resources: {prepareosd: {limits: {memory: 2Gi}}}}}}
 expect:
-  finds: [{code: OSD013, says: ["was interrupted\npurge it"]}]
+  finds: [{code: OSD013, says: ["was interrupted\nfind the half-prepared disk"]}]

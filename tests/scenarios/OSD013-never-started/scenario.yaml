@@ -11,5 +11,5 @@ write:
   ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_osd_dump_--format_json-pretty: |
     {"epoch": 399, "osds": [{"osd": 6, "up": 0, "in": 0, "state": ["exists", "new"], "up_from": 0}]}
 expect:
-  finds: [{code: OSD013, severity: warning, says: [osd.6 has an ID but never ran, ceph osd purge 6]}]
+  finds: [{code: OSD013, severity: warning, says: [osd.6 has an ID but never ran, osd purge 6, "The next step can lose data: wiping"], never: [--yes-i-really-mean-it]}]
   roots: [OSD013]

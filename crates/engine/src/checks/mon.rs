@@ -18,6 +18,9 @@ pub(crate) mod support;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{ObjectRef, Place, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::maintenance::in_maintenance;
@@ -27,7 +30,7 @@ use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, MonPod, Settled, Unkn
 use crate::objects::ceph::{Mon as MapMon, MonStatus};
 use crate::objects::kube::{ConfigMap, Deployment, PodSpec};
 use crate::objects::rook::CephCluster;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 use crate::status;
 use crate::subject::Subject;
 use crate::time;
@@ -136,13 +139,12 @@ fn wanted_count(cluster: &CephCluster) -> usize {
 /// The commands that change the ConfigMap of the monitors while the operator, which would write it back, is stopped.
 fn rewrite(cluster: &Cluster, key: &str, value: &str) -> [Command; 4] {
     let Cluster { ns, operator_ns, .. } = cluster;
-    let data = quoted(&serde_json::json!({"data": {key: value}}).to_string());
-    let scale = |replicas: u8| format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}");
+
     [
         Command::reads(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml")),
-        Command::disrupts(scale(0)),
-        Command::changes(format!("kubectl -n {ns} patch configmap {ENDPOINTS} --type merge -p {data}")),
-        Command::changes(scale(1)),
+        Write::scale(operator_ns, OPERATOR, 0).into(),
+        Write::patch(Object::new("configmap", ns, ENDPOINTS), json!({"data": {key: value}})).into(),
+        Write::scale(operator_ns, OPERATOR, 1).into(),
     ]
 }
 

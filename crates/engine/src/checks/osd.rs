@@ -20,18 +20,21 @@ pub mod osds_not_deployed;
 pub mod storage_selection_empty;
 pub mod support;
 
+use crate::action::{Object, Write};
+use crate::checks::common::commands::{ceph, ceph_call};
 #[doc(hidden)]
 pub use crate::checks::common::osds::crush_name;
 use crate::checks::common::osds::id_of;
+use crate::hazard::Hazard;
+use crate::operation::CephChange;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::ceph_command;
 use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Settled, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::multus::selections;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 
 /// The pods of one OSD: usually one; while a node is lost, the old one and its replacement.
 #[derive(Clone)]
@@ -104,8 +107,17 @@ fn of_osds(
 
 /// The command that restarts these OSDs at once.
 fn restart_osds(cluster: &Cluster, osds: impl IntoIterator<Item = i64>) -> Command {
-    let names: Vec<String> = osds.into_iter().map(|osd| deployment(&cluster.ns, osd).name).collect();
-    Command::disrupts(format!("kubectl -n {} rollout restart deployment {}", cluster.ns, names.join(" ")))
+    let restart = |osd| Write::Restart(Object::deployment(&cluster.ns, &deployment(&cluster.ns, osd).name));
+    Command::of(osds.into_iter().map(restart))
+}
+
+pub(crate) fn mark_out(cluster: &Cluster, osd: &str) -> Command {
+    ceph_call(Effect::Disrupts, cluster, &format!("osd out {osd}")).with_hazard(Hazard::LowerRedundancy)
+}
+
+/// Unsets a flag of this OSD or CRUSH node, or of the cluster if none is named.
+fn unset_flag(cluster: &Cluster, flag: &str, of: Option<&str>) -> Command {
+    ceph(cluster, CephChange::Flag { set: false, flag: flag.into(), of: Vec::from_iter(of.map(str::to_owned)) })
 }
 
 /// Adds commands of which each takes an OSD away or moves data: only the first may run now.
@@ -127,11 +139,12 @@ pub(crate) fn networks(facts: &Facts<'_>, roles: &[&str]) -> Result<Vec<Place>, 
 
 /// Adds what is done with an OSD that is down, whatever the reason: keep its data where it is, or have it copied.
 fn meanwhile(remedy: Remedy, cluster: &Cluster, id: i64) -> Remedy {
-    let ceph = |words: &str| ceph_command(cluster, &format!("osd {words} osd.{id}"));
+    let osd = format!("osd.{id}");
+    let noout = CephChange::Flag { set: true, flag: "noout".into(), of: vec![osd.clone()] };
     remedy
         .step(
-            Command::changes(ceph("add-noout"))
-                .when("if it will be back within the hour, so that no data moves (rm-noout undoes this)"),
+            ceph(cluster, noout)
+                .when("if it will be back within the hour, so that no data moves (unset-group undoes this)"),
         )
-        .step(Command::disrupts(ceph("out")).when("if it takes longer, and the other OSDs have room for its data"))
+        .step(mark_out(cluster, &osd).when("if it takes longer, and the other OSDs have room for its data"))
 }

@@ -1,8 +1,10 @@
+use serde_json::json;
+
 use super::support::exits::{Failed, failed};
 use super::{Mon, deployment, flag, list, mons, own, places, severity_of_one};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::findings::{about, grouped};
 use crate::checks::common::known::remedy_of;
 use crate::checks::common::operator::upgrade;
@@ -13,7 +15,6 @@ use crate::objects::address::is_masked;
 use crate::objects::kube::Pod;
 use crate::objects::rook::{CephCluster, Network};
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -148,11 +149,7 @@ fn way_out(cluster: &Cluster, network: &Network, pod: &Pod) -> Remedy {
         family
     ));
     let fits = network.dual_stack || (network.ip_family == "IPv6") == is_six;
-    if fits {
-        remedy
-    } else {
-        remedy.step(Command::disrupts(patch_cluster(cluster, &format!(r#""network":{{"ipFamily":"{family}"}}"#))))
-    }
+    if fits { remedy } else { remedy.step(patch_spec(cluster, json!({"network": {"ipFamily": family}}))) }
 }
 
 fn finding(cluster: &CephCluster, mons: &[Unbound<'_>]) -> Option<Finding> {

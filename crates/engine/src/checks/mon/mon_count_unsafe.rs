@@ -1,7 +1,10 @@
+use serde_json::json;
+
 use super::{Mon, list, majority, mons, own, places, wanted_count};
+use crate::action::Write;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::findings::grouped;
 use crate::checks::common::operator;
 use crate::facts::tables::NodeRow;
@@ -80,7 +83,7 @@ fn number(cluster: &Cluster, wanted: usize, severity: Severity) -> Option<Findin
     };
     let summary = say!("the CephCluster requests {} monitor(s): {}", wanted, risk);
     let count = if wanted < 3 { 3 } else { wanted - 1 };
-    let remedy = spread(severity, [Command::changes(patch_cluster(cluster, &format!(r#""mon":{{"count":{count}}}"#)))]);
+    let remedy = spread(severity, [patch_spec(cluster, json!({"mon": {"count": count}}))]);
     Some(finding(cluster, "count", summary, severity, remedy, ("spec.mon.count", wanted)))
 }
 
@@ -91,9 +94,7 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
     ));
     let cordoned = nodes.iter().filter(|node| node.is_cordoned()).take(3);
     let remedy = cordoned.fold(remedy, |remedy, node| {
-        remedy.step(
-            Command::changes(format!("kubectl uncordon {}", node.name)).when("when the work on this node is over"),
-        )
+        remedy.step(Command::from(Write::uncordon(&node.name)).when("when the work on this node is over"))
     });
 
     finding(cluster, "missing", summary, severity, remedy, ("spec.mon.count", wanted))
@@ -102,9 +103,8 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
 fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usize, severity: Severity) -> Finding {
     let names = list(ids.iter().copied());
     let summary = say!("{} of {} monitors ({}) are on node {}: losing it breaks quorum", ids.len(), total, names, node);
-    let forbid = allow.then(|| patch_cluster(cluster, r#""mon":{"allowMultiplePerNode":false}"#));
-    let remedy =
-        spread(severity, forbid.map(Command::changes).into_iter().chain([operator::restart(&cluster.operator_ns)]));
+    let forbid = allow.then(|| patch_spec(cluster, json!({"mon": {"allowMultiplePerNode": false}})));
+    let remedy = spread(severity, forbid.into_iter().chain([operator::restart(&cluster.operator_ns)]));
     finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))
         .at(ids.iter().flat_map(|id| places(id, Some(node))))
 }

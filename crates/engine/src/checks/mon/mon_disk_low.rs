@@ -1,14 +1,18 @@
+use serde_json::json;
+
 use super::support::exits::failed_with;
 use super::{Mon, deployment, mons, own, places};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::common::health::unless_muted;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::HealthCheck;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 
 check! {
     /// # What it finds
@@ -86,7 +90,7 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
                 "get the placement groups clean (until then every map is kept), then compact the stores one at a time"
             ))
             .step(
-                Command::changes(ceph_command(cluster, &format!("tell mon.{id} compact")))
+                ceph_call(Effect::Changes, cluster, &format!("tell mon.{id} compact"))
                     .when("when all placement groups are clean"),
             );
             let finding = Finding::new(severity, deployment(&cluster.ns, id), summary, remedy);
@@ -132,18 +136,15 @@ fn runs_full(cluster: &Cluster, id: &str, mon: Option<&Mon<'_>>, severity: Sever
         id
     ));
     let node = mon.and_then(|mon| mon.node).unwrap_or("its node");
-    let grow = r#"'{"spec":{"resources":{"requests":{"storage":"<size>"}}}}'"#;
+    let grow = json!({"spec": {"resources": {"requests": {"storage": "<size>"}}}});
+    let grow = Write::patch(Object::new("pvc", ns, &format!("rook-ceph-mon-{id}")), grow);
     let mut remedy = remedy
         .step(Command::changes("crictl rmi --prune").on(node).when("if the node can pull its images again"))
-        .step(
-            Command::changes(format!("kubectl -n {ns} patch pvc rook-ceph-mon-{id} -p {grow}"))
-                .when("if the monitor has a PVC"),
-        );
+        .step(Command::from(grow).when("if the monitor has a PVC"));
     if severity < Severity::Critical {
-        remedy = remedy.step(
-            Command::changes(ceph_command(cluster, "config set mon mon_data_avail_warn 15"))
-                .when("if there is room enough"),
-        );
+        let lower =
+            CephChange::Config { section: "mon".into(), name: "mon_data_avail_warn".into(), value: Some("15".into()) };
+        remedy = remedy.step(ceph(cluster, lower).when("if there is room enough"));
     }
     let remedy = remedy.step(if mon.is_some_and(Mon::runs) {
         Command::reads(format!(

@@ -1,10 +1,13 @@
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
+use serde_json::json;
+
 use super::support::numbers::too_low;
 use super::{
     ENDPOINTS, PREFIX, Quorum, by_id, daemon, deployment, existed, failing_over, list, mons, own, quorum, rewrite,
 };
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::findings::grouped;
@@ -202,8 +205,13 @@ fn differing(
     let map: Vec<String> = monmap.iter().map(|mon| format!("{}={}", mon.name, addresses(mon))).collect();
     let summary = say!("ConfigMap {} and the monmap disagree: {}", ENDPOINTS, crate::lang::listed(what));
     let remedy = by_monmap(text, listed, monmap).into_iter().fold(remedy(), |remedy, list| {
-        let whens = ["with a quorum", "then", "then, with mapping and maxMonId covering these monitors", "then"];
-        remedy.steps(rewrite(cluster, "data", &list).into_iter().zip(whens).map(|(step, when)| step.when(when)))
+        let [backup, stop, patch, start] = rewrite(cluster, "data", &list);
+        remedy.steps([
+            backup.when("with a quorum"),
+            stop.after_that(),
+            patch.next_when("then, with mapping and maxMonId covering these monitors"),
+            start.after_that(),
+        ])
     });
     let finding = Finding::warning(object.clone(), summary, remedy).detail("monmap").at(ids.into_iter().map(daemon));
     Some(finding.evidence([Evidence::field(object, "data.data", text), Evidence::ceph("quorum_status", map.join(" "))]))
@@ -258,13 +266,14 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
         host(address),
         id
     ));
-    let made = format!("echo {} | kubectl -n {ns}", quoted(&service_of(ns, id, host(address)).to_string()));
-    let remedy = match service {
-        None => remedy.step(Command::changes(format!("{made} create -f -"))),
+    let whole = service_of(ns, id, host(address));
+    let remedy = remedy.step(match service {
+        None => Write::Create(Object::new("service", ns, &name), whole).into(),
         Some(_) => {
-            remedy.step(Command::changes(format!("{made} replace --force -f -")).when("if the monmap has this address"))
+            Command::changes(format!("echo {} | kubectl -n {ns} replace --force -f -", quoted(&whole.to_string())))
+                .when("if the monmap has this address")
         }
-    };
+    });
     let listed = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     let finding = Finding::warning(object, summary, remedy).also([deployment(ns, id)]).at([daemon(id)]);
     Some(finding.evidence([evidence, Evidence::field(&listed, "data.data", format!("{id}={address}"))]))
@@ -272,12 +281,12 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
 
 /// A Service as Rook creates it.
 fn service_of(ns: &str, id: &str, address: &str) -> serde_json::Value {
-    let labels = serde_json::json!({"app": "rook-ceph-mon", "mon": id, "mon_cluster": ns, "rook_cluster": ns});
-    let ports = serde_json::json!([{"name": "tcp-msgr1", "port": 6789}, {"name": "tcp-msgr2", "port": 3300}]);
-    serde_json::json!({
+    let labels = json!({"app": "rook-ceph-mon", "mon": id, "mon_cluster": ns, "rook_cluster": ns});
+    let ports = json!([{"name": "tcp-msgr1", "port": 6789}, {"name": "tcp-msgr2", "port": 3300}]);
+    json!({
         "apiVersion": "v1",
         "kind": "Service",
-        "metadata": {"name": format!("{PREFIX}{id}"), "labels": labels},
+        "metadata": {"name": format!("{PREFIX}{id}"), "namespace": ns, "labels": labels},
         "spec": {"clusterIP": address, "ports": ports, "selector": labels},
     })
 }

@@ -1,10 +1,11 @@
 use jiff::SignedDuration;
+use serde_json::json;
 
 use super::{Quorum, assigned_nodes, daemon, is_expected, list, mons, node_of, outside, own, quorum};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::age::older;
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::{OPERATOR, operator, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
@@ -130,12 +131,12 @@ fn switched_off(cluster: &Cluster, what: &Text, said: Evidence, out: &[&str]) ->
         (Severity::Warning, say!("Rook will not replace {} (out of quorum): {}", names, what))
     };
     let switch_on = if said.field.ends_with(VARIABLE) {
-        format!("kubectl -n {} set env deployment/{OPERATOR} {VARIABLE}-", cluster.operator_ns)
+        Command::disrupts(format!("kubectl -n {} set env deployment/{OPERATOR} {VARIABLE}-", cluster.operator_ns))
     } else {
-        patch_cluster(cluster, r#""healthCheck":{"daemonHealth":{"mon":{"disabled":false,"timeout":"10m"}}}"#)
+        patch_spec(cluster, json!({"healthCheck": {"daemonHealth": {"mon": {"disabled": false, "timeout": "10m"}}}}))
     };
     let remedy = Remedy::advice(say!("bring the monitor back, or let Rook replace lost monitors again (after ten minutes by default; the operator's variable overrides the CephCluster)"))
-        .step(Command::disrupts(switch_on));
+        .step(switch_on);
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .at(out.iter().map(|id| daemon(id)))
         .evidence([said])
@@ -149,10 +150,7 @@ fn blocked(cluster: &Cluster, pod: &PodRow, line: &LogLine, out: &[&str]) -> Fin
         let remedy = Remedy::advice(say!(
             "request three monitors (or two again): with two, losing either takes the cluster down"
         ))
-        .step(
-            Command::changes(patch_cluster(cluster, r#""mon":{"count":3}"#))
-                .when("if there is a node for each monitor"),
-        );
+        .step(patch_spec(cluster, json!({"mon": {"count": 3}})).when("if there is a node for each monitor"));
         return Finding::info(object, summary, remedy).detail("two").evidence([quoted]);
     }
     let names = list(out.iter().copied());

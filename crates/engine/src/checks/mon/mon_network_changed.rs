@@ -1,9 +1,12 @@
+use serde_json::json;
+
 use super::support::exits::failed_with;
 use super::support::switched_network::{ENFORCE, switched};
 use super::{by_id, daemon, deployment, failing_over, flag, list, own};
+use crate::action::Write;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::{OPERATOR_CONFIG, operator};
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::address::is_masked;
@@ -77,8 +80,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let what = say!("the address of node {}, though its pod is on the pod network", node.name);
         let told = format!("--public-addr={}, hostNetwork false", node.address);
         let told = Evidence::field(&deployment(&cluster.metadata.namespace, id), "spec.template arguments", told);
-        let back = patch_cluster(facts.cluster()?, r#""network":{"provider":"host"}"#);
-        let back = Command::disrupts(back).when("if the cluster was on the host network before");
+        let back = patch_spec(facts.cluster()?, json!({"network": {"provider": "host"}}));
+        let back = back.when("if the cluster was on the host network before");
         findings.push(cut_off(cluster, id, &node.address, &what, back).evidence([told]));
     }
     let ended = failed_with(facts, ABSENT)?;
@@ -126,9 +129,9 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
         "let Rook fail over these monitors one at a time: recent versions do this automatically while all are in quorum; otherwise scale one monitor's Deployment to 0, wait until its replacement is in quorum (takes ten minutes and a free node), and move on to the next; or revert the setting"
     ));
     let remedy = ids.iter().fold(remedy, |remedy, id| {
-        let stop = format!("kubectl -n {ns} scale deployment rook-ceph-mon-{id} --replicas=0");
+        let stop = Write::scale(ns, &deployment(ns, id).name, 0);
         remedy.step(
-            Command::disrupts(stop)
+            Command::from(stop)
                 .when("if Rook does not replace it by itself, and only while all monitors are in quorum"),
         )
     });

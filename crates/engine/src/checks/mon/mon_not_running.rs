@@ -26,14 +26,15 @@ check! {
     ///
     /// # Confirm by hand
     /// `kubectl -n <ns> describe pod -l app=rook-ceph-mon,mon=<id>` and `kubectl -n <ns> logs -l
-    /// app=rook-ceph-mon,mon=<id> -c mon --previous`. For more verbose logs, run `set-ceph-debug-level 10` in the
-    /// toolbox (`default` reverts it); `ceph config set mon.<id> log_to_file true` keeps them on the host, in
-    /// `<dataDirHostPath>/<ns>/log`.
+    /// app=rook-ceph-mon,mon=<id> -c mon --previous`.
     ///
     /// # Fix
     /// Depending on the reason: the node's network if the sandbox cannot be created; the disk for a store error. While
-    /// the others hold the quorum, set a damaged store aside so that the monitor copies theirs, or let Rook fail it over.
-    /// Without a quorum, restore it from a surviving monitor as described for MON001.
+    /// the others hold the quorum, set a damaged store aside so that the monitor copies theirs, or let Rook fail it
+    /// over. Without a quorum, restore it from a surviving monitor as described for MON001.
+    ///
+    /// For more verbose logs, run `set-ceph-debug-level 10` in the toolbox (`default` reverts it); the option
+    /// `log_to_file` keeps them on the host, in `<dataDirHostPath>/<ns>/log`.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues; Ceph: rados/troubleshooting/troubleshooting-mon.

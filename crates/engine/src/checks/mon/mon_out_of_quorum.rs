@@ -1,15 +1,16 @@
+use serde_json::json;
+
 use super::{
     Mon, Quorum, assigned_nodes, deployment, is_expected, list, majority, mons, node_of, outside, own, places, quorum,
 };
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::checks::common::probes;
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::cause;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -41,7 +42,6 @@ check! {
 }
 
 /// A liveness probe that waits longer.
-const PATIENT: &str = r#""healthCheck":{"livenessProbe":{"mon":{"probe":{"timeoutSeconds":10,"failureThreshold":6}}}}"#;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     own(facts)?;
@@ -84,6 +84,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
         id
     ));
     let probe = mon.map_or(Ok(None), |mon| probes::failed(facts, ns, &mon.pod.name, probes::LIVENESS))?;
+    let patient = json!({"probe": {"timeoutSeconds": 10, "failureThreshold": 6}});
     let (summary, remedy) = match probe {
         Some(_) => (
             say!(
@@ -95,7 +96,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
             Remedy::proved(say!(
                 "it rejoins automatically once it has started. Find out why it did not respond in time: usually its data disk or its node's CPU is briefly too slow. If this keeps happening, let the probe wait longer: timeoutSeconds 10 and failureThreshold 6 in spec.healthCheck.livenessProbe.mon.probe in the CephCluster"
             ))
-            .step(Command::changes(patch_cluster(facts.cluster()?, PATIENT)).when("if it happens again and again, once all are in quorum")),
+            .step(patch_spec(facts.cluster()?, json!({"healthCheck": {"livenessProbe": {"mon": patient}}})).when("if it happens again and again, once all are in quorum")),
         ),
         None => (summary, remedy),
     };

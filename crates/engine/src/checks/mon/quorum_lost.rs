@@ -29,11 +29,11 @@ check! {
     /// `quorum`, and `monmap.mons` for how many count.
     ///
     /// # Fix
-    /// Bring the missing monitors back with their data; the quorum then forms on its own and nothing is lost. Use
-    /// `kubectl rook-ceph mons restore-quorum <survivor>` only if they are lost for good, and only after each of their
-    /// nodes is confirmed to be powered off: it makes one monitor the only one and destroys what the others hold.
-    /// Across a network partition, the missing side may hold the majority and be serving; two old monitors that boot
-    /// again form the old quorum.
+    /// Bring the missing monitors back with their data; the quorum then forms on its own and nothing is lost. Restoring
+    /// the quorum makes one monitor the only one and destroys what the others hold. Across a network partition, the
+    /// missing side may hold the majority and be serving; two old monitors that boot again form the old quorum. So use
+    /// the rook-ceph plugin's `mons restore-quorum` only if they are lost for good, and only after each of their nodes
+    /// is confirmed to be powered off.
     ///
     /// # References
     /// Rook: Troubleshooting/disaster-recovery, "Restoring Mon Quorum"; Ceph: rados/troubleshooting-mon.
@@ -114,13 +114,14 @@ fn remedy(lost: &Lost<'_>, nodes: &[(&str, &str)], restore: Vec<Command>) -> Rem
             serving
         ));
     };
-    Remedy::guided(say!(
-        "first bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. Only if that is permanently impossible: check that {} is powered off and never let it boot again with its old data directory, back up mon.{}'s data directory, and only then run `kubectl rook-ceph mons restore-quorum {}`, which destroys the other monitors' data. Never do both",
+    let back = say!(
+        "first bring {} back (power, console): the monitors return with their disks and nothing is lost; {}",
         names,
-        serving,
-        names,
-        survivor,
-        survivor
+        serving
+    );
+    Remedy::guided(back.then_losing(
+        say!("restoring the quorum destroys the other monitors' data, so back up mon.{}'s data directory first", survivor),
+        say!("Only if they can never come back: check that {} is powered off and never let it boot again with its old data directory, and only then run the rook-ceph plugin's `mons restore-quorum {}`. Never do both", names, survivor),
     ))
     .steps(restore)
 }

@@ -1,4 +1,5 @@
 use super::support::slow_osds::slow_osds;
+use crate::action::{Object, Write};
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
@@ -8,7 +9,6 @@ use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known, optional};
 use crate::say;
-use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -118,7 +118,7 @@ fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {
         "delete its pod; if the pod does not exit, look for a hung disk in the kernel log of {}",
         row.node
     ))
-    .step(Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
+    .step(Write::Restart(Object::pod(&row.ns, &row.name)).into());
     let summary = say!("{} on {} is frozen: its pod is Ready, but its admin socket does not answer", name, row.node);
     Finding::critical(ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-{kind}-{id}")), summary, remedy)
         .at([Place::daemon(kind, id), Place::node(&row.node)])

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use super::{daemon_of, rook_pods};
+use crate::action::{Object, Write};
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 
@@ -13,7 +14,6 @@ use crate::facts::{Facts, Gap, Settled, known};
 use crate::lang::{cause, listed};
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
-use crate::shell::Command;
 use crate::time;
 
 check! {
@@ -138,7 +138,7 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
             provider
         )
     };
-    let remedy = Remedy::guided(remedy).step(Command::changes(format!("kubectl -n {} edit cephcluster", first.row.ns)));
+    let remedy = Remedy::guided(remedy).step(Write::OpenEditor(Object::new("cephcluster", &first.row.ns, "")).into());
     let nodes = group.iter().filter(|it| !it.row.node.is_empty()).map(|it| Place::node(&it.row.node));
     Some(
         Finding::warning(object.clone(), summary, remedy)

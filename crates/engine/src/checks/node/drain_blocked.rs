@@ -1,18 +1,22 @@
 use jiff::{SignedDuration, Timestamp};
+use serde_json::json;
 
 use super::{daemon_of, rook_pods, unplaced};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::budgets::{closed_on, held_up, pods_on, tight};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::maintenance::{cordoned_at, in_maintenance};
 use crate::checks::common::pods::{bound_to, unschedulable};
 use crate::checks::common::taints;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::ceph::Status;
 use crate::objects::kube::{DisruptionBudget, Node, Pod};
+use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -133,12 +137,18 @@ fn in_a_circle(
         names,
         name
     );
-    let remedy = Remedy::proved(say!(
-        "uncordon {}, wait until its OSDs are up and all placement groups are active+clean, and drain it again, one node at a time; or, if every other node's OSDs are up, delete that PDB, which Rook recreates when needed",
-        row.name
-    ))
-    .step(Command::changes(format!("kubectl uncordon {}", row.name)))
-    .step(Command::changes(format!("kubectl -n {ns} delete poddisruptionbudget {name}")).when("instead, to go on with the drain"));
+    let remedy = Remedy::proved(
+        say!("uncordon {}, wait until its OSDs are up and all placement groups are active+clean, and drain it again, one node at a time", row.name)
+        .then_interrupting(
+            say!("without the PDB, a drain can stop OSDs that placement groups need"),
+            say!("Or, if every other node's OSDs are up, delete that PDB, which Rook recreates when needed"),
+        ),
+    )
+    .step(Write::uncordon(&row.name).into())
+    .step(
+        Command::changes(format!("kubectl -n {ns} delete poddisruptionbudget {name}")).with_hazard(Hazard::LowerRedundancy)
+            .when("instead, to go on with the drain"),
+    );
     let closed = ObjectRef::of::<DisruptionBudget>(&budget.metadata);
     let closed = Evidence::field(&closed, "spec.maxUnavailable", 0).at(budget.metadata.creation_timestamp);
     let cordon = Evidence::field(&object, "spec.unschedulable", "true").at(since);
@@ -162,8 +172,7 @@ fn trimming(
     status: &Status,
     now: Timestamp,
 ) -> Option<Finding> {
-    const TRIMMING_IS_HEALTHY: &str =
-        r#""disruptionManagement":{"pgHealthyRegex":"^active(\\+(clean|deep|scrubbing|snaptrim|snaptrim_wait))+$"}"#;
+    const HEALTHY: &str = r"^active(\+(clean|deep|scrubbing|snaptrim|snaptrim_wait))+$";
     let map = &status.osdmap;
     let is_up = map.num_osds > 0 && map.num_osds == map.num_up_osds;
     let trims = status.pgmap.pgs_by_state.iter().filter(|state| state.state_name.contains("snaptrim"));
@@ -184,7 +193,7 @@ fn trimming(
     let remedy = Remedy::proved(say!(
         "upgrade Rook to 1.18.8 or later, which treats placement groups in snaptrim as healthy; until then, set spec.disruptionManagement.pgHealthyRegex in the CephCluster to do the same. Or wait until trimming finishes. Do not force the drain"
     ))
-    .step(Command::changes(patch_cluster(cluster, TRIMMING_IS_HEALTHY)));
+    .step(patch_spec(cluster, json!({"disruptionManagement": {"pgHealthyRegex": HEALTHY}})));
     let closed = Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0);
     Some(
         Finding::warning(object, summary, remedy)
@@ -231,13 +240,15 @@ fn cordoned(
         let severity = if long { Severity::Warning } else { Severity::Info };
         let summary = say!("drain of node {} is waiting on PodDisruptionBudget {}", row.name, name);
         let remedy = Remedy::proved(say!("get Ceph healthy and the drain continues automatically: the PDB allows the next eviction once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the PDB"))
-            .step(Command::changes(format!("kubectl uncordon {}", row.name)).when("if Ceph needs this node to get healthy, stop the drain, then"));
+            .step(
+                Command::from(Write::uncordon(&row.name))
+                    .when("if Ceph needs this node to get healthy, stop the drain, then"),
+            );
         return Finding::new(severity, object, summary, remedy).at(at).since(since).evidence(said);
     }
     if held.is_empty() {
         let summary = say!("node {} is cordoned; this does not block any Rook pod", row.name);
-        let remedy = Remedy::advice(say!("uncordon it after maintenance"))
-            .step(Command::changes(format!("kubectl uncordon {}", row.name)));
+        let remedy = Remedy::advice(say!("uncordon it after maintenance")).step(Write::uncordon(&row.name).into());
         return Finding::info(object, summary, remedy).at(at).since(since).evidence(said);
     }
     let names: Vec<Text> = held.iter().map(|(row, _)| name_of(row)).collect();
@@ -250,7 +261,7 @@ fn cordoned(
     }
     let remedy =
         Remedy::proved(say!("ask whoever cordoned {}; if no maintenance is in progress, uncordon it", row.name))
-            .step(Command::changes(format!("kubectl uncordon {}", row.name)));
+            .step(Write::uncordon(&row.name).into());
     Finding::warning(object, summary, remedy).at(at).since(since).evidence(said)
 }
 
@@ -262,10 +273,10 @@ fn by_hand(row: &NodeRow, budget: &DisruptionBudget, left: &[&PodRow]) -> Remedy
         row.name,
         budget.metadata.name
     ))
-    .step(Command::changes(format!("kubectl uncordon {}", row.name)));
-    let delete = left.iter().map(|pod| format!("kubectl -n {} delete pod {}", pod.ns, pod.name));
+    .step(Write::uncordon(&row.name).into());
+    let delete = left.iter().map(|pod| Write::Restart(Object::pod(&pod.ns, &pod.name)));
     delete.fold(remedy, |remedy, delete| {
-        remedy.step(Command::disrupts(delete).when("instead, if Ceph reports that it is OK to stop"))
+        remedy.step(Command::from(delete).when("instead, if Ceph reports that it is OK to stop"))
     })
 }
 
@@ -285,8 +296,9 @@ fn out_of_service(node: &Node, held: &[Pending<'_>]) -> Finding {
     let object = ObjectRef::of::<Node>(&node.metadata);
     let name = &node.metadata.name;
     let summary = say!("node {} still has the out-of-service taint: nothing can run there", name);
+    let untaint = Edit::Untaint { key: OUT_OF_SERVICE.into(), effect: String::new() };
     let remedy = Remedy::proved(say!("remove the taint once {} is healthy again and its volumes are detached", name))
-        .step(Command::changes(format!("kubectl taint nodes {name} {OUT_OF_SERVICE}-")));
+        .step(Write::Edit(Object::node(name), untaint).into());
     let taint = Evidence::field(&object, "spec.taints", OUT_OF_SERVICE);
     Finding::warning(object, summary, remedy)
         .at([Place::node(name.as_str())])

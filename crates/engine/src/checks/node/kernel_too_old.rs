@@ -1,9 +1,13 @@
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, name_some};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
+use crate::operation::Edit;
 use crate::products::version::minor;
 use crate::say;
 use crate::shell::Command;
@@ -28,11 +32,12 @@ check! {
     /// during writeback of XFS on RBD; that is not observable from the API: on the host `dmesg` shows `INFO: task
     /// kworker… blocked for more than 120 seconds`, and ext4 (`csi.storage.k8s.io/fstype` in the StorageClass) avoids
     /// it. In the `rook-direct-mount` pod, an old kernel also refuses `rbd map` for images with `fast-diff`,
-    /// `deep-flatten` or `object-map`: `rbd feature disable <pool>/<image> <features>`.
+    /// `deep-flatten` or `object-map`.
     ///
     /// # Fix
-    /// Upgrade the node's kernel, or keep pods with Ceph volumes off it; or turn off `requireMsgr2`, encryption and
-    /// compression in the CephCluster.
+    /// Upgrade the node's kernel, or keep pods with Ceph volumes off it. Or, if traffic may be unencrypted, turn off
+    /// `requireMsgr2`, encryption and compression in the CephCluster. `rbd feature disable` removes a feature that the
+    /// kernel refuses from an image.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Ceph networking"; CRDs/Cluster/ceph-cluster-crd, `network.connections`;
@@ -61,7 +66,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// Information only: a kernel may have the backport, and FUSE and rbd-nbd do not need it.
 fn key_type(cluster: &CephCluster, nodes: &[NodeRow]) -> Option<Finding> {
-    let is_only_cipher = cluster.spec.all["security"]["cephx"]["allowedCiphers"] == serde_json::json!(["aes256k"]);
+    let is_only_cipher = cluster.spec.all["security"]["cephx"]["allowedCiphers"] == json!(["aes256k"]);
     let is_used = is_only_cipher || cluster.status.cephx.get("csi").is_some_and(|it| it.key_type == "aes256k");
     let old: Vec<&NodeRow> =
         nodes.iter().filter(|it| is_used && minor(&it.kernel).is_some_and(|kernel| kernel < AES256K)).collect();
@@ -128,8 +133,10 @@ fn finding(node: &NodeRow, asks: Option<&'static str>, several: bool) -> Option<
     let object = ObjectRef::node(&node.name);
     let remedy = match severity {
         Severity::Info => Remedy::advice(fix),
-        _ => Remedy::guided(fix)
-            .step(Command::changes(format!("kubectl cordon {}", node.name)).when("to keep new pods off it until then")),
+        _ => Remedy::guided(fix).step(
+            Command::from(Write::Edit(Object::node(&node.name), Edit::Cordon(true)))
+                .when("to keep new pods off it until then"),
+        ),
     };
     let evidence = Evidence::field(&object, "status.nodeInfo.kernelVersion", name);
     Some(Finding::new(severity, object, summary, remedy).at([Place::node(&node.name)]).evidence([evidence]))

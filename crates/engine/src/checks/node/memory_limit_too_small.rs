@@ -1,8 +1,10 @@
 use std::collections::BTreeMap;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use super::support::source::nested;
 use super::{daemon_of, restarted_lately, rook_pods};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::changed_options;
@@ -12,9 +14,10 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Kind, both, kinds};
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Pod, Terminated};
 use crate::objects::rook::CephCluster;
+use crate::operation::Edit;
 use crate::products::multus::DAEMON_SET;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -289,27 +292,23 @@ impl Setting {
                 limit
             ))
         };
-        let inner = format!(r#"{{"limits":{{"memory":"{limit}"}}}}"#);
-        let patch = self.path.iter().rev().fold(inner, |inner, key| format!(r#"{{"{key}":{inner}}}"#));
-        let remedy = remedy.step(Command::disrupts(format!(
-            "kubectl -n {} patch {} {} --type merge -p '{{\"spec\":{patch}}}'",
-            self.ns,
-            self.kind.kind.to_lowercase(),
-            self.name
-        )));
+        let remedy = remedy.step(self.patch(nested(&self.path, json!({"limits": {"memory": limit}}))));
         let remedy = if self.kind == kinds::FILESYSTEM { self.or_less_cache(remedy) } else { remedy };
         if self.is_mild { remedy.auto() } else { remedy }
     }
 
+    fn patch(&self, spec: Value) -> Command {
+        Write::patch(Object::new(self.kind.kind, &self.ns, &self.name), json!({"spec": spec})).into()
+    }
+
     /// An MDS takes more than its cache, at times twice as much, and Rook lets the cache grow with the limit.
     fn or_less_cache(&self, remedy: Remedy) -> Remedy {
-        const QUARTER: &str = r#"{"spec":{"metadataServer":{"cacheMemoryLimitFactor":0.25}}}"#;
         let summary = say!(
             "{}. Rook gives half of the limit to the MDS cache; if the limit is already large, lower that share with cacheMemoryLimitFactor instead (Rook 1.18.5 and later)",
             remedy.summary
         );
-        let patch = format!("kubectl -n {} patch cephfilesystem {} --type merge -p '{QUARTER}'", self.ns, self.name);
-        Remedy { summary, ..remedy }.step(Command::disrupts(patch).when("or, for a smaller cache"))
+        let patch = self.patch(json!({"metadataServer": {"cacheMemoryLimitFactor": 0.25}}));
+        Remedy { summary, ..remedy }.step(patch.when("or, for a smaller cache"))
     }
 }
 
@@ -334,10 +333,8 @@ pub(crate) fn set_memory(pod: &Pod, kind: &str, owner: &str, name: &str) -> Comm
     let container = pod.spec.containers.iter().find(|container| container.name == name);
     let limit = container.and_then(|it| bytes(&text(it.resources.limits.get("memory")?)));
     let limit = limit.map_or(LEAST, |limit| (2.0 * limit / MIB) as u64).max(LEAST);
-    Command::disrupts(format!(
-        "kubectl -n {} set resources {kind} {owner} -c {name} --limits=memory={limit}Mi",
-        pod.metadata.namespace
-    ))
+    let patch = json!({"resources": {"limits": {"memory": format!("{limit}Mi")}}});
+    Write::Edit(Object::new(kind, &pod.metadata.namespace, owner), Edit::Container { name: name.into(), patch }).into()
 }
 
 fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
@@ -353,16 +350,12 @@ fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
         let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
         let summary =
             say!("memory limit of {} is {}, below the {} MiB that it needs to work", daemon, text(limit), minimum);
-        let patch =
-            serde_json::json!({"spec": {"resources": {daemon: {"limits": {"memory": format!("{minimum}Mi")}}}}});
+        let patch = json!({"spec": {"resources": {daemon: {"limits": {"memory": format!("{minimum}Mi")}}}}});
         let remedy = Remedy::guided(say!(
             "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one at a time",
             daemon
         ))
-        .step(Command::disrupts(format!(
-            "kubectl -n {ns} patch cephcluster {name} --type merge -p {}",
-            quoted(&patch.to_string())
-        )));
+        .step(Write::patch(Object::new("cephcluster", ns, name), patch).into());
         let evidence = Evidence::field(&object, format!("spec.resources.{daemon}.limits.memory"), text(limit));
         Some(Finding::warning(object, summary, remedy).detail(daemon).lacks(Some(&[])).evidence([evidence]))
     })
@@ -380,7 +373,7 @@ fn small_default(set: &DaemonSet) -> Option<Finding> {
     let summary =
         say!("memory limit of DaemonSet {} is only {}, which a burst of pods after a boot can exceed", name, limit);
     let remedy = Remedy::advice(say!("raise it proactively: 256Mi or more"))
-        .step(Command::disrupts(format!("kubectl -n {ns} edit daemonset {name}")));
+        .step(Write::OpenEditor(Object::new("daemonset", ns, name)).into());
     let evidence = Evidence::field(&object, "spec.template.spec.containers[].resources.limits.memory", &limit);
     Some(Finding::info(object, summary, remedy).evidence([evidence]))
 }

@@ -1,9 +1,12 @@
 use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
+use serde_json::json;
 
 use super::support::externally_killed;
+use super::support::source::nested;
 use super::{daemon_of, restarted_lately, rook_pods};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
@@ -40,10 +43,10 @@ check! {
     ///
     /// # Fix
     /// If the kubelet kills it because its liveness probe fails, give the daemon what it lacks (CPU, a node with less
-    /// load), or disable the probe: `spec.healthCheck.livenessProbe` in the CephCluster,
-    /// `spec.metadataServer.livenessProbe` in a CephFilesystem. If all containers of a pod exit at once (137) and it
-    /// has no memory requests, the host kills such pods first when it runs low on memory: set requests for the daemons.
-    /// Otherwise the previous run's log shows why it exited.
+    /// load). Changing the probe restarts every daemon of that type, so disable it only if the daemon is healthy:
+    /// `spec.healthCheck.livenessProbe` in the CephCluster, `spec.metadataServer.livenessProbe` in a CephFilesystem. If
+    /// all containers of a pod exit at once (137) and it has no memory requests, the host kills such pods first when it
+    /// runs low on memory: set requests for the daemons. Otherwise the previous run's log shows why it exited.
     ///
     /// # References
     /// Kubernetes: Concepts, "Liveness, Readiness, and Startup Probes". Rook: CRDs/Cluster/ceph-cluster-crd, "Health settings"; pull request 15424.
@@ -180,23 +183,17 @@ impl<'s> Restless<'s> {
             ));
         };
         let setting = format!("spec.{}.disabled", path.join("."));
-        let remedy = if kind == "cephfilesystem" {
-            Remedy::proved(say!(
+        let off = json!({"spec": nested(path, json!({"disabled": true}))});
+        let off = Command::from(Write::patch(Object::new(kind, &cluster.ns, name), off));
+        if kind == "cephfilesystem" {
+            return Remedy::proved(say!(
                 "disable the probe with {}: it queries the monitors, and fails when they are slow or reject its key, as they do before Rook 1.17; Ceph itself replaces an unresponsive MDS",
                 setting
             ))
-        } else {
-            Remedy::guided(say!(
-                "raise its CPU limit or reduce its node's load, so that it responds in time; if it is healthy, disable the probe with {}",
-                setting
-            ))
-        };
-        let off = r#"{"disabled":true}"#.to_owned();
-        let patch = path.iter().rev().fold(off, |inner, key| format!(r#"{{"{key}":{inner}}}"#));
-        remedy.step(Command::disrupts(format!(
-            "kubectl -n {} patch {kind} {name} --type merge -p '{{\"spec\":{patch}}}'",
-            cluster.ns
-        )))
+            .step(off);
+        }
+        Remedy::guided(say!("raise its CPU limit or reduce its node's load, so that it responds in time; only if it is healthy, disable the probe with {}, which restarts every daemon of that type", setting))
+        .step(off.when("if it is healthy, and every daemon of that type may restart"))
     }
 
     fn evidence(&self) -> impl Iterator<Item = Evidence> {

@@ -1,4 +1,5 @@
 use super::{SERVICE_PROXIES, rook_pods};
+use crate::action::{Object, Pods, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::tables::PodRow;
@@ -39,9 +40,7 @@ check! {
 
 /// The command that makes a node's kube-proxy rewrite its rules.
 pub(crate) fn restart_proxy(node: &str) -> Command {
-    Command::disrupts(format!(
-        "kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}"
-    ))
+    Write::RestartPods(Pods::new("kube-system", "k8s-app", &["kube-proxy"], Some(node))).into()
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -70,7 +69,7 @@ fn finding(row: &PodRow, pod: &Pod, served: usize) -> Finding {
         served
     );
     let remedy = Remedy::open(say!("fix what keeps it from becoming Ready, then delete the pod so that it restarts"))
-        .step(Command::disrupts(format!("kubectl -n {} delete pod {}", row.ns, row.name)));
+        .step(Write::Restart(Object::pod(&row.ns, &row.name)).into());
     Finding::warning(object, summary, remedy)
         .at([Place::node(&row.node)])
         .since(pod.unready_since())

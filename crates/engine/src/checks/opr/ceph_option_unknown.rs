@@ -1,11 +1,12 @@
 use serde_json::json;
 
+use crate::action::{Object, Write};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::objects::rook::CephCluster;
+use crate::operation::Edit;
 use crate::products::ceph_options::{Unlisted, normalized, unlisted};
 use crate::products::version::image_version;
-use crate::shell::{Command, quoted};
 use crate::{check, say};
 
 check! {
@@ -61,15 +62,10 @@ fn finding(cluster: &CephCluster, section: &str, name: &str, why: Unlisted) -> F
         ),
         _ => (say!("remove {}", name), json!([{"op": "remove", "path": pointer(name)}])),
     };
-    let patch = format!(
-        "kubectl -n {} patch cephcluster {} --type json -p {}",
-        object.namespace,
-        object.name,
-        quoted(&patch.to_string())
-    );
+    let patch = Write::Edit(Object::new("cephcluster", &object.namespace, &object.name), Edit::JsonPatch(patch));
     let evidence = [Evidence::field(&object, &field, name), Evidence::ceph("config dump", format!("no {name}"))];
     let summary = say!("Ceph has no option {}, which the CephCluster sets in {}", name, field);
-    let finding = Finding::warning(object, summary, Remedy::proved(advice).step(Command::disrupts(patch)))
+    let finding = Finding::warning(object, summary, Remedy::proved(advice).step(patch.into()))
         .detail(format!("{section}.{name}"))
         .evidence(evidence);
     if why == Unlisted::Unknown { finding.inferred() } else { finding }

@@ -1,7 +1,9 @@
 use jiff::SignedDuration;
+use serde_json::json;
 
 use super::support::restore;
 use super::support::stuck_finalizer::stuck;
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
@@ -37,13 +39,14 @@ check! {
     /// `kubectl -n <ns> get cephblockpool,cephfilesystem,cephobjectstore,cephclient`.
     ///
     /// # Fix
-    /// If it was intended: delete the listed dependents, after the volumes and buckets in them. If it was a mistake:
-    /// touch nothing, and follow Rook's steps to restore resources after a deletion. Removing finalizers by hand
-    /// deletes the cluster's Secrets and Services along with their owner. `rook.io/force-deletion=true` on a
-    /// CephBlockPool, CephBlockPoolRadosNamespace or CephFilesystemSubVolumeGroup makes Rook destroy its contents when
-    /// it is deleted. A namespace that stays Terminating after its CephCluster is gone is waiting for the finalizer
-    /// `ceph.rook.io/disaster-protection` on ConfigMap `rook-ceph-mon-endpoints` and Secret `rook-ceph-mon`: they hold
-    /// what a restore needs, so remove the finalizer only once nobody wants the cluster back.
+    /// If it was a mistake: touch nothing, and follow Rook's steps to restore resources after a deletion. Deleting the
+    /// listed dependents destroys their data: only if that is intended, delete them, after the volumes and buckets in
+    /// them. Removing finalizers by hand deletes the cluster's Secrets and Services along with their owner.
+    /// `rook.io/force-deletion=true` on a CephBlockPool, CephBlockPoolRadosNamespace or CephFilesystemSubVolumeGroup
+    /// makes Rook destroy its contents when it is deleted. A namespace that stays Terminating after its CephCluster is
+    /// gone is waiting for the finalizer `ceph.rook.io/disaster-protection` on ConfigMap `rook-ceph-mon-endpoints` and
+    /// Secret `rook-ceph-mon`: they hold what a restore needs, so remove the finalizer only once nobody wants the
+    /// cluster back.
     ///
     /// # References
     /// Rook: Troubleshooting/disaster-recovery, "Restoring CRDs After Deletion"; Storage-Configuration/ceph-teardown;
@@ -150,9 +153,13 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
         "Rook's CustomResourceDefinitions have been terminating for {}, and with them the CephCluster and every other Rook resource; data and daemons are still intact",
         age
     );
-    let remedy = Remedy::proved(say!(
-        "do not delete anything that the deletion is waiting for: that would destroy the data. The rook-ceph plugin cannot restore a resource while its CRD terminates. Follow Rook's disaster recovery guide, \"Restoring CRDs After Deletion\": stop the operator, back up the resources, remove the owner references to them and their finalizers, and reapply the CRDs and the resources. With Helm, first set crds.enabled=true in the operator chart, which deleted the CRDs"
-    ));
+    let remedy = Remedy::proved(
+        say!("do not delete anything that the deletion is waiting for: that would destroy the data. The rook-ceph plugin cannot restore a resource while its CRD terminates. Follow Rook's disaster recovery guide, \"Restoring CRDs After Deletion\". With Helm, first set crds.enabled=true in the operator chart, which deleted the CRDs")
+        .then_losing(
+            say!("once the finalizers are removed, whatever these resources still own is deleted with them"),
+            say!("As in that guide, stop the operator, back up the resources, remove the owner references to them and then their finalizers, and reapply the CRDs and the resources"),
+        ),
+    );
     let remedy = restore::offer(facts, remedy, restore::with_crds(facts)?)?;
     let object = ObjectRef::of::<Definition>(&definition.metadata);
     let stamp = Evidence::field(&object, "metadata.deletionTimestamp", since.to_string()).at(Some(since));
@@ -172,9 +179,13 @@ fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidenc
     let since = meta.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
     let summary = say!("{} {} has been terminating for {}: {}", object.kind, object.name, age, cause(&why));
-    let remedy = Remedy::proved(say!(
-        "if the deletion was intended, delete what it is waiting for (volumes and buckets first: this destroys data); if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\""
-    ));
+    let remedy = Remedy::proved(
+        say!("find out whether the deletion was intended; if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\"")
+        .then_losing(
+            say!("deleting its dependents destroys the data in them, so copy what is needed first"),
+            say!("If the deletion was intended, delete what it is waiting for, volumes and buckets first"),
+        ),
+    );
     let stamp =
         Evidence::field(&object, "metadata.deletionTimestamp", since.map_or_else(String::new, |at| at.to_string()));
     let (severity, remedy) = forced(&object, meta).map_or((Severity::Warning, remedy), |it| (Severity::Critical, it));
@@ -186,8 +197,9 @@ fn forced(ObjectRef { kind, namespace: ns, name, .. }: &ObjectRef, meta: &Meta) 
     const FORCE: &str = "rook.io/force-deletion";
     let is_forced = meta.annotations.get(FORCE).is_some_and(|it| it.eq_ignore_ascii_case("true"));
     (is_forced && kind == kinds::BLOCK_POOL.kind).then(|| {
+        let unforce = Write::patch(Object::new(kind, ns, name), json!({"metadata": {"annotations": {FORCE: null}}}));
         Remedy::proved(say!("{} is set, so a cleanup Job deletes its images. If that is a mistake, remove the annotation and delete the Job at once, then restore the resource", FORCE))
-            .step(Command::changes(format!("kubectl -n {ns} annotate cephblockpool {name} {FORCE}-")).when("if it was a mistake"))
+            .step(Command::from(unforce).when("if it was a mistake"))
             .step(Command::disrupts(format!("kubectl -n {ns} delete job cleanup-cephblockpool-{name}")).after_that())
     })
 }

@@ -1,5 +1,7 @@
 use jiff::SignedDuration;
+use serde_json::json;
 
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::age::{ago, older};
@@ -9,6 +11,7 @@ use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Pod, condition};
 use crate::objects::rook::CephCluster;
+use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -97,7 +100,7 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
         say!("the job that detects the image's Ceph version has not finished after {}: {}", age, cause(&why))
     };
     let remedy = Remedy::open(say!("fix the cause; then delete the job, and the operator creates a new one"))
-        .step(Command::changes(format!("kubectl -n {ns} delete job {job}")));
+        .step(Write::Delete(Object::new("job", ns, job)).into());
     let node = Some(&pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
     Finding::warning(ObjectRef::new(kinds::JOB, ns, job), summary, remedy)
         .also([ObjectRef::pod(pod)])
@@ -143,8 +146,12 @@ fn undeleted(facts: &Facts<'_>, map: &ConfigMap) -> Finding {
     let since = map.metadata.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
     let summary = say!("the operator is waiting for the deletion of ConfigMap {}, which has taken {}", JOB, age);
+    let remove = Edit::JsonPatch(json!([{"op": "remove", "path": "/metadata/finalizers"}]));
     let remedy = Remedy::guided(say!("restore the controller for the quoted finalizer, or remove the finalizer: the ConfigMap only holds the result of an earlier job"))
-        .step(Command::changes(format!(r#"kubectl -n {} patch configmap {JOB} --type json -p '[{{"op":"remove","path":"/metadata/finalizers"}}]'"#, map.metadata.namespace)).when("if that controller is gone"));
+        .step(
+            Command::from(Write::Edit(Object::new("configmap", &object.namespace, JOB), remove))
+                .when("if that controller is gone"),
+        );
     let evidence = Evidence::field(&object, "metadata.finalizers", map.metadata.finalizers.join(", ")).at(since);
     Finding::warning(object, summary, remedy).since(since).evidence([evidence])
 }

@@ -1,3 +1,6 @@
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
@@ -96,10 +99,7 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
             "remove the label, one daemon at a time with clean PGs in between; the operator then updates it to the CephCluster's image"
         )
     };
-    let remedy = Remedy::proved(remedy).step(Command::changes(format!(
-        "kubectl -n {} label deploy {} {DO_NOT_RECONCILE}-",
-        meta.namespace, meta.name
-    )));
+    let remedy = Remedy::proved(remedy).step(remove_label("deployment", meta));
     let may = !differs && !image.is_empty() && runs_newer(deployment, cluster).is_none();
     let remedy = if may { remedy.auto() } else { remedy };
     let kind = meta.labels.get("ceph_daemon_type").zip(meta.labels.get("ceph_daemon_id"));
@@ -156,9 +156,8 @@ fn on_cluster(facts: &Facts<'_>, cluster: &CephCluster) -> Option<Finding> {
         DO_NOT_RECONCILE,
         set_by(facts, meta)
     );
-    let remedy = Remedy::proved(say!("find out why it was set, then remove the label")).step(Command::changes(
-        format!("kubectl -n {} label cephcluster {} {DO_NOT_RECONCILE}-", meta.namespace, meta.name),
-    ));
+    let remedy =
+        Remedy::proved(say!("find out why it was set, then remove the label")).step(remove_label("cephcluster", meta));
     let remedy = if waits(cluster).is_none() { remedy.auto() } else { remedy };
     let since = writer(meta).and_then(|writer| writer.time);
     Some(
@@ -180,11 +179,11 @@ fn to_be_wiped(cluster: &CephCluster) -> Option<Finding> {
         "the operator is not managing CephCluster {}: its cleanupPolicy is confirmed, so Rook is only waiting for it to be deleted, and would then wipe its disks",
         meta.name
     );
-    let patch = r#"{"spec":{"cleanupPolicy":{"confirmation":""}}}"#;
+    let patch = json!({"spec": {"cleanupPolicy": {"confirmation": ""}}});
     let remedy = Remedy::proved(say!(
         "Remove spec.cleanupPolicy.confirmation, including from the values or manifest that the CephCluster comes from; the operator then resumes. Do not delete the CephCluster while it is set: that destroys all data"
     ))
-    .step(Command::changes(format!("kubectl -n {} patch cephcluster {} --type merge -p '{patch}'", meta.namespace, meta.name)));
+    .step(Write::patch(Object::new("cephcluster", &meta.namespace, &meta.name), patch).into());
     let writer = meta.written_by(&["f:spec", "f:cleanupPolicy", "f:confirmation"]);
     let evidence = Evidence::field(&object, "spec.cleanupPolicy.confirmation", confirmation);
     Some(
@@ -204,6 +203,11 @@ fn severity(facts: &Facts<'_>, meta: &Meta) -> Severity {
     let since = writer(meta).and_then(|writer| writer.time);
     let fresh = since.is_some() && !older(facts, since, time::ROLLOUT);
     if fresh { Severity::Info } else { Severity::Warning }
+}
+
+fn remove_label(kind: &str, meta: &Meta) -> Command {
+    let patch = json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}});
+    Write::patch(Object::new(kind, &meta.namespace, &meta.name), patch).into()
 }
 
 fn set_by(facts: &Facts<'_>, meta: &Meta) -> Text {

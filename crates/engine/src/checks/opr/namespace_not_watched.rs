@@ -1,14 +1,14 @@
 use jiff::Timestamp;
+use serde_json::json;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::older;
-use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, OWN_NAMESPACE_ONLY, watches};
+use crate::checks::common::operator::{OWN_NAMESPACE_ONLY, configure, restart, watches};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::Command;
 use crate::time;
 
 check! {
@@ -70,9 +70,7 @@ fn finding(cluster: &CephCluster, operators: &[Deployment]) -> Finding {
         ns
     ));
     if let Some(home) = homes.first() {
-        remedy = remedy
-            .step(Command::changes(format!("kubectl -n {home} patch cm {OPERATOR_CONFIG} --type merge -p '{{\"data\":{{\"{OWN_NAMESPACE_ONLY}\":\"false\"}}}}'")))
-            .step(Command::disrupts(format!("kubectl -n {home} rollout restart deploy/{OPERATOR}")));
+        remedy = remedy.step(configure(home, json!({OWN_NAMESPACE_ONLY: "false"}))).step(restart(home));
     }
     let never = cluster.status.phase.is_empty();
     let severity = if never { Severity::Critical } else { Severity::Warning };

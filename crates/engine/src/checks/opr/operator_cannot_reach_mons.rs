@@ -1,5 +1,7 @@
 use jiff::{SignedDuration, Timestamp};
+use serde_json::{Value, json};
 
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object, operator_pod};
@@ -114,15 +116,16 @@ fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
 
 fn refused(object: ObjectRef, cluster: &CephCluster) -> Finding {
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    let patch = |cephx: &str| {
-        format!(
-            r#"kubectl -n {ns} patch cephcluster {name} --type merge -p '{{"spec":{{"security":{{"cephx":{{{cephx}}}}}}}}}'"#
-        )
+    let patch = |cephx: Value| {
+        Command::from(Write::patch(
+            Object::new("cephcluster", ns, name),
+            json!({"spec": {"security": {"cephx": cephx}}}),
+        ))
     };
     let summary = say!("the monitors respond to the operator but reject its key");
     let remedy = Remedy::proved(say!("if allowedCiphers in the CephCluster omits aes, allow aes and aes256k again with daemon.keyType aes; once every monitor runs with --mon-auth-emergency-allowed-ciphers, unset keyType"))
-        .step(Command::disrupts(patch(r#""allowedCiphers":["aes","aes256k"],"daemon":{"keyType":"aes"}"#)).when("if allowedCiphers leaves out aes"))
-        .step(Command::disrupts(patch(r#""daemon":{"keyType":null}"#)).when("when every monitor runs with that flag"));
+        .step(patch(json!({"allowedCiphers": ["aes", "aes256k"], "daemon": {"keyType": "aes"}})).when("if allowedCiphers leaves out aes"))
+        .step(patch(json!({"daemon": {"keyType": null}})).when("when every monitor runs with that flag"));
     let own = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let allowed = cluster.spec.all.pointer("/security/cephx/allowedCiphers");
     let allowed = allowed.map_or_else(|| "not set".to_owned(), ToString::to_string);

@@ -1,3 +1,6 @@
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -8,6 +11,7 @@ use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
 use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
+use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -95,11 +99,12 @@ fn finding(
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let killed = end.is_some_and(|end| end.reason == "OOMKilled");
     let (why, remedy, lacks) = if killed {
-        let raise = format!("kubectl -n {ns} set resources deployment {OPERATOR} -c {OPERATOR} --limits=memory=1Gi");
+        let patch = json!({"resources": {"limits": {"memory": "1Gi"}}});
+        let raise = Write::Edit(Object::deployment(ns, OPERATOR), Edit::Container { name: OPERATOR.into(), patch });
         (
             say!("it was OOMKilled"),
             Remedy::guided(say!("give it more memory, or remove the limit"))
-                .step(Command::disrupts(raise).when("if its limit is lower")),
+                .step(Command::from(raise).when("if its limit is lower")),
             Some(&[State::PodLives][..]),
         )
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {

@@ -1,3 +1,4 @@
+use crate::action::Write;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::ago;
@@ -103,13 +104,13 @@ fn scaled_down(facts: &Facts<'_>, scaled: ScaledToZero<'_>, object: ObjectRef) -
     let remedy = Remedy::guided(say!(
         "first ask whether a quorum restore, an OSD removal or planned maintenance is in progress; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"
     ));
-    let (stopped, scale) = (stopped(facts)?, format!("kubectl -n {ns} scale deploy {OPERATOR} --replicas=1"));
+    let (stopped, scale) = (stopped(facts)?, Command::from(Write::scale(ns, OPERATOR, 1)));
     // An operator that runs again starts these daemons, whatever is being done to their data.
     let remedy = match stopped.as_deref() {
         Some([]) => remedy
-            .step(Command::changes(scale))
+            .step(scale)
             .step(Command::reads(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m"))),
-        _ => remedy.step(Command::changes(scale).when("if no such work is going on")),
+        _ => remedy.step(scale.when("if no such work is going on")),
     };
     let finding = Finding::warning(object, summary, remedy).since(scaled.at).lacks(Some(&[]));
     Ok(finding.evidence([scaled.evidence]).evidence(stopped.into_iter().flatten()))

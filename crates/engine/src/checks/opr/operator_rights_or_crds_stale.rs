@@ -1,3 +1,7 @@
+use serde_json::json;
+
+use crate::action::{Object, Upgrade, Write};
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::restart;
 use crate::facts::{Select, optional};
 use crate::lang::listed;
@@ -82,17 +86,23 @@ fn missing_bindings(facts: &Facts<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
     let list = |ns| optional(facts.list::<RoleBinding>(Some(ns), Select::all()));
     let (of_operator, of_cluster) = both(list(operator_ns), list(ns))?;
     let expected = [
-        (of_operator, operator_ns, "role", "rook-ceph-system"),
-        (of_cluster, ns, "clusterrole", "rook-ceph-cluster-mgmt"),
+        (of_operator, operator_ns, "Role", "rook-ceph-system"),
+        (of_cluster, ns, "ClusterRole", "rook-ceph-cluster-mgmt"),
     ];
     let missing = expected.into_iter().filter(|(bindings, .., role)| {
         let roles: Vec<&str> = bindings.unwrap_or_default().iter().map(|it| it.role_ref.name.as_str()).collect();
         roles.iter().any(|name| name.starts_with("rook-ceph-")) && !roles.contains(role)
     });
     let (names, steps): (Vec<&str>, Vec<Command>) = missing
-        .map(|(_, ns, flag, role)| {
-            let account = format!("--serviceaccount {operator_ns}:rook-ceph-system");
-            (role, Command::changes(format!("kubectl -n {ns} create rolebinding {role} --{flag} {role} {account}")))
+        .map(|(_, ns, kind, role)| {
+            let binding = json!({
+                "apiVersion": "rbac.authorization.k8s.io/v1",
+                "kind": "RoleBinding",
+                "metadata": {"name": role, "namespace": ns},
+                "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": kind, "name": role},
+                "subjects": [{"kind": "ServiceAccount", "name": "rook-ceph-system", "namespace": operator_ns}],
+            });
+            (role, Command::from(Write::Create(Object::new("rolebinding", ns, role), binding)))
         })
         .unzip();
     let remedy = Remedy::proved(say!(
@@ -136,7 +146,7 @@ fn unserved(text: &str) -> Option<Text> {
 const MONITORING: &str = "monitoring.coreos.com";
 
 fn monitoring(cluster: &Cluster, operator: Option<&Deployment>) -> Remedy {
-    let Cluster { ns, name, operator_ns, .. } = cluster;
+    let Cluster { ns, operator_ns, .. } = cluster;
     let version = operator.and_then(Deployment::image_tag).unwrap_or("<the operator's version>");
     let remedy = match operator.and_then(helm_release) {
         Some(release) => Remedy::proved(say!(
@@ -146,13 +156,14 @@ fn monitoring(cluster: &Cluster, operator: Option<&Deployment>) -> Remedy {
         None => Remedy::proved(say!(
             "apply monitoring/rbac.yaml for the operator's version, or disable monitoring in the CephCluster: it requests monitoring, and only that file has the permissions for it"
         ))
-        .step(Command::changes(rook::apply_file(rook::MONITORING_RBAC, version, ns, operator_ns))),
+        .step(apply(rook::MONITORING_RBAC, version, ns, operator_ns)),
     };
-    let off = r#"{"spec":{"monitoring":{"enabled":false}}}"#;
-    remedy.step(
-        Command::changes(format!("kubectl -n {ns} patch cephcluster {name} --type merge -p '{off}'"))
-            .when("or, without monitoring"),
-    )
+    remedy.step(patch_spec(cluster, json!({"monitoring": {"enabled": false}})).when("or, without monitoring"))
+}
+
+fn apply(file: &str, version: &str, ns: &str, operator_ns: &str) -> Command {
+    let [file, version, ns, operator_ns] = [file, version, ns, operator_ns].map(str::to_owned);
+    Write::Upgrade(Upgrade::Manifest { file, version, ns, operator_ns }).into()
 }
 
 pub(crate) fn helm_release(operator: &Deployment) -> Option<&String> {
@@ -162,14 +173,16 @@ pub(crate) fn helm_release(operator: &Deployment) -> Option<&String> {
 fn remedy(ns: &str, operator_ns: &str, operator: Option<&Deployment>) -> Remedy {
     let version = operator.and_then(Deployment::image_tag).unwrap_or("<the operator's version>");
     if let Some(release) = operator.and_then(helm_release) {
+        let chart =
+            Upgrade::OperatorChart { release: release.clone(), ns: operator_ns.into(), version: version.into() };
         let remedy = Remedy::proved(say!("upgrade the chart to {}: the image alone is not enough", version))
-            .step(Command::disrupts(rook::upgrade_chart(release, operator_ns, version)));
+            .step(Write::Upgrade(chart).into());
         if version::minor(version).is_none_or(|version| version < (1, 20)) {
             return remedy;
         }
         return remedy
             .step(
-                Command::disrupts(ceph_csi::upgrade_drivers(operator_ns))
+                Command::from(Write::Upgrade(Upgrade::DriversChart { ns: operator_ns.into() }))
                     .when("if the Helm release ceph-csi-drivers exists"),
             )
             .step(
@@ -178,7 +191,7 @@ fn remedy(ns: &str, operator_ns: &str, operator: Option<&Deployment>) -> Remedy 
             );
     }
     let remedy = Remedy::proved(say!("apply the CRDs and common resources for {}, the operator's version", version));
-    remedy.steps(rook::apply(version, ns, operator_ns).into_iter().map(Command::changes))
+    remedy.steps(rook::manifests(version).map(|file| apply(file, version, ns, operator_ns)))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use jiff::{SignedDuration, Timestamp};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::{ago, older};
-use crate::checks::common::operator::{OPERATOR, operator_log};
+use crate::checks::common::operator::{OPERATOR, operator_log, restart};
 use crate::checks::img::upgrade_blocked::refusal;
 use crate::facts::tables::JobRow;
 use crate::facts::{Facts, Gap, Log, Settled};
@@ -87,9 +87,13 @@ fn crowded(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resu
     }
     let names = listed(here.iter().map(|it| &it.metadata.name));
     let summary = say!("namespace {} has {} CephClusters ({}), so Rook reconciles none of them", ns, here.len(), names);
-    let remedy = Remedy::proved(say!(
-        "delete the extra CephCluster, the one with no daemons of its own: the rook-ceph-mon Secret lists the other as its owner. A second cluster needs its own namespace"
-    ))
+    let remedy = Remedy::proved(
+        say!("find the extra CephCluster, the one with no daemons of its own: the rook-ceph-mon Secret lists the other as its owner. A second cluster needs its own namespace")
+        .then_losing(
+            say!("deleting the wrong one deletes the daemons and Secrets, and a confirmed cleanupPolicy wipes the disks, so back up the Secrets and check both first"),
+            say!("Then delete the extra CephCluster"),
+        ),
+    )
     .step(Command::reads(format!("kubectl -n {ns} get secret rook-ceph-mon -o jsonpath='{{.metadata.ownerReferences}}'")));
     let made = here.iter().map(|it| {
         let one = ObjectRef::of::<CephCluster>(&it.metadata);
@@ -216,7 +220,7 @@ fn finding(facts: &Facts<'_>, object: &ObjectRef, summary: crate::check::Text) -
     let holds = facts.ceph_status().settled()?.is_ok_and(|status| !status.quorum_names.is_empty());
     let remedy = if holds {
         remedy
-            .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deploy/{OPERATOR}")))
+            .step(restart(ns))
             .step(Command::reads(format!("kubectl -n {ns} rollout status deploy/{OPERATOR} --timeout=5m")))
             .auto()
     } else {

@@ -25,7 +25,8 @@ check! {
     /// `kubectl -n <ns> get cephobjectstores,cephfilesystems,cephblockpools`.
     ///
     /// # Fix
-    /// Create the missing resource, or recreate the other with the right name.
+    /// Create the missing resource. Recreating the other deletes it first, and Rook may then delete what it has in
+    /// Ceph: only if it has never been Ready, recreate it with the right name.
     ///
     /// # References
     /// Rook: CRDs/specification.
@@ -69,15 +70,16 @@ fn finding(object: ObjectRef, dangling: &Dangling) -> Finding {
     let (kind, name, key) = (dangling.target.noun(), &dangling.name, dangling.path[1..].join("."));
     let ObjectRef { namespace: ns, name: own, .. } = &object;
     let remedy = match &dangling.nearest {
-        Some(nearest) => {
-            Remedy::proved(say!("recreate it with {} set to {}, or create {} {}", key, nearest, kind, name))
-        }
+        Some(nearest) => Remedy::proved(say!("create {} {}, unless {} was meant", kind, name, nearest).then_losing(
+            say!("recreating a resource deletes it first, and Rook may then delete what it has in Ceph"),
+            say!("Only if it has never been Ready, recreate it with {} set to {}", key, nearest),
+        )),
         None => Remedy::proved(say!("create {} {}", kind, name)),
     };
     let remedy = remedy
         .step(Command::reads(format!("kubectl -n {ns} get {} {own} -o yaml > {own}.yaml", object.kind.to_lowercase())))
         .step(
-            Command::changes(format!("kubectl replace --force -f {own}.yaml"))
+            Command::destroys(format!("kubectl replace --force -f {own}.yaml"))
                 .when("if it has never been Ready, with the name corrected"),
         );
     let (summary, evidence) = (dangling.text(&object), Evidence::field(&object, dangling.field(), name));

@@ -42,9 +42,10 @@ check! {
     /// no `sdX1`), which Rook 1.6.0 to 1.6.7 mistook for Atari partitions, show up only in `lsblk`.
     ///
     /// # Fix
-    /// Check what is on the device. If nothing on it is needed, wipe it on the host (`blkdiscard`, or `sgdisk
-    /// --zap-all` and `dd` over 200 KiB each at 0, 1, 10, 100 and 1000 GiB, where BlueStore keeps its labels) and
-    /// restart the operator, which reruns the jobs; otherwise remove it from the list. This tool wipes nothing.
+    /// Check what is on the device, and remove it from the list if any of it is needed: wiping destroys all data on it.
+    /// Otherwise wipe it on the host (`blkdiscard`, or `sgdisk --zap-all` and `dd` over 200 KiB each at 0, 1, 10, 100
+    /// and 1000 GiB, where BlueStore keeps its labels) and restart the operator, which reruns the jobs. This tool wipes
+    /// nothing.
     ///
     /// # References
     /// Rook: "OSD pods are not created on my devices", `pkg/daemon/ceph/osd/daemon.go` (wording of v1.17); Ceph:
@@ -171,11 +172,24 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
     }
     let alike = alike(&asked);
     let reasons = clauses(alike.iter().map(|(names, verdict)| say!("{} ({})", names.clone(), reason(verdict))));
-    let ways = clauses(alike.iter().map(|(names, verdict)| say!("{}: {}", names.clone(), way_out(verdict))));
+    let ways = |wiped: bool| {
+        let chosen = alike.iter().filter(|(_, verdict)| must_be_wiped(verdict) == wiped);
+        let ways = Vec::from_iter(chosen.map(|(names, verdict)| say!("{}: {}", names.clone(), way_out(verdict))));
+        (!ways.is_empty()).then(|| clauses(ways))
+    };
     let paths: Vec<String> = asked.iter().map(|device| quoted(&format!("/dev/{}", device.name))).collect();
     let unlisted = log.devices.iter().filter(|device| device.verdict == Verdict::NotListed);
     let unlisted: Vec<&str> = unlisted.map(|device| device.name.as_str()).collect();
-    let remedy = say!("check what each device holds, then: {}; then restart the operator", ways);
+    let mut remedy = match ways(false) {
+        Some(ways) => say!("check what each device holds, then: {}; then restart the operator", ways),
+        None => say!(
+            "check what each device holds: Rook uses it only once it is wiped. If its data is needed, remove it from the list"
+        ),
+    };
+    if let Some(ways) = ways(true) {
+        let loss = say!("wiping a device destroys all data on it, so back up what is needed");
+        remedy = remedy.then_losing(loss, say!("{}; then restart the operator", ways));
+    }
     // A ceph-volume reason may be better explained elsewhere; the disk's contents were read here.
     let is_rejected = asked.iter().any(|device| matches!(device.verdict, Verdict::Rejected(_)));
     let remedy = if is_rejected { Remedy::guided(remedy) } else { Remedy::proved(remedy) };
@@ -250,6 +264,11 @@ pub(crate) fn reason(verdict: &Verdict) -> Text {
         }
         Verdict::Unlisted => say!("prepared as an OSD that ceph-volume raw list then does not show"),
     }
+}
+
+fn must_be_wiped(verdict: &Verdict) -> bool {
+    use Verdict::{Filesystem, Foreign, ForeignLvm, Leftover, Old};
+    matches!(verdict, Foreign { .. } | ForeignLvm { .. } | Old { .. } | Leftover { .. } | Filesystem(_))
 }
 
 /// Steps to make the device usable.

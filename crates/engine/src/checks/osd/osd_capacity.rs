@@ -1,4 +1,7 @@
+use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::common::osds::CAPACITY_CODES;
+use crate::operation::CephChange;
+use crate::shell::Effect;
 use crate::time;
 use std::collections::BTreeSet;
 
@@ -10,7 +13,6 @@ use crate::checks::ceph::pool_full::is_of_quota;
 use crate::checks::ceph::support::overlapping_roots;
 use crate::checks::common::age::older;
 use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, quoted_codes, raised, unless_muted, worst};
 use crate::checks::common::operator;
 use crate::checks::common::rules;
@@ -19,7 +21,6 @@ use crate::lang::clauses;
 use crate::objects::ceph::{Health, HealthCheck, OsdDf};
 use crate::objects::kube::condition;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -133,25 +134,26 @@ fn finding(
         Some(("OSD_BACKFILLFULL", _)) => say!("OSDs are too full to accept data from other OSDs: {}", told),
         _ => say!("OSDs are nearly full: {}", told),
     };
+    let full_ratio = |value: &str| ceph(cluster, CephChange::Ratio { name: "full".into(), value: value.into() });
     let mut remedy = if full.is_some() {
         Remedy::guided(say!(
             "expand the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data; to do so you can raise the full ratio by a few percent (ceph osd set-full-ratio), but set it back afterwards"
         ))
-        .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.96")).when("only for as long as deleting takes"))
-        .step(Command::changes(ceph_command(cluster, "osd set-full-ratio 0.95")).when("when there is room again"))
+        .step(full_ratio("0.96").when("only for as long as deleting takes"))
+        .step(full_ratio("0.95").when("when there is room again"))
     } else if is_uneven {
         Remedy::guided(say!(
             "let the balancer spread the data, as the fullest OSD is far above average; otherwise add OSDs"
         ))
-        .step(Command::reads(ceph_command(cluster, "balancer status")))
-        .step(Command::disrupts(ceph_command(cluster, "balancer on")).when("if the balancer is off"))
+        .step(ceph_call(Effect::Reads, cluster, "balancer status"))
+        .step(ceph_call(Effect::Disrupts, cluster, "balancer on").when("if the balancer is off"))
     } else {
         Remedy::guided(say!("add OSDs or delete data before any of them fills up"))
     };
     if !cluster.external {
         remedy = remedy.step(operator::restart(&cluster.operator_ns).when("when new disks are in"));
     }
-    let remedy = remedy.step(Command::reads(ceph_command(cluster, "df")).when("to find the pools that hold most"));
+    let remedy = remedy.step(ceph_call(Effect::Reads, cluster, "df").when("to find the pools that hold most"));
     let severity =
         full.map_or(Severity::Info, |full| unless_muted(full, Severity::Critical)).max(worst(codes, Severity::Warning));
     let osds: BTreeSet<i64> = codes.iter().flat_map(|(_, check)| osds_of(check)).collect();

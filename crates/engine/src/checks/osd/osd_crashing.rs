@@ -175,10 +175,13 @@ fn half_replaced(cluster: &Cluster, id: i64, purge: Option<Command>, finding: Fi
         "osd.{} was destroyed but not purged: Ceph still lists it, and its old Deployment starts on a disk with no OSD",
         id
     );
-    let remedy = Remedy::proved(say!(
-        "purge osd.{} once all PGs are active+clean, delete its Deployment, wipe the new or cleaned disk again and restart the operator: it then creates a new OSD there",
-        id
-    ))
+    let remedy = Remedy::proved(
+        say!("wait until all PGs are active+clean, then finish the replacement of osd.{}, which is not purged yet", id)
+        .then_losing(
+            say!("wiping destroys all data on a disk, so check that it is the right one"),
+            say!("Then purge osd.{}, delete its Deployment, wipe the new or cleaned disk again and restart the operator: it then creates a new OSD there", id),
+        ),
+    )
     .steps(purge.map(|purge| purge.when("once all PGs are active+clean")))
     .step(Command::disrupts(format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}")).when("when it is purged"))
     .step(operator::restart(&cluster.operator_ns).when("when the disk is empty"));

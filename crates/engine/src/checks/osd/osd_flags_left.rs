@@ -1,6 +1,6 @@
+use super::unset_flag;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::is_muted;
 use crate::checks::common::osds::crush_name;
 use crate::facts::tables::NodeRow;
@@ -8,7 +8,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{Health, OsdDump, OsdTree};
 use crate::objects::kube::ConfigMap;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -158,10 +158,7 @@ fn whole_cluster(cluster: &Cluster, raised: &[&str], nodes: &[NodeRow]) -> Vec<F
 
 /// `pause` sets two flags and unsets both.
 fn unset(cluster: &Cluster, flag: &str, is_known: bool) -> Command {
-    let command = Command::changes(ceph_command(
-        cluster,
-        &format!("osd unset {}", quoted(if PAUSE.contains(&flag) { "pause" } else { flag })),
-    ));
+    let command = unset_flag(cluster, if PAUSE.contains(&flag) { "pause" } else { flag }, None);
     if is_known { command } else { command.when("if it was set by hand") }
 }
 
@@ -183,10 +180,7 @@ fn is_rooks_own(facts: &Facts<'_>, bucket: &str) -> Result<bool, Gap> {
 fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow], tree: Option<&OsdTree>) -> Finding {
     let node = nodes.iter().find(|node| crush_name(&node.name) == bucket);
     let list = flags.join(", ");
-    let unset = Command::changes(ceph_command(
-        cluster,
-        &format!("osd unset-group {} {}", quoted(&flags.join(",")), quoted(bucket)),
-    ));
+    let unset = unset_flag(cluster, &flags.join(","), Some(bucket));
     let line = Evidence::ceph("osd dump", format!("crush_node_flags: {bucket} {list}"));
     let kind = tree.and_then(|tree| tree.nodes.iter().find(|node| node.name == bucket)).map(|node| node.kind.as_str());
     let gone = tree.is_some_and(|tree| tree.osds_below(bucket).next().is_none());
@@ -212,10 +206,7 @@ fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow
 fn on_classes_and_osds(cluster: &Cluster, dump: &OsdDump) -> Vec<Finding> {
     let mut found = Vec::new();
     let mut add = |name: String, list: String, place: Option<Place>| {
-        let unset = Command::changes(ceph_command(
-            cluster,
-            &format!("osd unset-group {} {}", list.replace(", ", ","), quoted(&name)),
-        ));
+        let unset = unset_flag(cluster, &list.replace(", ", ","), Some(&name));
         let summary = say!("{} is set on {}", list, name);
         let line = Evidence::ceph("osd dump", format!("{name} has flags {list}"));
         let new = finding(Severity::Warning, ObjectRef::cluster(cluster), summary, vec![unset]);

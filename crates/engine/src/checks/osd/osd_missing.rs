@@ -1,4 +1,6 @@
 use crate::activity::recovering;
+use crate::checks::common::commands::ceph_call;
+use crate::shell::Effect;
 use crate::status::{Phase, reconcile};
 use std::collections::BTreeMap;
 
@@ -9,7 +11,6 @@ use super::{OsdPods, by_osd, deployed, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::is_new;
-use crate::checks::common::commands::ceph_command;
 use crate::checks::common::operator;
 use crate::checks::common::osds::names;
 use crate::facts::tables::PodRow;
@@ -18,7 +19,6 @@ use crate::lang::listed;
 use crate::objects::ceph::TreeNode;
 use crate::objects::rook::{Device, Storage, StorageNode};
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -140,7 +140,7 @@ fn too_few(
         Evidence::field(&object, "spec.storage.storageClassDeviceSets", format!("{}: count {}", set.name, set.count))
     });
     let remedy = Remedy::open(say!(
-        "make every disk listed in spec.storage available to the prepare jobs, and empty; then restart the operator"
+        "make the disks in spec.storage that have no OSD available to the prepare jobs, which use only empty ones; then restart the operator"
     ))
     .step(
         operator::restart(&cluster.operator_ns).when("when the devices can be used, so that they are looked at again"),
@@ -178,7 +178,7 @@ fn without_deployment(cluster: &Cluster, gone: &[&TreeNode], unlisted: Vec<Place
             "restart the operator, which recreates the Deployment from the disk; purge an OSD only if its data is safe"
         ))
         .step(operator::restart(&cluster.operator_ns))
-        .step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {}", first.id))))
+        .step(ceph_call(Effect::Reads, cluster, &format!("osd safe-to-destroy {}", first.id)))
     } else {
         Remedy::advice(say!(
             "do not purge or wipe anything: the disks are fine, but ceph-volume raw list does not show them; upgrade Rook to 1.20.4 or later, which checks each disk separately"

@@ -1,4 +1,7 @@
+use crate::action::Write;
 use crate::activity::is_rolling;
+use crate::checks::common::commands::ceph_call;
+use crate::hazard::Hazard;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 use std::collections::BTreeSet;
@@ -9,9 +12,8 @@ use super::{by_osd, deployed, deployment, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::checks::ceph::is_new;
-use crate::checks::common::commands::ceph_command;
 use crate::checks::common::health::{osds_of, quoted_codes, unless_muted};
-use crate::checks::common::operator::restart;
+use crate::checks::common::operator::{OPERATOR, restart};
 use crate::checks::common::osds::names;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both};
@@ -19,7 +21,7 @@ use crate::objects::ceph::{HealthCheck, TreeNode};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::{Command, Effect, quoted};
 
 check! {
     /// # What it finds
@@ -47,13 +49,13 @@ check! {
     /// `ceph osd tree`, `ceph osd dump`, `kubectl -n <ns> get deployments -l app=rook-ceph-osd`.
     ///
     /// # Fix
-    /// Once `ceph osd safe-to-destroy <id>` confirms it, and the disk is no longer needed, `ceph osd purge <id>
-    /// --yes-i-really-mean-it` removes the OSD from the CRUSH map, the OSD map and the auth keys. Delete a Deployment
-    /// whose OSD is gone. This tool does neither. To replace a disk with Rook 1.21 and later, annotate its Deployment
-    /// with `osd.rook.io/replace=yes-really-replace-osd-<id>`, and swap the disk once
-    /// `osd.rook.io/replace-ready-for-swap` appears (not for OSDs on PVCs, several OSDs on one device, or the shared DB
-    /// device itself); then restart the operator, which does not see the new disk without the discovery daemon. With an
-    /// older Rook, remove the OSD and let the operator create a new one.
+    /// A purged OSD cannot start again with its data. Once `ceph osd safe-to-destroy <id>` confirms it, and the disk is
+    /// no longer needed, `osd purge` removes the OSD from the CRUSH map, the OSD map and the auth keys. Delete a
+    /// Deployment whose OSD was purged. This tool does neither. Replacing a disk destroys its OSD. To do that with Rook
+    /// 1.21 and later, annotate its Deployment with `osd.rook.io/replace=yes-really-replace-osd-<id>`, and swap the
+    /// disk once `osd.rook.io/replace-ready-for-swap` appears (not for OSDs on PVCs, several OSDs on one device, or the
+    /// shared DB device itself); then restart the operator, which does not see the new disk without the discovery
+    /// daemon. With an older Rook, remove the OSD and let the operator create a new one.
     ///
     /// # References
     /// Rook: "Ceph OSD Management", "Remove an OSD", "OSD replacement". Ceph: health code OSD_ORPHAN, "Removing OSDs".
@@ -178,10 +180,13 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
         Kind::Left => (
             Severity::Warning,
             say!("left over from a removal: {} is down and out in the OSD map and has no Deployment", who),
-            Remedy::proved(say!(
-                "if its disk is no longer needed and safe-to-destroy passes, purge it (ceph osd purge {} --yes-i-really-mean-it); otherwise restart the operator, which recreates the Deployment from the disk",
-                first
-            ))
+            Remedy::proved(
+                say!("if its disk is still needed, restart the operator, which recreates the Deployment from the disk; otherwise check with safe-to-destroy whether it can be purged")
+                .then_losing(
+                    say!("a purged OSD cannot start again with its data"),
+                    say!("If its disk is no longer needed and safe-to-destroy passes, purge it (`osd purge {}`)", first),
+                ),
+            )
             .step(restart.when("if its disk is still needed")),
         ),
         Kind::Unmade => (
@@ -194,10 +199,13 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
         Kind::Unstarted => (
             Severity::Warning,
             say!("{} has an ID but never ran: preparation of its disk was interrupted", who),
-            Remedy::proved(say!(
-                "purge it (ceph osd purge {} --yes-i-really-mean-it), as nothing was ever written to it. Then find the half-prepared disk: the prepare job logs report it as in use, no OSD runs on it, and ceph-volume lists no other OSD on it. Wipe that disk and restart the operator, which creates a new OSD",
-                first
-            ))
+            Remedy::proved(
+                say!("find the half-prepared disk, which must be wiped after the OSD is purged: the prepare job logs report it as in use, no OSD runs on it, and ceph-volume lists no other OSD on it")
+                .then_losing(
+                    say!("wiping destroys all data on a disk, so check that it is the right one"),
+                    say!("Purge the OSD (`osd purge {}`), as nothing was ever written to it. Then wipe that disk and restart the operator, which creates a new OSD", first),
+                ),
+            )
             .step(restart.when("when that disk is empty")),
         ),
         Kind::Destroyed => (
@@ -213,7 +221,7 @@ fn told(cluster: &Cluster, kind: Kind, osds: &[&TreeNode]) -> Option<Finding> {
             )),
         ),
     };
-    let remedy = remedy.step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {first}"))));
+    let remedy = remedy.step(ceph_call(Effect::Reads, cluster, &format!("osd safe-to-destroy {first}")));
     let lines = osds.iter().map(|osd| {
         let weight = if osd.reweight == 0.0 { "out" } else { "in" };
         Evidence::ceph("osd tree", format!("{} {}, {weight}", osd.name, osd.status))
@@ -229,9 +237,9 @@ fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) 
     let remedy = Remedy::proved(say!(
         "remove that OSD from the CRUSH map (ceph osd crush rm), unless its Deployment is coming back"
     ));
-    let removals = osds.iter().map(|osd| ceph_command(cluster, &format!("osd crush rm osd.{osd}")));
+    let removals = osds.iter().map(|osd| ceph_call(Effect::Disrupts, cluster, &format!("osd crush rm osd.{osd}")));
     let remedy = removals.fold(remedy, |remedy, remove| {
-        remedy.step(Command::disrupts(remove).when("unless its Deployment is to come back"))
+        remedy.step(remove.with_hazard(Hazard::LowerRedundancy).when("unless its Deployment is to come back"))
     });
     of_osds(cluster, unless_muted(check, Severity::Warning), osds.iter().copied(), summary, remedy)
         .detail("OSD_ORPHAN")
@@ -264,7 +272,10 @@ fn forgotten(cluster: &Cluster, object: &CephCluster, osds: &BTreeSet<i64>) -> O
         path
     ))
     .step(Command::reads(format!("df -hT {}", quoted(path))).on("the node of each monitor"))
-    .step(Command::disrupts(format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns)).when("before the store is put back or rebuilt"));
+    .step(
+        Command::from(Write::scale(&cluster.operator_ns, OPERATOR, 0))
+            .when("before the store is put back or rebuilt"),
+    );
     unknown_to_ceph(cluster, Severity::Critical, osds, summary, remedy).map(Finding::inferred)
 }
 

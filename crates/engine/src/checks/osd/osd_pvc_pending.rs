@@ -1,5 +1,8 @@
 use std::collections::BTreeMap;
 
+use serde_json::{Value, json};
+
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::age::older;
@@ -9,6 +12,7 @@ use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::cause;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::objects::rook::{CephCluster, Storage};
+use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -119,15 +123,16 @@ fn look<'s>(pvc: &'s Claim, pods: &[(&PodRow, &'s Pod)], events: &'s [Event]) ->
 }
 
 /// The command that gives another class to those templates of a device set that name this one.
-fn other_class(cluster: &CephCluster, set: &str, class: &str) -> Option<String> {
+fn other_class(cluster: &CephCluster, set: &str, class: &str) -> Option<Command> {
     let at = cluster.spec.storage.storage_class_device_sets.iter().position(|it| it.name == set)?;
     let path = format!("/storage/storageClassDeviceSets/{at}/volumeClaimTemplates");
     let templates = cluster.spec.all.pointer(&path)?.as_array()?.iter().enumerate();
     let named = templates.filter(|(_, it)| it["spec"]["storageClassName"].as_str().unwrap_or_default() == class);
-    let add = |(at, _)| format!(r#"{{"op":"add","path":"/spec{path}/{at}/spec/storageClassName","value":"<class>"}}"#);
-    let patch = named.map(add).collect::<Vec<_>>().join(",");
+    let add =
+        |(at, _)| json!({"op": "add", "path": format!("/spec{path}/{at}/spec/storageClassName"), "value": "<class>"});
+    let patch: Vec<Value> = named.map(add).collect();
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    (!patch.is_empty()).then(|| format!("kubectl -n {ns} patch cephcluster {name} --type json -p '[{patch}]'"))
+    (!patch.is_empty()).then(|| Write::Edit(Object::new("cephcluster", ns, name), Edit::JsonPatch(patch.into())).into())
 }
 
 fn finding(
@@ -149,7 +154,7 @@ fn finding(
     // A missing class needs no further evidence.
     let remedy = Remedy { is_proved: class.is_none(), ..Remedy::guided(remedy) };
     let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {
-        Some(patch) => remedy.step(Command::changes(patch).when("to use a class that exists")),
+        Some(patch) => remedy.step(patch.when("to use a class that exists")),
         None => remedy,
     };
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));

@@ -1,12 +1,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::json;
+
 use super::{networks, nodes_by_osd};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::{ceph_command, patch_cluster};
+use crate::checks::common::commands::{ceph_shell, cluster_object};
 use crate::checks::common::health::raised;
 use crate::checks::common::osds::names;
 use crate::facts::{Facts, Gap, Settled, both, known};
+use crate::operation::CephChange;
 use crate::say;
 use crate::shell::Command;
 
@@ -102,17 +106,18 @@ fn without_cluster_network(facts: &Facts<'_>, remedy: Remedy) -> Result<Remedy, 
     let ranges = network.address_ranges.get("cluster").filter(|ranges| !ranges.is_empty());
     let is_apart = |ranges: &&Vec<String>| network.is_host() && network.address_ranges.get("public") != Some(*ranges);
     let Some(ranges) = ranges.filter(is_apart) else { return Ok(remedy) };
-    let summary = say!(
-        "{}. If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one at a time: the public network then carries all traffic",
-        remedy.summary,
-        ranges.join(", ")
+    let summary = remedy.summary.clone().then_interrupting(
+        say!("changing the network restarts every OSD, and the public network then carries all traffic"),
+        say!("If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one at a time", ranges.join(", ")),
     );
-    let remove = patch_cluster(cluster, r#""network":{"addressRanges":{"cluster":null}}"#);
-    let remove = format!("{remove} && {}", ceph_command(cluster, "config rm global cluster_network"));
-    let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-osd-<id>", cluster.ns);
+    let remove = Command::of([
+        Write::patch(cluster_object(cluster), json!({"spec": {"network": {"addressRanges": {"cluster": null}}}})),
+        Write::Ceph(CephChange::Config { section: "global".into(), name: "cluster_network".into(), value: None }),
+    ]);
+    let restart = Command::from(Write::Restart(Object::deployment(&cluster.ns, "rook-ceph-osd-<id>")));
     Ok(Remedy { summary, ..remedy }
-        .step(Command::disrupts(remove).when("to do without the cluster network"))
-        .step(Command::disrupts(restart).when("then with the id of each OSD, one by one and with all PGs clean")))
+        .step(remove.in_shell(ceph_shell(cluster)).when("to do without the cluster network"))
+        .step(restart.next_when("then with the id of each OSD, one by one and with all PGs clean")))
 }
 
 fn pair(text: &str) -> Option<Pair<'_>> {

@@ -1,14 +1,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::SignedDuration;
+use serde_json::json;
 
 use super::support::stale_reports;
-use super::{by_osd, deployment, networks, nodes_by_osd};
+use super::{by_osd, deployment, mark_out, networks, nodes_by_osd, unset_flag};
+use crate::action::{Object, Write};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::older;
 use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::health::{daemons, osds_of, quoted_codes, raised, worst};
 use crate::checks::common::osds::names;
 use crate::checks::common::slow_ops::{DISKS, METADATA, WAITING};
@@ -17,7 +19,7 @@ use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both, known};
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::products::ceph::SLOW_DISK;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 use crate::state::State;
 
 check! {
@@ -35,9 +37,9 @@ check! {
     /// for a day after its last slow response.
     ///
     /// # Confirm by hand
-    /// `ceph health detail`, `ceph osd perf` for latencies, and in the OSD's pod
-    /// `env -u CEPH_ARGS ceph --admin-daemon /run/ceph/ceph-osd.<id>.asok dump_blocked_ops`. Where a daemon spends its
-    /// time is not observable from the API: in its pod `perf record -p <pid>`, `gdb` or `gcore`.
+    /// `ceph health detail`, `ceph osd perf` for latencies, and in the OSD's pod `env -u CEPH_ARGS ceph --admin-daemon
+    /// /run/ceph/ceph-osd.<id>.asok dump_blocked_ops`. Where a daemon spends its time is not observable from the API:
+    /// in its pod `perf record -p <pid>`. `gdb` and `gcore` pause the daemon while they are attached.
     ///
     /// # Fix
     /// A slow disk: check its SMART values and the kernel log, and replace it. One node: its controller, memory or
@@ -182,7 +184,7 @@ fn hung(cluster: &Cluster, finding: Finding, oldest: SignedDuration, osd: i64) -
         "Mark these OSDs down one at a time, each time with all PGs clean: each comes back up in seconds and restarts its requests, while the other replicas serve I/O. If requests hang again: {}",
         finding.remedy.summary
     ))
-    .step(Command::disrupts(ceph_command(cluster, &format!("osd down {osd}"))));
+    .step(ceph_call(Effect::Disrupts, cluster, &format!("osd down {osd}")));
     let remedy = remedy.steps(finding.remedy.steps.clone());
     Finding { summary, remedy, ..finding }
 }
@@ -247,7 +249,7 @@ fn finding(
             cluster.ns
         )
     });
-    let remedy = remedy.step(Command::reads(ceph_command(cluster, "osd perf"))).steps(blocked.map(Command::reads));
+    let remedy = remedy.step(ceph_call(Effect::Reads, cluster, "osd perf")).steps(blocked.map(Command::reads));
     let slow = if let Suspect::Disks(osds) = suspect { osds.clone() } else { BTreeSet::new() };
     let node = if let Suspect::Node(node) = suspect { Some(Place::node(*node)) } else { None };
     // Only BlueStore's own alert and the flag name a cause. Where requests wait is a symptom.
@@ -264,14 +266,11 @@ fn finding(
 fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, nodown: bool) -> (Text, Remedy) {
     let osds = names(waiting.iter().copied());
     let spare = |remedy: Remedy, osd: &i64| {
-        let reads = ceph_command(cluster, &format!("osd primary-affinity osd.{osd} 0"));
-        let out = ceph_command(cluster, &format!("osd out osd.{osd}"));
+        let reads = ceph_call(Effect::Changes, cluster, &format!("osd primary-affinity osd.{osd} 0"));
+        let out = mark_out(cluster, &format!("osd.{osd}"));
         remedy
-            .step(
-                Command::changes(reads)
-                    .when("while this disk is slow, so that reads go to other replicas (1 reverts it)"),
-            )
-            .step(Command::disrupts(out).when("if it is failing, and the others have room for its data"))
+            .step(reads.when("while this disk is slow, so that reads go to other replicas (1 reverts it)"))
+            .step(out.when("if it is failing, and the others have room for its data"))
     };
     match suspect {
         Suspect::Disks(slow) => {
@@ -296,7 +295,7 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
         _ if nodown => (
             say!("requests are blocked on {}, and the nodown flag is hiding an unresponsive OSD", osds),
             Remedy::proved(say!("unset the nodown flag (ceph osd unset nodown); the hung OSD then shows as down"))
-                .step(Command::changes(ceph_command(cluster, "osd unset nodown")).when("when the maintenance is over")),
+                .step(unset_flag(cluster, "nodown", None).when("when the maintenance is over")),
         ),
         _ => (
             say!("requests are blocked on {}, which points to the network or to one hung OSD", osds),
@@ -310,20 +309,18 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
 fn in_monitors(cluster: &Cluster, mons: &BTreeSet<&str>) -> (Text, Remedy) {
     let remedy = Remedy::proved(say!("check the monitor's disk and node; restarting its pod drops stuck requests"));
     let remedy = mons.iter().filter(|_| !cluster.external).fold(remedy, |remedy, mon| {
-        let restart = format!("kubectl -n {} rollout restart deployment rook-ceph-mon-{mon}", cluster.ns);
-        remedy.step(Command::disrupts(restart).when("if the requests stay, and only while all monitors are in quorum"))
+        let restart = Write::Restart(Object::deployment(&cluster.ns, &format!("rook-ceph-mon-{mon}")));
+        remedy.step(Command::from(restart).when("if the requests stay, and only while all monitors are in quorum"))
     });
     let who = named("mon", mons).unwrap_or(say!("daemons that Ceph does not identify"));
     (say!("requests are blocked on {}", who), remedy)
 }
 
 fn in_servers(cluster: &Cluster, mds: &BTreeSet<&str>) -> (Text, Remedy) {
-    let out = ceph_command(cluster, "osd out <id>");
+    let out = mark_out(cluster, "<id>");
     let remedy =
         Remedy::proved(say!("look for a slow disk among the OSDs of the metadata pool, and check the network to them"))
-            .step(
-                Command::disrupts(out).when("if the disk of one OSD is failing, and the others have room for its data"),
-            );
+            .step(out.when("if the disk of one OSD is failing, and the others have room for its data"));
     let who = named("mds", mds).unwrap_or(say!("an MDS"));
     (say!("{} is waiting for OSDs that are slow to write its metadata", who), remedy)
 }
@@ -347,7 +344,7 @@ mod tests {
     #[test]
     fn a_server_is_named_and_not_its_rank() {
         let told = "mds.shared-a(mds.0): 12 slow metadata IOs are blocked > 30 secs, oldest blocked for 63 secs";
-        let check = serde_json::from_value(serde_json::json!({"detail": [{"message": told}]})).unwrap();
+        let check = serde_json::from_value(json!({"detail": [{"message": told}]})).unwrap();
         assert_eq!(servers(&check).collect::<Vec<_>>(), ["shared-a"]);
     }
 

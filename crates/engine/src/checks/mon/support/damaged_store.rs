@@ -1,5 +1,6 @@
 //! The remedy for a monitor whose store is damaged, which depends on what the other monitors can do.
 
+use crate::action::Write;
 use crate::check::Remedy;
 use crate::checks::common::recovery::{restore_quorum, resynchronize_mon, survivors};
 use crate::checks::mon::support::exits::Failed;
@@ -43,9 +44,9 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
 fn from_survivors(facts: &Facts<'_>, survivors: &[&str]) -> Result<Option<Remedy>, Gap> {
     let steps = restore_quorum(facts, survivors, "if no other monitor can be brought back")?;
     let Some(survivor) = survivors.first().filter(|_| !steps.is_empty()) else { return Ok(None) };
-    let summary = say!(
-        "first bring back any monitor whose store is intact. Only if that gives no quorum, back up mon.{} and restore the quorum from it, which discards the other monitors",
-        survivor
+    let summary = say!("first bring back any monitor whose store is intact").then_losing(
+        say!("restoring the quorum discards the other monitors, so back up mon.{} first", survivor),
+        say!("Only if that gives no quorum, restore the quorum from mon.{}", survivor),
     );
     Ok(Some(Remedy::proved(summary).steps(steps)))
 }
@@ -53,6 +54,6 @@ fn from_survivors(facts: &Facts<'_>, survivors: &[&str]) -> Result<Option<Remedy
 /// Not by shortening `healthCheck.daemonHealth.mon.timeout`: that starts a reconcile, which waits for the dead monitor and
 /// blocks the failover.
 pub(crate) fn fail_over(ns: &str, id: &str) -> Command {
-    Command::disrupts(format!("kubectl -n {ns} scale deployment rook-ceph-mon-{id} --replicas=0"))
+    Command::from(Write::scale(ns, &format!("rook-ceph-mon-{id}"), 0))
         .when("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes")
 }

@@ -1,7 +1,10 @@
 //! A monitor that was moved to the host network with its address of before: the setting was switched on a cluster that
 //! runs, and Rook does not move monitors.
 
+use serde_json::json;
+
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::commands::json_patch_cluster;
 use crate::checks::common::operator::configure;
 use crate::checks::common::operator::{OPERATOR_CONFIG, restart};
 use crate::checks::mon::{Mon, PREFIX, daemon, deployment, list};
@@ -9,7 +12,6 @@ use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::objects::kube::Service;
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::Command;
 
 /// Puts every pod of Rook on the host network.
 pub(crate) const ENFORCE: &str = "ROOK_ENFORCE_HOST_NETWORK";
@@ -29,14 +31,16 @@ pub(crate) fn switched(
     }
     let network = &cluster.spec.network;
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let operator_ns = &facts.cluster()?.operator_ns;
+    let here = facts.cluster()?;
+    let operator_ns = &here.operator_ns;
+    let remove = |field| json_patch_cluster(here, json!([{"op": "remove", "path": format!("/spec/network/{field}")}]));
     let (setting, holder, undo) = if network.provider == "host" {
-        ("spec.network.provider: host", object.clone(), remove(ns, &cluster.metadata.name, "provider"))
+        ("spec.network.provider: host", object.clone(), remove("provider"))
     } else if network.is_host() {
-        ("spec.network.hostNetwork: true", object.clone(), remove(ns, &cluster.metadata.name, "hostNetwork"))
+        ("spec.network.hostNetwork: true", object.clone(), remove("hostNetwork"))
     } else {
         let holder = ObjectRef::new(kinds::CONFIG_MAP, operator_ns, OPERATOR_CONFIG);
-        (ENFORCE, holder, configure(operator_ns, &format!("\"{ENFORCE}\":\"false\"")))
+        (ENFORCE, holder, configure(operator_ns, json!({ENFORCE: "false"})))
     };
     let summary = say!(
         "the host network was enabled on a running cluster (`{}` of {}): mon.{} restarted on it and cannot bind to {}, its Service address, which the monmap lists",
@@ -50,8 +54,8 @@ pub(crate) fn switched(
         setting,
         mon.id
     ))
-    .step(undo)
-    .step(restart(operator_ns));
+    .step(undo.when("if no monitor has been failed over to the host network yet"))
+    .step(restart(operator_ns).after_that());
     let written = cluster.metadata.written_by(&["f:spec", "f:network", "f:provider"]);
     let changed = written.filter(|_| network.provider == "host").and_then(|it| it.time);
     let service = ObjectRef::of::<Service>(&service.metadata);
@@ -68,9 +72,4 @@ pub(crate) fn switched(
         ])
         .evidence(brothers);
     Ok(Some(finding))
-}
-
-fn remove(ns: &str, name: &str, field: &str) -> Command {
-    let patch = format!(r#"[{{"op":"remove","path":"/spec/network/{field}"}}]"#);
-    Command::disrupts(format!("kubectl -n {ns} patch cephcluster {name} --type json -p '{patch}'"))
 }

@@ -7,6 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
+use crate::checks::common::commands::edit_cluster;
 use crate::checks::node::daemon_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts};
@@ -66,13 +67,13 @@ fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Fi
         KILLED,
         listed(pods.iter().take(NAMED).map(|(row, _)| &row.name))
     );
-    let (ns, name) = (&cluster.ns, &cluster.name);
+
     let remedy = Remedy::proved(say!(
         "set memory requests and limits for the daemons in spec.resources in the CephCluster (mon, mgr and osd). The host's OOM handler (Talos and systemd each have one) then kills others first. Limit or move whatever is using up the memory on {}",
         node
     ))
     .step(Command::reads("kubectl top pods -A --sort-by=memory"))
-    .step(Command::changes(format!("kubectl -n {ns} edit cephcluster {name}")));
+    .step(edit_cluster(cluster));
     let ended = pods.iter().take(NAMED).map(|(_, pod)| {
         let object = ObjectRef::pod(pod);
         Evidence::field(&object, "last state of all containers", format!("Error exit code {KILLED}")).at(killed_at(pod))

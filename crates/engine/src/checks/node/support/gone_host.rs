@@ -1,15 +1,17 @@
 //! An OSD whose node was deleted from Kubernetes: its disk is there, and no other node can take it.
 
 use jiff::SignedDuration;
+use serde_json::json;
 
+use crate::action::{Object, Write};
 use crate::check::{Remedy, Text};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, both};
 use crate::lang::listed;
 use crate::objects::kube::{Node, Pod};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Effect};
 
 /// A node may join this long before the one that it replaces is deleted.
 const AHEAD: SignedDuration = SignedDuration::from_hours(7 * 24);
@@ -31,14 +33,17 @@ fn newcomers<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Vec<&'s str>, Gap> {
 /// The way to an OSD whose disk has moved to one of these nodes.
 fn moved(row: &PodRow, id: u32, host: &str, nodes: &[&str]) -> Remedy {
     let node = if let [node] = nodes { node } else { "<node>" };
-    let patch = serde_json::json!({"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": node}}}}});
+    let patch = json!({"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": node}}}}});
     Remedy::proved(say!(
         "new nodes without OSDs have joined ({}), and one of them may have the disks of {}. If so, set the nodeSelector of each of its OSDs to that node, and change the name in spec.storage.nodes in the CephCluster if it is listed there: the OSDs start with their data. If not, bring {} back under the same name. Do not remove any OSD or wipe any disk until you know where the disks are",
         listed(nodes),
         host,
         host
     ))
-    .step(Command::disrupts(format!("kubectl -n {} patch deployment rook-ceph-osd-{id} -p {}", row.ns, crate::shell::quoted(&patch.to_string()))).when("if that node has the disk"))
+    .step(
+        Command::from(Write::patch(Object::deployment(&row.ns, &format!("rook-ceph-osd-{id}")), patch))
+            .when("if that node has the disk"),
+    )
     .step(Command::reads("lsblk -f").on(nodes.join(", ")).note("the disk of an OSD shows ceph_bluestore or LVM2_member"))
 }
 
@@ -60,13 +65,14 @@ pub(crate) fn osd_without_node(
     if !nodes.is_empty() {
         return Ok(Some((summary, moved(row, id, host, &nodes))));
     }
-    let remedy = Remedy::proved(say!(
-        "bring node {} back under the same name, if its disks still exist: re-register its kubelet, and osd.{} starts with its data. Only if the machine is gone for good, mark the OSD out, wait until `ceph osd safe-to-destroy` passes, and then purge osd.{} following Rook's procedure: while a placement group is inactive, that disk may hold its last replica. Until then, Rook does not update any OSD",
-        host,
-        id,
-        id
-    ))
+    let remedy = Remedy::proved(
+        say!("bring node {} back under the same name, if its disks still exist: re-register its kubelet, and osd.{} starts with its data. Until it is back or removed, Rook does not update any OSD", host, id)
+        .then_losing(
+            say!("while a placement group is inactive, that disk may hold its last replica"),
+            say!("Only if the machine is gone for good, mark the OSD out, wait until `ceph osd safe-to-destroy` passes, and then purge osd.{} following Rook's procedure", id),
+        ),
+    )
     .step(Command::disrupts("systemctl restart kubelet").on(host).when("if the machine is there, to register it again"))
-    .step(Command::reads(ceph_command(facts.cluster()?, &format!("osd safe-to-destroy {id}"))));
+    .step(ceph_call(Effect::Reads, facts.cluster()?, &format!("osd safe-to-destroy {id}")));
     Ok(Some((summary, remedy)))
 }

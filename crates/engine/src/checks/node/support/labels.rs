@@ -1,10 +1,13 @@
 //! Labels that a pending pod requires and no node has.
 
+use serde_json::{Value, json};
+
+use crate::action::{Object, Write};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST};
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, Requirement};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 use super::scheduler::Reason;
 
@@ -87,11 +90,9 @@ fn labelling(lacking: &[&Requirement]) -> Option<Command> {
     let labels = lacking.iter().map(|it| {
         let can_be_set = ["In", "Exists"].contains(&it.operator.as_str()) && !it.key.starts_with("kubernetes.io/");
         let value = it.values.first().map_or("true", String::as_str);
-        can_be_set.then(|| format!("{}={}", quoted(&it.key), quoted(value)))
+        can_be_set.then(|| (it.key.clone(), json!(value)))
     });
-    let labels: Vec<String> = labels.collect::<Option<_>>()?;
-    Some(
-        Command::changes(format!(" kubectl label node <node> {}", labels.join(" ")))
-            .when("for each node that is meant"),
-    )
+    let labels: Value = labels.collect::<Option<_>>()?;
+    let label = Write::patch(Object::node("<node>"), json!({"metadata": {"labels": labels}}));
+    Some(Command::from(label).when("for each node that is meant"))
 }

@@ -1,7 +1,7 @@
 //! Findings about OSDs that are far slower than their peers.
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::osd::mark_out;
 use crate::facts::query::OsdLatency;
 use crate::facts::{Cluster, Facts, Gap, both, kinds, optional};
 use crate::say;
@@ -59,8 +59,7 @@ fn finding(cluster: &Cluster, &Outlier { id, latency, ops, throttling, reason }:
             Evidence::ceph("osd perf", format!("{name}: commit_latency {own} ms")),
         ),
     };
-    let out = Command::disrupts(ceph_command(cluster, &format!("osd out {name}")))
-        .when("if its disk is failing, and the other OSDs have room for its data");
+    let out = mark_out(cluster, &name).when("if its disk is failing, and the other OSDs have room for its data");
     let own_command = |words| Command::reads(format!("kubectl rookdoctor {words}"));
     let remedy = match reason {
         Reason::Disk => {

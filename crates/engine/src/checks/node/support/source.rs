@@ -1,9 +1,13 @@
 //! The object that a Rook pod is created from; no operator reverts changes made there.
 
+use serde_json::{Value, json};
+
+use crate::action::{Object, Write};
+use crate::checks::common::commands::{edit_cluster, patch_spec};
 use crate::checks::common::known::rook_tag;
 use crate::checks::common::operator::OPERATOR;
 use crate::facts::{Facts, Gap, optional};
-use crate::objects::kube::{Deployment, Meta, Pod, condition};
+use crate::objects::kube::{Deployment, Pod, condition};
 use crate::products::version::minor;
 use crate::shell::Command;
 
@@ -24,12 +28,12 @@ pub(crate) fn of_placement(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Comman
         ("rook-ceph-mds", _) => label("rook_file_system").map(|name| ("cephfilesystem", name.to_owned())),
         ("rook-ceph-rgw", _) => label("rook_object_store").map(|name| ("cephobjectstore", name.to_owned())),
         ("rook-ceph-nfs", _) => label("ceph_nfs").map(|name| ("cephnfs", name.to_owned())),
-        _ if is_nobodys(facts, name) => return Ok(Some(edit(pod, kind, name))),
+        _ if is_nobodys(facts, name) => return Ok(Some(edit(&pod.metadata.namespace, kind, name))),
         (_, Some((driver, _))) if has_image_set(facts)? => Some(("drivers.csi.ceph.io", format!("{driver}{DRIVER}"))),
         _ if name.contains("csi") => Some(("configmap", "rook-ceph-operator-config".to_owned())),
         _ => None,
     };
-    Ok(object.map(|(kind, name)| edit(pod, kind, &name)))
+    Ok(object.map(|(kind, name)| edit(&pod.metadata.namespace, kind, &name)))
 }
 
 /// The commands that correct an image of a pod.
@@ -37,22 +41,21 @@ pub(crate) fn of_image(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Vec<
     let cluster = facts.cluster()?;
     let Some((kind, name)) = pod.workload() else { return Ok(Vec::new()) };
     if is_nobodys(facts, name) {
-        return Ok(vec![edit(pod, kind, name)]);
+        return Ok(vec![edit(&pod.metadata.namespace, kind, name)]);
     }
     if facts.is_without_rook() {
         return Ok(Vec::new());
     }
     // Rook's own image is in the pods of OSDs and jobs, too.
     if image.contains("rook/ceph") {
-        return Ok(vec![Command::disrupts(format!("kubectl -n {} edit deployment {OPERATOR}", cluster.operator_ns))]);
+        return Ok(vec![edit(&cluster.operator_ns, "deployment", OPERATOR)]);
     }
     if name.contains("csi") {
         let map =
             if has_image_set(facts)? { "rook-csi-operator-image-set-configmap" } else { "rook-ceph-operator-config" };
-        return Ok(vec![Command::disrupts(format!("kubectl -n {} edit configmap {map}", cluster.operator_ns))]);
+        return Ok(vec![edit(&cluster.operator_ns, "configmap", map)]);
     }
-    let edit = Command::disrupts(format!("kubectl -n {} edit cephcluster {}", cluster.ns, cluster.name));
-    Ok(vec![edit.when("to correct the image")])
+    Ok(vec![edit_cluster(cluster).when("to correct the image")])
 }
 
 /// The command that returns to the previous image, if the image that cannot be pulled came with the last change.
@@ -62,7 +65,7 @@ pub(crate) fn roll_back(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Opt
     if pod.workload().is_some_and(|(_, name)| name == OPERATOR) {
         let deployment = optional(facts.object::<Deployment>(ns, OPERATOR))?.flatten();
         let revision = deployment.and_then(|it| it.metadata.annotations.get("deployment.kubernetes.io/revision"));
-        let undo = Command::disrupts(format!("kubectl -n {ns} rollout undo deployment {OPERATOR}")).when(PRECONDITION);
+        let undo = Command::from(Write::RollBack(Object::deployment(ns, OPERATOR), None)).when(PRECONDITION);
         // An image that has run may be missing on another node. Going back from it would be a downgrade.
         let rollout = deployment.and_then(|it| condition(&it.status.conditions, "Progressing"));
         let has_run = rollout.is_some_and(|it| it.reason == "NewReplicaSetAvailable")
@@ -76,10 +79,7 @@ pub(crate) fn roll_back(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Opt
     if !is_untried || runs.is_empty() || runs == image {
         return Ok(None);
     }
-    let patch = crate::shell::quoted(&serde_json::json!({"spec": {"cephVersion": {"image": runs}}}).to_string());
-    let Meta { name, namespace, .. } = &object.metadata;
-    let patch = format!("kubectl -n {namespace} patch cephcluster {name} --type merge -p {patch}");
-    Ok(Some(Command::changes(patch).when(PRECONDITION)))
+    Ok(Some(patch_spec(facts.cluster()?, json!({"cephVersion": {"image": runs}})).when(PRECONDITION)))
 }
 
 /// Whether no operator writes this workload.
@@ -93,6 +93,11 @@ fn has_image_set(facts: &Facts<'_>) -> Result<bool, Gap> {
     Ok(facts.is_without_rook() || rook_tag(facts)?.and_then(minor).is_some_and(|release| release >= IMAGE_SET))
 }
 
-fn edit(pod: &Pod, kind: &str, name: &str) -> Command {
-    Command::disrupts(format!("kubectl -n {} edit {} {name}", pod.metadata.namespace, kind.to_lowercase()))
+fn edit(ns: &str, kind: &str, name: &str) -> Command {
+    Write::OpenEditor(Object::new(kind, ns, name)).into()
+}
+
+/// The patch that sets a value at this path.
+pub(crate) fn nested(path: &[impl AsRef<str>], value: Value) -> Value {
+    path.iter().rev().fold(value, |inner, key| json!({key.as_ref(): inner}))
 }

@@ -1,5 +1,8 @@
 //! Causes of a stalled Kubernetes garbage collector: it watches every kind and waits for all of them before it runs.
 
+use serde_json::json;
+
+use crate::action::{Object, Write};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::webhooks::service;
 use crate::facts::tables::PodRow;
@@ -38,10 +41,12 @@ pub(crate) fn standstill(facts: &Facts<'_>) -> Result<Option<Standstill>, Gap> {
         Some((group, kind)) => conversion(facts, group, kind, &line.text, evidence)?,
         None => {
             let error = line.text.rsplit_once("failed to list ").map_or(line.text.as_str(), |(_, error)| error);
-            let remedy = Remedy::proved(say!(
-                "restore whatever serves this kind, so that it can be listed; if it is not needed, delete its APIService or CustomResourceDefinition"
-            ))
-            .step(Command::reads("kubectl get apiservices | grep False"));
+            let remedy =
+                Remedy::proved(say!("restore whatever serves this kind, so that it can be listed").then_losing(
+                    say!("deleting a CustomResourceDefinition deletes all its objects, so back them up first"),
+                    say!("If it is not needed, delete its APIService or CustomResourceDefinition"),
+                ))
+                .step(Command::reads("kubectl get apiservices | grep False"));
             Standstill { why: say!("it cannot list {}", error), remedy, evidence }
         }
     }))
@@ -80,13 +85,16 @@ fn conversion(
     let crd = definition.map_or_else(|| format!("{}.{group}", kind.to_lowercase()), |it| it.metadata.name.clone());
     let served = service(text).map_or_else(String::new, |(name, ns)| format!("{ns}/{name}"));
     let why = say!("it cannot list {}, whose conversion webhook {} is not responding", crd, served);
-    let remedy = Remedy::proved(say!(
-        "restore the conversion webhook {}. If it is gone for good, delete CustomResourceDefinition {} and its objects if they are not needed; otherwise remove the webhook from it with the last command, which leaves the objects unchanged. The deletion then completes on its own; removing the finalizer manually helps only until the next reconcile",
-        served,
-        crd
-    ))
+    let no_webhook = json!({"spec": {"conversion": {"strategy": "None", "webhook": null}}});
+    let remedy = Remedy::proved(
+        say!("restore the conversion webhook {}. If it is gone for good, remove the webhook from CustomResourceDefinition {} with the last command, which leaves the objects unchanged. The deletion then completes on its own; removing the finalizer manually helps only until the next reconcile", served, crd)
+        .then_losing(
+            say!("deleting a CustomResourceDefinition deletes all its objects, so back them up first"),
+            say!("Or delete CustomResourceDefinition {} and its objects if they are not needed", crd),
+        ),
+    )
     .step(Command::reads(format!("kubectl get {crd} -A")))
-    .step(Command::changes(format!("kubectl patch crd {crd} --type merge -p '{{\"spec\":{{\"conversion\":{{\"strategy\":\"None\",\"webhook\":null}}}}}}'")));
+    .step(Write::patch(Object::new("crd", "", &crd), no_webhook).into());
     evidence.extend(definition.map(|it| {
         let object = ObjectRef::of::<Definition>(&it.metadata);
         Evidence::field(

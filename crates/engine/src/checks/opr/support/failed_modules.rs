@@ -2,12 +2,11 @@
 
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::common::failures::innermost;
-use crate::checks::common::operator::{OPERATOR, operator_object};
+use crate::checks::common::operator::{OPERATOR, operator_object, restart};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine};
 use crate::lang::cause;
 use crate::say;
-use crate::shell::Command;
 use crate::state::State;
 
 pub(crate) const FAILED: &str = "failed modules: \"";
@@ -36,7 +35,7 @@ pub(crate) fn findings(facts: &Facts<'_>, pod: &PodRow, log: &Log) -> Result<Vec
             "fix the reported error. If it only timed out, restart the operator: it then sets up module {} again",
             module
         ))
-        .step(Command::disrupts(format!("kubectl -n {ns} rollout restart deployment {OPERATOR}")));
+        .step(restart(ns));
         Finding::warning(object.clone(), summary, remedy)
             .detail(module)
             .denies(State::Modules)

@@ -1,7 +1,10 @@
 //! Procedures that bring back Rook resources whose deletion is blocked.
 
+use serde_json::json;
+
+use crate::action::Write;
 use crate::check::{ObjectRef, Remedy};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::known::rook_tag;
 use crate::checks::common::operator::OPERATOR;
 use crate::checks::common::recovery::plugin;
@@ -50,9 +53,7 @@ pub(crate) fn with_crds(facts: &Facts<'_>) -> Result<Vec<Command>, Gap> {
     let Cluster { ns, operator_ns, .. } = cluster;
     // Another cluster would keep the CRD terminating after this one is gone.
     let (Some(version), [_]) = (rook_tag(facts)?, facts.ceph_clusters()?) else { return Ok(Vec::new()) };
-    let scale = |replicas| {
-        Command::disrupts(format!("kubectl -n {operator_ns} scale deployment {OPERATOR} --replicas={replicas}"))
-    };
+    let scale = |replicas| Command::from(Write::scale(operator_ns, OPERATOR, replicas));
     let remove = |field| format!(r#"xargs kubectl -n {ns} patch --type merge -p '{{"metadata":{{"{field}":null}}}}'"#);
     let owned = format!(
         r#"kubectl -n {ns} get secrets,configmaps,services,deployments,pvc -o 'custom-columns=:.kind,:.metadata.name,:.metadata.ownerReferences[*].apiVersion' | awk '$3 ~ /ceph.rook.io/ {{print $1 "/" $2}}'"#
@@ -73,7 +74,7 @@ pub(crate) fn with_crds(facts: &Facts<'_>) -> Result<Vec<Command>, Gap> {
 /// With a cleanup policy, Rook wipes the disks after the deletion, and does not reconcile a restored cluster.
 fn cancel_cleanup(facts: &Facts<'_>) -> Result<Option<Command>, Gap> {
     let confirmation = facts.ceph_cluster()?.spec.all["cleanupPolicy"]["confirmation"].as_str();
-    let patch = Command::changes(patch_cluster(facts.cluster()?, r#""cleanupPolicy":{"confirmation":""}"#));
+    let patch = patch_spec(facts.cluster()?, json!({"cleanupPolicy": {"confirmation": ""}}));
     Ok(confirmation
         .is_some_and(|it| !it.is_empty())
         .then(|| patch.note("with cleanupPolicy set, Rook wipes the disks")))

@@ -1,12 +1,16 @@
 //! An object that the operator deletes but that remains, because its finalizer is never removed.
 
+use serde_json::json;
+
 use super::collector::{Standstill, standstill, suspects};
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::{ago, older};
 use crate::checks::opr::reconcile_failing::error_of_cluster;
 use crate::facts::{Facts, Gap, Kind, View, kinds};
 use crate::objects::kube::{ConfigMap, DaemonSet, Deployment, Job, Meta, Service};
 use crate::objects::rook::CephCluster;
+use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -58,11 +62,10 @@ pub(crate) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
                 age,
                 finalizer
             );
-            let remedy = Remedy::proved(say!(
-                "restore the controller that owns finalizer {}: the deletion then proceeds. Only if it is gone for good, remove the finalizer manually",
-                finalizer
-            ))
-            .step(Command::changes(format!(r#"kubectl -n {} patch {} {} --type json -p '[{{"op":"remove","path":"/metadata/finalizers/0"}}]'"#, meta.namespace, kind.plural, meta.name)).when("if it is gone for good"));
+            let remove = Edit::JsonPatch(json!([{"op": "remove", "path": "/metadata/finalizers/0"}]));
+            let remove = Write::Edit(Object::new(kind.plural, &meta.namespace, &meta.name), remove);
+            let remedy = Remedy::proved(say!("restore the controller that owns finalizer {}: the deletion then proceeds. Only if it is gone for good, remove the finalizer manually", finalizer))
+            .step(Command::from(remove).when("if it is gone for good"));
             Finding::warning(object, summary, remedy)
         }
     };

@@ -7,7 +7,6 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::ceph::support::pool_users::users;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::say;
-use crate::shell::Command;
 
 /// The line by which an OSD ended while it coded or decoded.
 pub(crate) fn in_coding(log: &Log) -> Option<&LogLine> {
@@ -45,7 +44,7 @@ pub(crate) fn explain(facts: &Facts<'_>, ended: Evidence, finding: Finding) -> R
         for (key, other, least) in [("dataChunks", coding, 2), ("codingChunks", data, 1)] {
             if let Some(before) = pool.size.checked_sub(other).filter(|before| *before >= least) {
                 let set = owner.set(ns, &format!("erasureCoded/{key}"), before);
-                remedy = remedy.step(Command::changes(set).when(format!("if it is {key} that was changed")));
+                remedy = remedy.step(set.when(format!("if it is {key} that was changed")));
             }
         }
         let asked = Evidence::field(&object, "erasureCoded", format!("dataChunks {data}, codingChunks {coding}"));

@@ -61,10 +61,13 @@ fn finding(cluster: &Cluster, class: &str, driver: &str, group: &[Formatted<'_>]
         class,
         &group.first()?.filesystem
     );
-    let remedy = Remedy::proved(say!(
-        "upgrade {} to a version that leaves volumeMode Block volumes empty, or use another StorageClass in the device set. Then delete these PVCs, which hold no OSD, and restart the operator, which creates new ones",
-        driver
-    ))
+    let remedy = Remedy::proved(
+        say!("upgrade {} to a version that leaves volumeMode Block volumes empty, or use another StorageClass in the device set", driver)
+        .then_losing(
+            say!("deleting a PVC can delete its volume, so check that its filesystem holds no files"),
+            say!("Then delete these PVCs, which hold no OSD, and restart the operator, which creates new ones"),
+        ),
+    )
     .step(Command::destroys(format!("kubectl -n {ns} delete pvc {}", names.join(" "))).when("once the driver is upgraded"))
     .step(operator::restart(&cluster.operator_ns).after_that());
     let mut pvcs = names.iter().map(|name| ObjectRef::new(kinds::CLAIM, ns, name));

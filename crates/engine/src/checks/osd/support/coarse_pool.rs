@@ -1,11 +1,11 @@
 //! A pool with so few placement groups that its data is on only some OSDs.
 
 use crate::check::{Evidence, Finding, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::facts::Cluster;
 use crate::objects::ceph::Pool;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::{Command, quoted};
 
 /// Copies of placement groups that each OSD should have of a pool with much data, at the very least.
 const FEW: f64 = 8.0;
@@ -30,13 +30,16 @@ pub(crate) fn blamed(cluster: &Cluster, pool: &Pool, finding: Finding) -> Findin
         groups
     );
     const MOVES_DATA: &str = "when the cluster can take hours of data movement";
-    let pool_name = quoted(name);
+    let set = |field: &str, value: &str| {
+        ceph(cluster, CephChange::Pool { pool: name.clone(), field: field.into(), value: value.into() })
+            .when(MOVES_DATA)
+    };
     let remedy = Remedy::proved(say!(
         "let the autoscaler raise pg_num for pool {}: the data then spreads across all OSDs automatically, which takes hours and needs no new disk. If the pool is a CephBlockPool whose parameters set pg_num or pg_autoscale_mode, change them there as well",
         name
     ))
-    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} pg_autoscale_mode on"))).when(MOVES_DATA))
-    .step(Command::disrupts(ceph_command(cluster, &format!("osd pool set {pool_name} bulk true"))).when(MOVES_DATA));
+    .step(set("pg_autoscale_mode", "on"))
+    .step(set("bulk", "true"));
     let told = format!("{name}: pg_num {groups}, size {}, pg_autoscale_mode {}", pool.size, pool.pg_autoscale_mode);
     Finding { summary, remedy, ..finding }
         .at([Place::Pool(name.clone())])

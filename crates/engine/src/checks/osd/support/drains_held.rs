@@ -3,14 +3,14 @@
 use crate::check::{Evidence, Finding, FixKind, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::budgets::tight;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::osd_removal::purge_in_ceph;
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::Status;
 use crate::objects::kube::DisruptionBudget;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 use crate::time;
 
 fn is_whole(status: &Status) -> bool {
@@ -42,7 +42,7 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let remedy = Remedy { summary: way, fix: FixKind::Guided, ..finding.remedy };
     let cluster = facts.cluster()?;
     let remedy = remedy
-        .step(Command::reads(ceph_command(cluster, &format!("osd safe-to-destroy {osd}"))))
+        .step(ceph_call(Effect::Reads, cluster, &format!("osd safe-to-destroy {osd}")))
         .steps(purge_in_ceph(facts, osd)?.map(|purge| purge.when("if it is, and the disk is gone")));
     let told = closed.iter().take(3).map(|budget| {
         Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0)

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::json;
+
 use super::prepare_jobs::job_of;
 use super::prepare_log::{CONTAINER, Verdict, parse};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator;
 use crate::checks::common::quantity::{MIB, bytes, text};
 use crate::facts::tables::PodRow;
@@ -16,7 +18,10 @@ use crate::say;
 use crate::shell::Command;
 use crate::state::State;
 
-const NO_LIMIT: &str = r#""resources":{"prepareosd":{"limits":{"memory":null}}}"#;
+/// Sets the memory limit of the prepare jobs, or removes it.
+fn set_limit(cluster: &Cluster, memory: Option<&str>) -> Command {
+    patch_spec(cluster, json!({"resources": {"prepareosd": {"limits": {"memory": memory}}}}))
+}
 
 /// The OSD that the previous run started to create.
 struct Begun<'l> {
@@ -80,7 +85,7 @@ pub(crate) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding
     let mut remedy = finding.remedy.clone();
     remedy.summary =
         say!("remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}", remedy.summary);
-    remedy.edit_steps(|steps| steps.insert(0, Command::changes(patch_cluster(cluster, NO_LIMIT))));
+    remedy.edit_steps(|steps| steps.insert(0, set_limit(cluster, None)));
     let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
     Finding { summary, remedy, ..finding }.inferred().evidence([set])
 }
@@ -125,21 +130,27 @@ fn finding(facts: &Facts<'_>, row: &PodRow, begun: &Begun<'_>, was_killed: bool)
         say!("was interrupted while creating {} on {}", what, disk)
     };
     let summary = say!("the prepare job for {} {}, so the disk counts as in use and the OSD never starts", node, how);
-    let mut remedy = Remedy::proved(say!(
-        "purge {}, which never held data, wipe {} on {}, and restart the operator: it creates a new OSD",
-        osd.map_or_else(|| say!("the OSD that never started"), |osd| say!("osd.{}", osd)),
-        disk,
-        node
+    let unused = osd.map_or_else(|| say!("the OSD that never started"), |osd| say!("osd.{}", osd));
+    let check =
+        say!("check that {} on {} holds nothing else: it must be wiped before it can become an OSD", disk, node);
+    let mut remedy = Remedy::proved(check.then_losing(
+        say!("wiping destroys all data on a disk, so check that it is the right one"),
+        say!(
+            "Then purge {}, which never held data, wipe {} on {}, and restart the operator: it creates a new OSD",
+            unused,
+            disk,
+            node
+        ),
     ));
     if was_killed {
         let own = facts.ceph_cluster()?.spec.resources.get("prepareosd").and_then(|own| own.pointer("/limits/memory"));
         // Without a limit of Rook's, a LimitRange of the namespace gave one.
-        let limit = if own.is_some() { NO_LIMIT } else { r#""resources":{"prepareosd":{"limits":{"memory":"2Gi"}}}"# };
+        let limit = own.is_none().then_some("2Gi");
         let steps = say!(
             "raise or remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}",
             remedy.summary
         );
-        remedy = Remedy::proved(steps).step(Command::changes(patch_cluster(cluster, limit)));
+        remedy = Remedy::proved(steps).step(set_limit(cluster, limit));
     }
     let remedy = remedy.step(operator::restart(&cluster.operator_ns).when("when the disk is wiped"));
     let detail = osd.map_or_else(|| disk.trim_start_matches("/dev/").to_owned(), |osd| format!("osd.{osd}"));

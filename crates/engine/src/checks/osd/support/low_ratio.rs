@@ -1,10 +1,12 @@
 //! OSDs that count as full because the threshold is set far too low.
 
+use serde_json::json;
+
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::common::commands::{ceph_command, patch_cluster};
+use crate::checks::common::commands::{ceph, patch_spec};
 use crate::facts::{Facts, Gap, optional};
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::Command;
 
 /// Nobody keeps half of a disk free on purpose.
 const IMPLAUSIBLE: f64 = 0.5;
@@ -36,13 +38,16 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
     let storage = optional(facts.ceph_cluster())?.and_then(|it| it.spec.all.get("storage"));
     // Rook writes the values of its spec again.
     let reset = |ratio: &&Ratio| match storage.and_then(|storage| storage.get(ratio.field)) {
-        Some(_) => patch_cluster(cluster, &format!(r#""storage":{{"{}":{}}}"#, ratio.field, ratio.default)),
-        None => ceph_command(cluster, &format!("osd set-{} {}", ratio.name.replace('_', "-"), ratio.default)),
+        Some(_) => patch_spec(cluster, json!({"storage": {ratio.field: ratio.default}})),
+        None => ceph(
+            cluster,
+            CephChange::Ratio { name: ratio.name.replace("_ratio", ""), value: ratio.default.to_string() },
+        ),
     };
     let summary =
         say!("{}, because {} is {} (default {})", finding.summary, raised.name, raised.shown(), raised.default);
     let remedy = Remedy::proved(say!("reset the thresholds to their defaults; the disks do not need more space"));
-    let remedy = remedy.steps(low.iter().map(reset).map(Command::changes));
+    let remedy = remedy.steps(low.iter().map(reset));
     let values: Vec<String> = low.iter().map(|it| format!("{} {}", it.name, it.shown())).collect();
     let mut finding = Finding { summary, remedy, has_reason: true, ..finding.clone() };
     finding.evidence.insert(0, Evidence::ceph("osd dump", values.join(", ")));

@@ -1,13 +1,13 @@
 //! OSDs that run, but were marked out.
 
 use crate::check::{Evidence, Finding, Remedy, Severity};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::checks::common::osds::names;
 use crate::checks::osd::of_osds;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::Status;
+use crate::operation::CephChange;
 use crate::say;
-use crate::shell::Command;
 
 /// That is also how an OSD is drained before its removal, so it is a fault only if its data cannot move.
 pub(crate) fn finding(facts: &Facts<'_>, status: &Status) -> Result<Option<Finding>, Gap> {
@@ -25,7 +25,7 @@ pub(crate) fn finding(facts: &Facts<'_>, status: &Status) -> Result<Option<Findi
     let (cluster, who) = (facts.cluster()?, names(out.iter().copied()));
     let summary = say!("{} is up but marked out, and CRUSH finds no other place for its data", who);
     let remedy = Remedy::proved(say!("mark it in again; to remove it, first add another OSD in its failure domain"))
-        .steps(out.iter().map(|id| Command::changes(ceph_command(cluster, &format!("osd in {id}")))));
+        .steps(out.iter().map(|id| ceph(cluster, CephChange::MarkIn(id.to_string()))));
     let evidence = [
         Evidence::ceph("osd tree", format!("{who} up, out")),
         Evidence::ceph("status", format!("{} pgs {}", stuck.count, stuck.state_name)),

@@ -1,7 +1,9 @@
 //! OSDs whose memory limit leaves Ceph less than it takes: they abort before they open their disk.
 
+use serde_json::json;
+
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::osds::{id_of, names};
 use crate::checks::common::quantity::{MIB, bytes, text};
 use crate::checks::osd::of_osds;
@@ -9,7 +11,6 @@ use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
-use crate::shell::Command;
 
 /// Ceph takes so much of the container's limit (`osd_memory_target_cgroup_limit_ratio`) for `osd_memory_target` …
 const RATIO: f64 = 0.8;
@@ -50,7 +51,7 @@ pub(crate) fn finding(cluster: &Cluster, all: &[Starved<'_>]) -> Option<Finding>
         "raise `spec.resources.osd.limits.memory` in the CephCluster from {} to 4Gi (at least 2Gi); the disks and their data are untouched, and the OSDs start automatically. For device sets with their own `resources`, the limit is set there",
         first.limit
     ))
-    .step(Command::disrupts(patch_cluster(cluster, r#""resources":{"osd":{"limits":{"memory":"4Gi"},"requests":{"memory":"4Gi"}}}"#)));
+    .step(patch_spec(cluster, json!({"resources": {"osd": {"limits": {"memory": "4Gi"}, "requests": {"memory": "4Gi"}}}})));
     let limits = all.iter().take(4).flat_map(|it| {
         let field = Evidence::field(&ObjectRef::pod(it.pod), "container osd: limits.memory", &it.limit);
         [field, Evidence::pod_row(it.row, &cluster.ns)]

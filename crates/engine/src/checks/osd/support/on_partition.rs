@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::prepare_log::disk_of;
+use crate::action::Write;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::checks::common::operator::OPERATOR;
 use crate::checks::osd::env_of;
 use crate::checks::osd::osd_crashing::may_crash;
 use crate::facts::tables::PodRow;
@@ -80,12 +82,14 @@ fn finding(facts: &Facts<'_>, node: &str, osd: &str, partitions: &[&str]) -> Res
         disk,
         osd
     );
-    let remedy = Remedy::proved(say!(
-        "stop the operator immediately, so that it creates no more such OSDs. If nobody created these partitions, the kernel is mistaking data of osd.{} for a partition table (Atari), and Rook before 1.6.8 treats such partitions as disks: upgrade Rook before you start the operator again. Then remove the OSDs on {}, wipe it and let Rook create one new OSD there: one disk at a time, and only while all its data has another replica",
-        osd,
-        disk
-    ))
-    .step(Command::disrupts(format!("kubectl -n {} scale deployment rook-ceph-operator --replicas=0", cluster.operator_ns)))
+    let remedy = Remedy::proved(
+        say!("stop the operator immediately, so that it creates no more such OSDs. If nobody created these partitions, the kernel is mistaking data of osd.{} for a partition table (Atari), and Rook before 1.6.8 treats such partitions as disks: upgrade Rook before you start the operator again", osd)
+        .then_losing(
+            say!("wiping the disk destroys osd.{} too, so do one disk at a time, and only while all its data has another replica", osd),
+            say!("Then remove the OSDs on {}, wipe it and let Rook create one new OSD there", disk),
+        ),
+    )
+    .step(Write::scale(&cluster.operator_ns, OPERATOR, 0).into())
     .step(Command::reads(format!("lsblk /dev/{disk}")).on(node));
     Ok(Finding::critical(ObjectRef::node(node), summary, remedy)
         .denies(State::Selection)

@@ -3,7 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::json;
+
 use super::prepare_log::{PrepareLog, Verdict, parse, quote};
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::osds::names;
 use crate::checks::common::{inspections, operator};
@@ -11,7 +14,6 @@ use crate::checks::osd::OsdPods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Settled};
 use crate::say;
-use crate::shell::Command;
 
 /// The Secret that the operator and the prepare jobs have the fsid from.
 const SECRET: &str = "rook-ceph-mon";
@@ -86,13 +88,12 @@ fn wrong(own: &str) -> Text {
 
 fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
     let cluster = facts.cluster()?;
-    let ns = &cluster.ns;
-    let patch = format!(r#"{{"stringData":{{"fsid":"{own}"}}}}"#);
+    let patch = Write::patch(Object::new("secret", &cluster.ns, SECRET), json!({"stringData": {"fsid": own}}));
     Ok(Remedy::proved(say!(
         "leave the disks as they are: their data is intact. Write Ceph's fsid to the Secret {}, then restart the operator, which uses the disks to recreate what is missing",
         SECRET
     ))
-    .step(Command::changes(format!("kubectl -n {ns} patch secret {SECRET} --type merge -p '{patch}'")))
+    .step(patch.into())
     .step(operator::restart(&cluster.operator_ns)))
 }
 

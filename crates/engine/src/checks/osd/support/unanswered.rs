@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use jiff::SignedDuration;
+use serde_json::json;
 
 use super::heartbeats::{Silence, silences};
 use super::lost::Lost;
 use super::wrong_address;
 use crate::check::{Evidence, Finding, Remedy, quote};
 use crate::checks::common::age::older;
-use crate::checks::common::commands::patch_cluster;
+use crate::checks::common::commands::patch_spec;
 use crate::checks::common::networks::storage_networks;
 use crate::checks::osd::{OsdPods, restart_osds};
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
@@ -67,7 +68,7 @@ fn bound_to_ipv4(cluster: &Cluster, silent: &[i64], finding: Finding) -> Finding
     let remedy = Remedy::proved(say!(
         "set network.ipFamily of the CephCluster to IPv6; Rook before 1.5 needs ms_bind_ipv4 = false and ms_bind_ipv6 = true in the ConfigMap rook-config-override instead. Then restart the OSDs"
     ))
-    .step(Command::disrupts(patch_cluster(cluster, r#""network":{"ipFamily":"IPv6"}"#)))
+    .step(patch_spec(cluster, json!({"network": {"ipFamily": "IPv6"}})))
     .step(restart_osds(cluster, silent.iter().copied()).when("when the operator has taken it up"));
     Finding { summary, remedy, ..finding }
 }

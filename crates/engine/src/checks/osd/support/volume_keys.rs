@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::action::{Object, Write};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::facts::tables::VolumeRow;
@@ -57,7 +58,10 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
         pvcs.iter().take(4).cloned().collect::<Vec<_>>().join(", ")
     );
     let remedy = Remedy::guided(say!("restore the service, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI retries automatically"))
-        .step(Command::changes(format!("kubectl -n {} edit configmap rook-ceph-csi-kms-config", cluster.operator_ns)).when("if the entry is wrong"));
+        .step(
+            Command::from(Write::OpenEditor(Object::new("configmap", &cluster.operator_ns, "rook-ceph-csi-kms-config")))
+                .when("if the entry is wrong"),
+        );
     Some(
         Finding::critical(ObjectRef::new(kind, &about.namespace, &about.name), summary, remedy)
             .at(pvcs.into_iter().map(Place::Volume))

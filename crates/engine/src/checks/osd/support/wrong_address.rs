@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
+use serde_json::json;
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::common::commands::{edit_cluster, patch_cluster};
+use crate::checks::common::commands::{edit_cluster, patch_spec};
 use crate::checks::osd::{OsdPods, restart_osds};
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::OsdDump;
 use crate::say;
-use crate::shell::Command;
 
 /// An OSD with the address that it is known by, and that of its node.
 struct Misled {
@@ -80,17 +80,24 @@ pub(crate) fn explain(
         strange
     );
     let cluster = facts.cluster()?;
-    let remedy = match range(nodes.values().copied(), &misled) {
-        Some(range) => Remedy::proved(say!(
-            "set the node network ({}, if that is its range) in network.addressRanges.public of the CephCluster, then restart these OSDs: they pick their address from it",
-            range
-        ))
-        .step(Command::disrupts(patch_cluster(cluster, &format!(r#""network":{{"addressRanges":{{"public":["{range}"]}}}}"#)))),
-        None => Remedy::proved(say!(
-            "set the node network in network.addressRanges.public of the CephCluster, then restart these OSDs: they pick their address from it"
-        ))
-        .step(edit_cluster(cluster)),
+    let (find, set) = match range(nodes.values().copied(), &misled) {
+        Some(range) => (
+            say!(
+                "find the node network ({}, if that is its range): it belongs in network.addressRanges.public of the CephCluster",
+                range
+            ),
+            patch_spec(cluster, json!({"network": {"addressRanges": {"public": [range.to_string()]}}})),
+        ),
+        None => (
+            say!("find the node network: it belongs in network.addressRanges.public of the CephCluster"),
+            edit_cluster(cluster),
+        ),
     };
+    let remedy = Remedy::proved(find.then_interrupting(
+        say!("an OSD whose node has no address in that range does not start, so check every node"),
+        say!("Set it there, then restart these OSDs: they pick their address from it"),
+    ))
+    .step(set);
     let remedy =
         remedy.step(restart_osds(cluster, misled.iter().map(|it| it.osd)).when("when the operator has taken it up"));
     let seen = misled
@@ -108,9 +115,9 @@ mod tests {
         let nodes = (0..).zip(["10.0.0.1", "10.0.0.2"].map(|ip| ip.parse().unwrap())).collect();
         let found = |addresses: [&str; 2]| {
             let osds = (0..).zip(addresses).map(|(id, ip)| {
-                serde_json::json!({"osd": id, "public_addrs": {"addrvec": [{"type": "v2", "addr": format!("{ip}:6800")}]}})
+                json!({"osd": id, "public_addrs": {"addrvec": [{"type": "v2", "addr": format!("{ip}:6800")}]}})
             });
-            let dump = serde_json::json!({"osds": osds.collect::<Vec<_>>()});
+            let dump = json!({"osds": osds.collect::<Vec<_>>()});
             let misled = find(&serde_json::from_value(dump).unwrap(), &[1], &nodes);
             misled.first().map(|it| it.known_as.to_string())
         };

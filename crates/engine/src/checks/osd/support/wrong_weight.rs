@@ -1,7 +1,8 @@
 //! OSDs whose CRUSH weight is not that of their size: Ceph spreads data by weight, and so fills the others first.
 
+use crate::action::CephTask;
 use crate::check::{Evidence, Finding, Place, Remedy};
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph_task;
 use crate::facts::Cluster;
 use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdUsage};
@@ -30,7 +31,7 @@ pub(crate) fn find(usage: &OsdDf) -> Vec<&OsdUsage> {
 
 /// The command that gives an OSD the weight of its size.
 pub(crate) fn reweight(cluster: &Cluster, osd: &OsdUsage) -> Command {
-    Command::disrupts(ceph_command(cluster, &format!("osd crush reweight osd.{} {:.5}", osd.id, osd.kb / TIB)))
+    ceph_task(cluster, CephTask::CrushWeight { osd: osd.id, weight: format!("{:.5}", osd.kb / TIB) })
 }
 
 pub(crate) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) -> Finding {
