@@ -53,6 +53,9 @@ mod yaml_lines;
 
 use rookdoctor_engine::degraded::Degradation;
 
+use rookdoctor_knowledge::action::{self, Precondition};
+use rookdoctor_knowledge::hazard::Replaced;
+
 use crate::check::{Check, Finding, ObjectRef, Severity, Text};
 use crate::diagnosis::Diagnosis;
 use crate::exit::Exit;
@@ -102,6 +105,24 @@ impl Step {
     fn new(text: Text, commands: impl IntoIterator<Item = Command>) -> Self {
         let declared: Vec<Command> = commands.into_iter().collect();
         Self { text, commands: lines(&declared), declared }
+    }
+}
+
+/// Decides the preconditions of a drain or an upgrade.
+struct Verdict(May);
+
+impl action::State for Verdict {
+    fn holds(&self, precondition: &Precondition) -> Option<bool> {
+        let is_judged = matches!(precondition, Precondition::PreflightAllows | Precondition::IsVersionAllowed(_));
+        (is_judged && self.0 == May::Yes).then_some(true)
+    }
+
+    fn current(&self, _: &Command, _: Replaced<'_>) -> Option<serde_json::Value> {
+        None
+    }
+
+    fn has_blank_disks(&self) -> bool {
+        false
     }
 }
 
@@ -166,13 +187,18 @@ impl Answer {
         }
     }
 
-    /// Sorts the worst reason first; missing data is reported once.
+    /// Sorts the worst reason first, reports missing data once, and checks the actions of the steps.
     fn sorted(mut self) -> Self {
         self.reasons.sort_by(|one, other| {
             (other.severity, &one.spot, &one.object).cmp(&(one.severity, &other.spot, &other.object))
         });
         self.blind.sort_by_key(Text::english);
         self.blind.dedup();
+        let verdict = Verdict(self.may());
+        for step in self.before.iter_mut().chain(&mut self.after) {
+            action::check(&mut step.declared, &verdict);
+            step.commands = lines(&step.declared);
+        }
         self
     }
 

@@ -169,6 +169,10 @@ fn unanswered(command: &Command, answered: &Command, answers: &Answers) -> Optio
 
 #[cfg(test)]
 mod tests {
+    use rookdoctor_knowledge::action::{Object, Write};
+    use rookdoctor_knowledge::operation::number_placeholder;
+    use serde_json::json;
+
     use super::*;
 
     fn resolved(commands: &[Command], answers: &[(&str, &str)]) -> String {
@@ -183,13 +187,14 @@ mod tests {
 
     #[test]
     fn no_answer_is_guessed() {
-        let uncordon = [Command::changes("kubectl uncordon w1")];
+        let uncordon = [Write::uncordon("w1").into()];
         assert_eq!(resolved(&uncordon, &[]), "ask maintenance");
         assert_eq!(resolved(&uncordon, &[("maintenance", "yes")]), "maintenance");
         assert_eq!(resolved(&uncordon, &[("maintenance", "no")]), "0 manual, 1 typed");
 
         let options = [
-            Command::changes("kubectl label node <node> a=b").when("if it is meant"),
+            Command::from(Write::patch(Object::node("<node>"), json!({"metadata": {"labels": {"a": "b"}}})))
+                .when("if it is meant"),
             Command::changes("kubectl edit x").when("otherwise"),
         ];
         assert_eq!(resolved(&options, &[]), "ask choice");
@@ -202,9 +207,8 @@ mod tests {
 
     #[test]
     fn an_answer_cannot_leave_the_allowlist() {
-        let size = [Command::changes(
-            r#"kubectl -n a patch cephblockpool p --type merge -p '{"spec":{"replicated":{"size":<size>}}}'"#,
-        )];
+        let patch = json!({"spec": {"replicated": {"size": number_placeholder("size")}}});
+        let size = [Write::patch(Object::new("cephblockpool", "a", "p"), patch).into()];
         assert_eq!(
             ["3", "1", "x"].map(|it| resolved(&size, &[("size", it)])),
             ["0 manual, 1 typed", "invalid size", "invalid size"]

@@ -1,19 +1,20 @@
 //! How Rook was installed (manifests, Helm, GitOps), and the steps that upgrade it in the same way.
 
+use rookdoctor_knowledge::action::{Object, Upgrade, Write};
 use serde_json::{Value, json};
 
 use super::Step;
 use crate::check::Text;
-use crate::checks::common::operator::OPERATOR;
 use crate::checks::img::toolbox_stale::TOOLBOX;
 use crate::facts::Cluster;
 use crate::objects::kube::{Deployment, Meta};
 use crate::objects::rook::CephCluster;
+use crate::operation::Edit;
 use crate::products::gitops;
 use crate::products::version;
 use crate::products::{ceph_csi, rook};
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 /// From this Rook on the CSI drivers have a chart of their own.
 const DRIVERS_CHART: (u32, u32) = (1, 20);
@@ -60,6 +61,10 @@ fn in_git(what: Text, tool: &str) -> Step {
     Step::new(say!("{}, in Git: {} would revert a change made in the cluster", what, tool), [])
 }
 
+fn upgrade(upgrade: Upgrade) -> Command {
+    Write::Upgrade(upgrade).into()
+}
+
 /// Has a precondition, because the release may be of the user's own chart, which this command would replace.
 fn cluster_chart(release: &str, ns: &str, version: &str, image: &str) -> Command {
     Command::disrupts(rook::upgrade_cluster_chart(release, ns, version, image))
@@ -73,7 +78,14 @@ impl Installation<'_> {
         let mut steps = match manager(&self.operator.metadata) {
             Manager::GitOps(tool) => vec![in_git(what, &tool)],
             Manager::Helm { release, ns } => {
-                let operator = Step::new(what, [Command::disrupts(rook::upgrade_chart(release, ns, target))]);
+                let operator = Step::new(
+                    what,
+                    [upgrade(Upgrade::OperatorChart {
+                        release: release.into(),
+                        ns: ns.into(),
+                        version: target.into(),
+                    })],
+                );
                 [operator].into_iter().chain(self.drivers_chart(target)).collect()
             }
             Manager::Nobody => vec![Step::new(what, self.manifests(target))],
@@ -98,7 +110,7 @@ impl Installation<'_> {
         let ns = &self.cluster.operator_ns;
         let install = Command::disrupts(ceph_csi::install_named_drivers(ns, target, &self.drivers));
         Some(if self.operator.image_tag().is_some_and(has_chart) {
-            let upgrade = Command::disrupts(ceph_csi::upgrade_drivers(ns));
+            let upgrade = upgrade(Upgrade::DriversChart { ns: ns.clone() });
             Step::new(
                 say!("upgrade the ceph-csi-drivers chart"),
                 [upgrade, install.when("if that release does not exist")],
@@ -115,15 +127,18 @@ impl Installation<'_> {
 
     fn manifests(&self, target: &str) -> Vec<Command> {
         let (ns, operator_ns) = (&self.cluster.ns, &self.cluster.operator_ns);
-        let mut applies = rook::apply(target, ns, operator_ns);
-        applies.extend(self.has_monitoring.then(|| rook::apply_file(rook::MONITORING_RBAC, target, ns, operator_ns)));
+        let files = rook::manifests(target).chain(self.has_monitoring.then_some(rook::MONITORING_RBAC));
+        let apply = |file: &str| Upgrade::Manifest {
+            file: file.into(),
+            version: target.into(),
+            ns: ns.clone(),
+            operator_ns: operator_ns.clone(),
+        };
         let image =
             self.operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());
         let name = image.split('@').next().unwrap_or_default().rsplit_once(':').map_or(image, |(name, _)| name);
-        let image = quoted(&format!("{name}:{target}"));
-        let set_image =
-            Command::disrupts(format!("kubectl -n {operator_ns} set image deployment/{OPERATOR} {OPERATOR}={image}"));
-        applies.into_iter().map(Command::changes).chain([set_image]).collect()
+        let set_image = Upgrade::OperatorImage { ns: operator_ns.clone(), image: format!("{name}:{target}") };
+        files.map(apply).chain([set_image]).map(upgrade).collect()
     }
 
     /// The CephCluster and then the toolbox. `rook` is the version of Rook that runs by then.
@@ -136,13 +151,8 @@ impl Installation<'_> {
                 [cluster_chart(release, ns, rook, image)],
             ),
             Manager::Nobody => {
-                let patch = format!(r#"{{"spec":{{"cephVersion":{{"image":"{image}"}}}}}}"#);
-                Step::new(
-                    what,
-                    [Command::disrupts(format!(
-                        "kubectl -n {namespace} patch cephcluster {name} --type merge -p '{patch}'"
-                    ))],
-                )
+                let (ns, cluster, image) = (namespace.clone(), name.clone(), image.to_owned());
+                Step::new(what, [upgrade(Upgrade::CephImage { ns, cluster, image })])
             }
         };
         [cluster].into_iter().chain(self.upgrade_toolbox(image)).collect()
@@ -167,11 +177,8 @@ impl Installation<'_> {
                 [],
             ),
             Manager::Nobody => {
-                let ns = &toolbox.metadata.namespace;
-                Step::new(
-                    what,
-                    [Command::disrupts(format!("kubectl -n {ns} set image deployment/{TOOLBOX} {TOOLBOX}={image}"))],
-                )
+                let edit = Edit::Container { name: TOOLBOX.into(), patch: json!({"image": image}) };
+                Step::new(what, [Write::Edit(Object::deployment(&toolbox.metadata.namespace, TOOLBOX), edit).into()])
             }
         })
     }

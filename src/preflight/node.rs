@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use rookdoctor_engine::degraded::{Degradation, Kind};
+use rookdoctor_knowledge::action::Write;
 
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Place, Severity, Text};
 use crate::checks::ceph::{gateway_down, mds_down, pgs_damaged, pgs_degraded, pgs_unavailable, rgw_down};
 use crate::checks::common::budgets;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::ceph;
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::node::{drain_blocked, node_not_ready};
 use crate::checks::osd::{crush_name, osd_down};
@@ -21,6 +22,7 @@ use crate::facts::{Cluster, Facts, Gap, Select, Source, Why};
 use crate::lang::listed;
 use crate::lookup;
 use crate::objects::kube::{DisruptionBudget, Pod};
+use crate::operation::CephChange;
 use crate::shell::Command;
 use crate::trace::{Asking, Effect, Loss, Trace, Wanted, trace, wants};
 use crate::{plural, say};
@@ -276,20 +278,19 @@ impl There {
 /// it, no matter who set it (`clusterdisruption/osd.go`, `updateNoout`). It leaves per-OSD flags alone.
 fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answer) {
     let names: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
-    let noout =
-        |verb: &str| Command::changes(ceph_command(cluster, &format!("osd {verb}-group noout {}", names.join(" "))));
+    let noout = |set| ceph(cluster, CephChange::Flag { set, flag: "noout".into(), of: names.clone() });
     let has_osds = !cluster.external && !osds.is_empty();
     if has_osds {
         answer.before.push(Step::new(
             say!("if it will be down for more than half an hour, keep Ceph from rebalancing its data"),
-            [noout("set")],
+            [noout(true)],
         ));
     }
-    let drain = Command::disrupts(format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data"));
+    let drain = Write::Drain(node.to_owned()).into();
     answer.before.push(Step::new(say!("drain it, and let the drain finish before taking it down"), [drain]));
-    answer.after.push(Step::new(say!("uncordon the node"), [Command::changes(format!("kubectl uncordon {node}"))]));
+    answer.after.push(Step::new(say!("uncordon the node"), [Write::uncordon(node).into()]));
     if has_osds {
-        answer.after.push(Step::new(say!("unset the flag, if it was set"), [noout("unset")]));
+        answer.after.push(Step::new(say!("unset the flag, if it was set"), [noout(false)]));
     }
     answer.after.push(Step::new(
         say!("wait until everything is healthy before taking down the next node"),

@@ -9,12 +9,13 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
 use rookdoctor::examples;
+use rookdoctor::facts::archive::Tree;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::cli::program;
 use crate::double::{Double, Faults};
-use crate::support::base;
+use crate::support::{base, one_in, root, run};
 
 /// Where this names a Python with the package `mcp`, its client must work.
 const PYTHON: &str = "ROOKDOCTOR_TEST_MCP_PYTHON";
@@ -88,6 +89,34 @@ fn bundle(directory: &Path, name: &str) -> PathBuf {
     let path = directory.join(format!("{name}.tar.gz"));
     fs::write(&path, examples::find(name).unwrap().archive).unwrap();
     path
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn no_answer_makes_advice_runnable() {
+    let mut agent = Agent::start(&[]);
+    let message = "driver name a.rbd.csi.ceph.com not found in the list of registered CSI drivers";
+    let explained = agent.data("explain_message", json!({"message": message})).to_string();
+    assert!(explained.contains(" patch ") && !explained.contains("\"kubectl -n rook-ceph patch"), "{explained}");
+
+    let examples =
+        examples::ALL.iter().map(|it| root().join(format!("../../crates/facts/src/examples/{}.tar.gz", it.name)));
+    let captures = crate::actions::captures().into_iter().map(|it| root().join(format!("../data/real/{it}.tar.gz")));
+    let mut changes = 0;
+    for path in [one_in(3, 0, examples), one_in(20, 1, captures)].concat() {
+        let diagnosis =
+            run(&crate::support::bundle(Tree::from_archive("bundle.tar.gz", &fs::read(&path).unwrap()[..]).unwrap()));
+        let steps = diagnosis.findings.iter().flat_map(|it| &it.finding.remedy.steps);
+        let runnable = Vec::from_iter(steps.filter(|it| it.acts_now() && it.is_runnable()).map(|it| it.text.as_str()));
+        let answer = agent.data("diagnose", json!({"bundle": path}));
+        let causes = answer["clusters"][0]["rootCauses"].as_array().unwrap();
+        for line in causes.iter().flat_map(|it| it["changing"].as_array().into_iter().flatten()) {
+            let line = line.as_str().unwrap();
+            assert!(line.starts_with("# ") || runnable.iter().any(|it| line.starts_with(it)), "{path:?}: {line}");
+            changes += 1;
+        }
+    }
+    assert!(changes > 0);
 }
 
 #[test]

@@ -133,6 +133,13 @@ fn a_program_of_a_host_says_where_it_runs() {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn a_step_that_reads_as_a_continuation_is_declared_so() {
+    let continues = Regex::new(r"^(after that|then|afterwards|finally|and)($|[ ,])").unwrap();
+    assert_none(|step| step.precondition.as_ref().is_some_and(|it| continues.is_match(it)) && !step.follows());
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn every_call_of_a_command_is_checked() {
     assert_eq!(
         calls("kubectl -n a exec $(kubectl -n a get pod -o name) -- ceph osd out 1 | grep 'a|b' && rm <file>"),

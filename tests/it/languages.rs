@@ -55,8 +55,10 @@ fn facts() -> BTreeSet<&'static str> {
 
 /// All user-facing text in the program.
 fn told() -> BTreeSet<String> {
-    let say =
-        Regex::new(r#"(?s)(?:say!|NotApplicable|NotOffered|\.when|\.or_when|\.note)\(\s*"((?:[^"\\]|\\.)*)""#).unwrap();
+    let say = Regex::new(
+        r#"(?s)(?:say!|NotApplicable|NotOffered|\.when|\.next_when|\.or_when|\.note)\(\s*"((?:[^"\\]|\\.)*)""#,
+    )
+    .unwrap();
     let plural = Regex::new(r#"(?s)plural!\(\s*[^";]*?,\s*"((?:[^"\\]|\\.)*)",\s*"((?:[^"\\]|\\.)*)""#).unwrap();
     let mut texts = BTreeSet::from(["after that".to_owned()]);
     for code in sources() {

@@ -52,7 +52,7 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
 }
 
 /// Requests the reads that the check of a remedy needs.
-pub(crate) fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
+pub fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
     let all = Vec::from_iter(remedy.steps.iter().filter_map(action::preconditions).flatten());
     both(facts.each(&all, |facts, it| preconditions::holds(facts, it)), hazards::read_disks(facts, remedy)).map(drop)
 }

@@ -24,6 +24,13 @@ pub(crate) fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>)
         Replaced::Field(target, path) => Some(effective(facts, path, &field(facts, target, path)?)),
         Replaced::Template(it) => crate::changes::safe_previous_template(facts, &it.ns, &it.name).ok()?.cloned(),
         Replaced::Ceph(CephChange::Pool { pool, field, .. }) => pool_field(facts, pool, field),
+        Replaced::Ceph(CephChange::Ratio { name, .. }) if name == "full" => {
+            Some(facts.osd_dump().ok()?.full_ratio?.to_string().into())
+        }
+        Replaced::Ceph(CephChange::Quota { pool, field, .. }) => {
+            let pool = facts.pools().ok()?.iter().find(|it| it.pool_name == *pool)?;
+            Some(if field == "max_bytes" { pool.quota_max_bytes } else { pool.quota_max_objects }.to_string().into())
+        }
         Replaced::Ceph(CephChange::Config { section, name, .. }) => {
             let mut options = facts.ceph_options().ok()?.iter();
             Some(options.find(|it| it.section == *section && it.name == *name).map(|it| it.value.as_str()).into())

@@ -87,14 +87,22 @@ pub fn of_ceph(change: &CephChange, current: Option<&Value>) -> Option<Hazard> {
     use CephChange::*;
     const BLOCKING: [&str; 6] = ["pause", "noup", "nodown", "noin", "norecover", "nobackfill"];
     let of = |name: String, value: Option<&str>| of_field(&[name], current, &value.into());
+    // A limit of 0 is none.
+    let limit = |text: &str| text.parse::<f64>().ok().map(|it| if it == 0.0 { f64::INFINITY } else { it });
+    let is_lowered = |new: &str| {
+        limit(new).zip(current.and_then(Value::as_str).and_then(limit)).is_some_and(|(new, old)| new < old - 1e-4)
+    };
     match change {
         Flag { set, flag, .. } => (*set && flag.split(',').any(|it| BLOCKING.contains(&it))).then_some(Hazard::StopIo),
-        Ratio { name, value } => of(format!("{name}_ratio"), Some(value)),
+        Ratio { name, value } => {
+            of(format!("{name}_ratio"), Some(value)).or((name == "full" && is_lowered(value)).then_some(Hazard::StopIo))
+        }
+        Quota { value, .. } => is_lowered(value).then_some(Hazard::StopIo),
         Pool { field, value, .. } => of(format!("pool.{field}"), Some(value)),
         Config { name, value, .. } => of(name.clone(), value.as_deref()),
         Caps { .. } => Some(Hazard::LoosenSecurity),
         Unblock { .. } => Some(Hazard::Unfence),
         ArchiveCrash(_) | CreateSubvolumeGroup { .. } => Some(Hazard::Irreversible),
-        Quota { .. } | Application { .. } | MarkIn(_) | Joinable(_) | FailMgr => None,
+        Application { .. } | MarkIn(_) | Joinable(_) | FailMgr => None,
     }
 }

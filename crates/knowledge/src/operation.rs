@@ -131,7 +131,7 @@ impl Edit {
     }
 }
 
-fn keys(pointer: &Value) -> Vec<String> {
+pub(crate) fn keys(pointer: &Value) -> Vec<String> {
     pointer
         .as_str()
         .unwrap_or_default()

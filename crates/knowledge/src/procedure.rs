@@ -105,6 +105,8 @@ impl Procedure {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::action::{Object, Write};
+    use crate::operation::Edit;
 
     /// The numbers of the selected steps, with `m` after the manual ones.
     fn selected(commands: &[Command], chosen: &[usize]) -> String {
@@ -117,28 +119,29 @@ mod tests {
     }
 
     fn label() -> Command {
-        Command::changes("kubectl label node w1 a=b")
+        Write::patch(Object::node("w1"), serde_json::json!({"metadata": {"labels": {"a": "b"}}})).into()
     }
 
     #[test]
     fn a_branch_is_taken_whole() {
-        let commands = [label().when("if so"), label().when("then"), label().after_that(), label().when("otherwise")];
+        let commands = [label().when("if so"), label().after_that(), label().after_that(), label().when("otherwise")];
         assert_eq!([&[][..], &[1], &[2], &[4]].map(|it| selected(&commands, it)), ["", "1 2 3", "1 2 3", "4"]);
     }
 
     #[test]
     fn only_steps_after_the_last_manual_one_are_applied() {
         assert_eq!(selected(&[label(), Command::disrupts("reboot").on("w1"), label()], &[]), "1m 2m 3");
-        assert_eq!(selected(&[label(), label().when("then, if it works")], &[]), "1m 2m");
+        assert_eq!(selected(&[label(), label().next_when("then, if it works")], &[]), "1m 2m");
         assert_eq!(selected(&[label(), Command::reads("kubectl wait"), label().after_that()], &[]), "1m 3m");
         assert_eq!(selected(&[label().untrusted()], &[]), "1m");
     }
 
     #[test]
     fn a_pause_is_applied_only_with_its_end() {
-        let with_end = |end: Command| selected(&[Command::changes("kubectl cordon w1"), label(), end], &[]);
-        assert_eq!(with_end(Command::changes("kubectl uncordon w1")), "1 2 3");
-        assert_eq!(with_end(Command::changes("kubectl uncordon w2")), "1m 2m 3m");
-        assert_eq!(with_end(Command::changes("kubectl uncordon w1").when("when it is empty")), "1m 2m 3m");
+        let with_end =
+            |end: Command| selected(&[Write::Edit(Object::node("w1"), Edit::Cordon(true)).into(), label(), end], &[]);
+        assert_eq!(with_end(Command::from(Write::uncordon("w1"))), "1 2 3");
+        assert_eq!(with_end(Command::from(Write::uncordon("w2"))), "1m 2m 3m");
+        assert_eq!(with_end(Command::from(Write::uncordon("w1")).when("when it is empty")), "1m 2m 3m");
     }
 }

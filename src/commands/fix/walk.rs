@@ -136,7 +136,7 @@ pub(super) fn show(session: &Session<'_>, step: &RemedyStep) {
     let condition = declaration.precondition.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
     tell(session, &say!("{}. {}{}", step.number, heading(&declaration), condition));
     let command = clean(&session.aim.aimed(&step.command.text), clean::COMMAND);
-    let comment = if step.command.is_runnable() { "" } else { "# " };
+    let comment = if step.command.is_runnable() && !step.command.is_untrusted() { "" } else { "# " };
     session.screen.tell(&format!("   {comment}{command}\n"));
 }
 

@@ -4,18 +4,35 @@ use super::mounts::{self, Mounts};
 use crate::action::{Object, Precondition, Scope};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::namespaces::system_namespaces;
+use crate::checks::common::operator::operator;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both};
-use crate::objects::kube::Pod;
+use crate::facts::{Facts, Gap, both, optional};
+use crate::objects::kube::ConfigMap;
 
 /// `None` if what was read does not decide it.
 pub(super) fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bool>, Gap> {
     match precondition {
-        Precondition::OsdsCanStop(ids) => osds_can_stop(facts, ids),
+        Precondition::OsdsCanStop(ids) => match ids.iter().map(|id| id.parse()).collect::<Result<Vec<i64>, _>>() {
+            Ok(ids) => osds_can_stop(facts, &ids, ids.len()),
+            Err(_) => Ok(None),
+        },
         Precondition::MonCanStop(id) => mon_can_stop(facts, id),
         Precondition::NetworkCanStop(scope) => network_can_stop(facts, scope),
         Precondition::MountsSurvive(scope) => mounts_survive(facts, scope),
-        Precondition::IsReplaceable(pod) => is_replaceable(facts, pod),
+        Precondition::IsRecreated(pod) => is_recreated(facts, pod),
+        Precondition::IsReplaceable(pod) => {
+            let is_of_system = system_namespaces(facts)?.contains(pod.ns.as_str());
+            Ok(is_recreated(facts, pod)?.filter(|is_recreated| !is_recreated || !is_of_system))
+        }
+        Precondition::OperatorCanStart => operator_can_start(facts),
+        Precondition::HasReplicas { pool, min_size } => {
+            let states = &facts.ceph_status()?.pgmap.pgs_by_state;
+            let pool = facts.pools()?.iter().find(|it| it.pool_name == *pool);
+            let Some((pool, wanted)) = pool.zip(min_size.parse().ok()) else { return Ok(None) };
+            let is_whole =
+                !states.is_empty() && !states.iter().any(|it| it.is_inactive() || it.has_any(&["undersized"]));
+            Ok((pool.min_size >= wanted || pool.size < wanted || is_whole).then_some(pool.size >= wanted))
+        }
         Precondition::IsReplicatedPool(name) => {
             // Without a quorum any further query would wait for its timeout.
             facts.ceph_status()?;
@@ -37,26 +54,35 @@ pub(super) fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Op
 
 /// Whether no pod of a daemon runs. One that runs and is not Ready may still serve.
 fn is_stopped(pods: &[PodRow], deployment: &str) -> bool {
-    !pods.iter().any(|row| row.is_of_deployment(deployment) && ["Running", "Terminating"].contains(&&*row.status))
+    !pods.iter().any(|row| row.is_of_deployment(deployment) && may_serve(row))
 }
 
-fn osds_can_stop(facts: &Facts<'_>, ids: &[String]) -> Result<Option<bool>, Gap> {
-    let Ok(ids) = ids.iter().map(|id| id.parse()).collect::<Result<Vec<i64>, _>>() else { return Ok(None) };
+/// The status may be that of a sidecar.
+fn may_serve(row: &PodRow) -> bool {
+    row.ready.0 > 0 || ["Running", "Terminating", "Unknown", "NodeLost"].contains(&&*row.status)
+}
+
+/// Together these OSDs have at most `replicas` replicas of a PG.
+fn osds_can_stop(facts: &Facts<'_>, ids: &[i64], replicas: usize) -> Result<Option<bool>, Gap> {
     let pods = facts.osd_pods()?;
     if !pods.is_empty() && ids.iter().all(|id| is_stopped(pods, &format!("rook-ceph-osd-{id}"))) {
         return Ok(Some(true));
     }
     let status = facts.ceph_status()?;
     let (dump, pools) = both(facts.osd_dump(), facts.pools())?;
-    let up = Vec::from_iter(ids.into_iter().filter(|id| dump.osds.iter().any(|it| it.osd == *id && it.up == 1)));
+    let up = Vec::from_iter(ids.iter().copied().filter(|id| dump.osds.iter().any(|it| it.osd == *id && it.up == 1)));
     let states = &status.pgmap.pgs_by_state;
     let is_clean = !states.is_empty() && states.iter().all(|it| it.is_clean());
-    if up.is_empty() || (is_clean && pools.iter().all(|it| it.size as usize >= it.min_size as usize + up.len())) {
+    if up.is_empty()
+        || (is_clean && pools.iter().all(|it| it.size as usize >= it.min_size as usize + replicas.min(up.len())))
+    {
         return Ok(Some(true));
     }
-    // Ceph also refuses for the inactive PGs of an OSD that hangs, which its restart cures.
-    let can_stop = facts.ok_to_stop(&up)?.ok_to_stop;
-    Ok((can_stop || !states.iter().any(|it| it.is_inactive())).then_some(can_stop))
+    let node =
+        |id: i64| pods.iter().find(|row| row.is_of_deployment(&format!("rook-ceph-osd-{id}"))).map(|row| &row.node);
+    let mut down = dump.osds.iter().filter(|it| it.up == 0).filter_map(|it| node(it.osd)).filter(|it| !it.is_empty());
+    let is_down_elsewhere = down.any(|down| up.iter().any(|id| node(*id).is_some_and(|it| it != down)));
+    Ok((is_down_elsewhere && states.iter().any(|it| it.has_any(&["undersized"]))).then_some(false))
 }
 
 fn mon_can_stop(facts: &Facts<'_>, id: &str) -> Result<Option<bool>, Gap> {
@@ -86,9 +112,16 @@ fn node<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<&'s str>, Gap>
 
 fn network_can_stop<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool>, Gap> {
     let Some(node) = node(facts, scope)? else { return Ok(None) };
-    let mons = Vec::from_iter(facts.mon_pods()?.iter().filter(|row| row.node == node && row.is_well()));
-    let is_here = |id: &str| mons.iter().any(|row| row.is_of_deployment(&format!("rook-ceph-mon-{id}")));
-    Ok(Some(mons.is_empty() || keeps_quorum(facts, is_here)?))
+    let (mons, osds) = both(facts.mon_pods(), facts.osd_pods())?;
+    let is_here = |row: &&PodRow| row.node == node && may_serve(row);
+    if !mons.iter().chain(osds).filter(is_here).any(|row| row.ready.0 > 0) {
+        return Ok(Some(true));
+    }
+    let has_mon =
+        |id: &str| mons.iter().filter(is_here).any(|row| row.is_of_deployment(&format!("rook-ceph-mon-{id}")));
+    let osds =
+        Vec::from_iter(osds.iter().filter(is_here).filter_map(|row| row.daemon_id("rook-ceph-osd-")?.parse().ok()));
+    if keeps_quorum(facts, has_mon)? { osds_can_stop(facts, &osds, 1) } else { Ok(Some(false)) }
 }
 
 fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool>, Gap> {
@@ -98,12 +131,23 @@ fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool
         _ => true,
     };
     let plugins = Vec::from_iter(plugins.iter().filter(|it| it.is_node_plugin()).filter(is_restarted));
-    if plugins.is_empty() && matches!(scope, Scope::Pod(_)) {
+    if plugins.is_empty() && *scope != Scope::AllNodes {
         return Ok(None);
     }
+    let (pods, nodes) = both(facts.csi_pods(), facts.nodes())?;
+    let is_off_host =
+        |row: &PodRow| nodes.iter().any(|it| it.name == row.node && !row.ip.is_empty() && it.address != row.ip);
     let mut survive = Some(true);
     for plugin in plugins {
-        match mounts::of(facts, &plugin.template.spec, node, plugin.driver())? {
+        let mut running =
+            pods.iter().filter(|row| plugin.owns(row) && may_serve(row) && node.is_none_or(|it| row.node == it));
+        let spec = match scope {
+            Scope::Pod(pod) if node.is_some() => &facts.pod(&pod.ns, &pod.name)?.spec,
+            // Its pods are older than its template.
+            _ if plugin.template.spec.host_network && running.any(is_off_host) => return Ok(None),
+            _ => &plugin.template.spec,
+        };
+        match mounts::of(facts, spec, node, plugin.driver())? {
             // Those of another node than the one that is meant say nothing.
             Mounts::Hang(_) if node.is_some() || *scope == Scope::AllNodes => return Ok(Some(false)),
             Mounts::Hang(_) | Mounts::MayHang(_) => survive = None,
@@ -113,18 +157,32 @@ fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool
     Ok(survive)
 }
 
-fn is_replaceable(facts: &Facts<'_>, pod: &Object) -> Result<Option<bool>, Gap> {
+fn is_recreated(facts: &Facts<'_>, pod: &Object) -> Result<Option<bool>, Gap> {
     if pod.name.contains('<') || pod.ns.contains('<') {
         return Ok(None);
     }
-    let pod: &Pod = facts.pod(&pod.ns, &pod.name)?;
-    let owner = pod.metadata.controller().map(|it| it.kind.as_str());
-    Ok(match owner {
+    let pod = facts.pod(&pod.ns, &pod.name)?;
+    Ok(match pod.metadata.controller() {
         _ if ["Succeeded", "Failed"].contains(&pod.status.phase.as_str()) => Some(true),
+        Some(owner) => ["ReplicaSet", "DaemonSet", "StatefulSet"].contains(&owner.kind.as_str()).then_some(true),
         None => Some(false),
-        Some("ReplicaSet" | "DaemonSet" | "StatefulSet") => {
-            (!system_namespaces(facts)?.contains(pod.metadata.namespace.as_str())).then_some(true)
-        }
-        Some(_) => None,
     })
+}
+
+/// Secrets are not read: that one is missing shows only in the Events of the pods that need it.
+fn operator_can_start(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
+    let deleted = Vec::from_iter(facts.ceph_clusters()?.iter().filter(|it| it.metadata.deletion_timestamp.is_some()));
+    if !deleted.is_empty() {
+        let wipes = deleted.iter().any(|it| !it.spec.cleanup_policy.confirmation.is_empty());
+        let runs = operator(facts)?.is_some_and(|it| it.status.ready_replicas > 0);
+        return Ok((wipes || runs).then_some(!wipes));
+    }
+    if !facts.has_cluster() || facts.mon_deployments()?.is_empty() {
+        return Ok(Some(true));
+    }
+    let endpoints = facts.object::<ConfigMap>(&facts.cluster()?.ns, "rook-ceph-mon-endpoints");
+    let (endpoints, events) = both(endpoints, optional(facts.cluster_events()))?;
+    let lacks_secret =
+        events.unwrap_or_default().iter().any(|it| it.message.contains(r#"secret "rook-ceph-mon" not found"#));
+    Ok(endpoints.map_or(Some(false), |_| (!lacks_secret).then_some(true)))
 }

@@ -115,7 +115,7 @@ mod tests {
     fn lines_follow_the_steps() {
         let mut remedy = Remedy::guided(say!("x")).step(Command::changes("b"));
         remedy.edit_steps(|steps| steps.insert(0, Command::changes("a").on("w1")));
-        assert_eq!(remedy.commands, ["# on w1: a", "# after that: b"]);
+        assert_eq!(remedy.commands, ["# on w1: a", "# this is not known to be safe: b"]);
     }
 
     #[test]

@@ -107,3 +107,15 @@ fn can_stop(Restart { role, daemon, .. }: Restart) -> Option<Precondition> {
         _ => None,
     }
 }
+
+/// A name alone does not prove that a controller recreates a pod.
+fn is_recreated(restart: &Restart) -> Option<Precondition> {
+    match &restart.scope {
+        Scope::Pod(pod) if !pod.name.starts_with("rook-") => Some(Precondition::IsRecreated(pod.clone())),
+        _ => None,
+    }
+}
+
+fn operator_can_start(write: &Write) -> Option<Precondition> {
+    write.starts_operator().then_some(Precondition::OperatorCanStart)
+}

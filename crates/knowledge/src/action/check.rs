@@ -44,13 +44,25 @@ pub(crate) fn trusted(command: &str) -> Verdict {
 /// Decides the preconditions of each step, and derives its hazards.
 ///
 /// If the first required change would do harm, it is removed with all steps after it, and that harm is returned. Any other
-/// such step stays as a comment: an earlier step may remove the obstacle, and scripts choose the later ones by number.
+/// such step stays as a comment, because scripts choose the later ones by number.
 pub fn check(steps: &mut Vec<Command>, state: &dyn State) -> Option<Text> {
+    let (mut follows_change, mut has_stopped_daemon) = (false, false);
     for step in steps.iter_mut().filter(|step| !step.only_reads()) {
+        let preconditions = preconditions(step).or_else(|| step.is_from_own_fact().then(Vec::new));
+        let stops_daemon = |it: &Precondition| matches!(it, Precondition::MonCanStop(_) | Precondition::OsdsCanStop(_));
+        // The state was read before any step.
+        let holds = |it: &Precondition| match state.holds(it) {
+            Some(false) if follows_change || step.follows() => None,
+            Some(true) if has_stopped_daemon && step.acts_now() && stops_daemon(it) => None,
+            holds => holds,
+        };
+        let verdict = preconditions.as_ref().map_or(Verdict::Unchecked, |all| verdict(step, all, holds));
+        follows_change |= step.acts_now();
+        has_stopped_daemon |= step.acts_now() && preconditions.iter().flatten().any(stops_daemon);
+
         let creates_osds = step.writes().iter().any(|write| write.starts_reconcile()) && state.has_blank_disks();
         let compared = step.clone().compared_with(&|replaced| state.current(step, replaced));
-        let compared = if creates_osds { compared.with_hazard(Hazard::NewOsds) } else { compared };
-        *step = compared.with_verdict(verdict(step, state));
+        *step = if creates_osds { compared.with_hazard(Hazard::NewOsds) } else { compared }.with_verdict(verdict);
     }
     let first = steps.iter().position(Command::acts_now)?;
     let Verdict::False(precondition) = steps[first].verdict().clone() else { return None };
@@ -58,11 +70,8 @@ pub fn check(steps: &mut Vec<Command>, state: &dyn State) -> Option<Text> {
     Some(precondition.harm())
 }
 
-fn verdict(step: &Command, state: &dyn State) -> Verdict {
-    let Some(preconditions) = preconditions(step).or_else(|| step.is_from_own_fact().then(Vec::new)) else {
-        return Verdict::Unchecked;
-    };
-    let with = |value| preconditions.iter().find(|it| state.holds(it) == value).cloned();
+fn verdict(step: &Command, preconditions: &[Precondition], holds: impl Fn(&Precondition) -> Option<bool>) -> Verdict {
+    let with = |value| preconditions.iter().find(|it| holds(it) == value).cloned();
     match (with(Some(false)), with(None)) {
         (Some(precondition), _) => Verdict::False(precondition),
         (_, Some(precondition)) => Verdict::Unknown(precondition),

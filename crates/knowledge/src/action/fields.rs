@@ -29,13 +29,14 @@ pub enum Class {
     Marker,
 }
 
-/// What a change restarts.
+/// What a change restarts or moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reach {
     Nothing,
     Pods,
     NodePlugins,
     CephDaemons,
+    Data,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,7 +65,7 @@ const FS_OR_STORE: &[Kind] = &[Common(CephFilesystem), Common(CephObjectStore)];
 #[rustfmt::skip]
 pub(super) const TABLE: &[Row] = &[
     (&[Common(Node)], Always, Routine, Nothing, &["spec unschedulable"]),
-    (&[Common(Node)], Always, Setting, Nothing, &["spec taints", "metadata labels *"]),
+    (&[Common(Node)], Always, Setting, Pods, &["spec taints", "metadata labels *"]),
     (&[Common(Namespace)], Always, Guarded, Nothing, &["metadata labels pod-security.kubernetes.io/*"]),
     (&[Common(ResourceQuota)], Always, Setting, Nothing, &["spec hard *"]),
     (&[Common(StorageClass)], Always, Setting, Nothing, &["parameters *", "allowVolumeExpansion"]),
@@ -96,6 +97,10 @@ pub(super) const TABLE: &[Row] = &[
     (CONFIG, Rollback, Setting, NodePlugins, &["data CSI_*", "data ROOK_CSI_*"]),
     (CONFIG, Rollback, Setting, Nothing, &["data ROOK_OBC_*"]),
 
+    (&[Kind::Driver], Always, Setting, Pods, &["spec snapshotPolicy", "spec controllerPlugin replicas", "spec controllerPlugin resources", "spec controllerPlugin tolerations"]),
+    (&[Kind::Driver], Always, Setting, NodePlugins, &["spec deployCsiAddons", "spec nodePlugin kubeletDirPath", "spec nodePlugin resources", "spec nodePlugin tolerations"]),
+
+    (CLUSTER, Always, Setting, Nothing, &["spec cleanupPolicy confirmation"]),
     (CLUSTER, Always, CephImage, CephDaemons, &["spec cephVersion image"]),
     (CLUSTER, Always, Rollout, CephDaemons, &["spec resources *", "spec priorityClassNames *"]),
     (CLUSTER, Always, Count, CephDaemons, &["spec mon count", "spec mgr count"]),
@@ -108,20 +113,20 @@ pub(super) const TABLE: &[Row] = &[
     (CLUSTER, Rollback, Setting, CephDaemons, &["spec annotations", "spec labels", "spec cephVersion imagePullPolicy"]),
     (CLUSTER, Rollback, Setting, Nothing, &["spec cephConfig * *", "spec csi cephfs", "spec dashboard urlPrefix", "spec storage *ullRatio"]),
 
-    (POOL, Always, Count, Nothing, &["spec replicated size", "spec parameters min_size"]),
-    (POOL, Always, Guarded, Nothing, &["spec failureDomain"]),
-    (POOL, Always, Setting, Nothing, &["spec enableCrushUpdates", "spec quotas", "spec application", "spec parameters pg_autoscale_mode"]),
-    (POOL, Rollback, Setting, Nothing, &["spec deviceClass", "spec crushRoot", "spec parameters compression_*"]),
-    (FS_OR_STORE, Always, Count, Nothing, &["spec *Pool replicated size", "spec *Pool parameters min_size"]),
-    (FS_OR_STORE, Always, Guarded, Nothing, &["spec *Pool failureDomain"]),
-    (FS_OR_STORE, Always, Setting, Nothing, &["spec *Pool enableCrushUpdates"]),
+    (POOL, Always, Count, Data, &["spec replicated size", "spec parameters min_size"]),
+    (POOL, Always, Guarded, Data, &["spec failureDomain"]),
+    (POOL, Always, Setting, Data, &["spec enableCrushUpdates", "spec quotas", "spec application", "spec parameters pg_autoscale_mode"]),
+    (POOL, Rollback, Setting, Data, &["spec deviceClass", "spec crushRoot", "spec parameters compression_*"]),
+    (FS_OR_STORE, Always, Count, Data, &["spec *Pool replicated size", "spec *Pool parameters min_size"]),
+    (FS_OR_STORE, Always, Guarded, Data, &["spec *Pool failureDomain"]),
+    (FS_OR_STORE, Always, Setting, Data, &["spec *Pool enableCrushUpdates"]),
     (FS_OR_STORE, Always, Setting, CephDaemons, &["spec * placement"]),
     (FS_OR_STORE, Always, Rollout, CephDaemons, &["spec * resources"]),
     (FS_OR_STORE, Rollback, Setting, CephDaemons, &["spec * priorityClassName", "spec * annotations", "spec * labels"]),
-    (FS_OR_STORE, Rollback, Setting, Nothing, &["spec *Pool deviceClass", "spec *Pool quotas"]),
+    (FS_OR_STORE, Rollback, Setting, Data, &["spec *Pool deviceClass", "spec *Pool quotas"]),
     (FS, Always, Setting, CephDaemons, &["spec metadataServer *Probe"]),
     (FS, Rollback, Setting, CephDaemons, &["spec metadataServer active*"]),
-    (FS, Rollback, Setting, Nothing, &["spec dataPools * deviceClass", "spec dataPools * quotas"]),
+    (FS, Rollback, Setting, Data, &["spec dataPools * deviceClass", "spec dataPools * quotas"]),
     (STORE, Always, Setting, CephDaemons, &["spec gateway port", "spec gateway securePort", "spec gateway instances", "spec healthCheck"]),
     (STORE, Rollback, Setting, CephDaemons, &["spec gateway *Ref", "spec gateway rgwCommandFlags", "spec gateway hostNetwork", "spec hosting", "spec protocols"]),
 ];

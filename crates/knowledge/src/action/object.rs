@@ -19,6 +19,7 @@ pub enum Kind {
     NetworkAttachment,
     IpPool,
     IpReservation,
+    Driver,
     /// As kubectl takes it.
     Other(String),
 }
@@ -56,6 +57,7 @@ const NAMES: &[(Kind, &[&str])] = &[
         NetworkAttachment,
         &["net-attach-def", "networkattachmentdefinition", "network-attachment-definitions.k8s.cni.cncf.io"],
     ),
+    (Driver, &["drivers.csi.ceph.io"]),
     (IpPool, &["ippools.whereabouts.cni.cncf.io"]),
     (IpReservation, &["overlappingrangeipreservations.whereabouts.cni.cncf.io"]),
 ];

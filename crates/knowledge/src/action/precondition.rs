@@ -11,13 +11,22 @@ pub enum Precondition {
     OsdsCanStop(Vec<String>),
     /// The mons keep their quorum without the one with this id.
     MonCanStop(String),
-    /// The node of these pods has lost its pod network already, or the mons keep their quorum without it.
+    /// No mon or OSD works on the node of these pods, or Ceph can spare them.
     NetworkCanStop(Scope),
     /// No mounted volume depends on the process or the network of these CSI node plugins.
     MountsSurvive(Scope),
     /// The pod is no part of Kubernetes, Rook or the network. It has finished, or a controller recreates it.
     IsReplaceable(Object),
+    /// The same for a pod whose name is that of a controller or a node agent, in any namespace.
+    IsRecreated(Object),
+    /// A reconcile would neither wipe a CephCluster that is being deleted, nor create a new identity for one that has mons.
+    OperatorCanStart,
     IsReplicatedPool(String),
+    /// Every PG of the pool has this many replicas, or its `min_size` is not raised.
+    HasReplicas {
+        pool: String,
+        min_size: String,
+    },
     /// The filesystem was not taken offline for a damaged rank.
     IsUndamaged(String),
     /// `preflight` has judged the drain or the upgrade.
@@ -41,11 +50,19 @@ impl Precondition {
         match self {
             Self::OsdsCanStop(osds) => say!("if ceph osd ok-to-stop {} succeeds", osds.join(" ")),
             Self::MonCanStop(mon) => say!("if the mons keep their quorum without mon.{}", mon),
-            Self::NetworkCanStop(_) => say!("if the mons keep their quorum without that node"),
+            Self::NetworkCanStop(_) => say!("if the mons keep their quorum and PGs stay active without that node"),
             Self::MountsSurvive(_) => {
                 say!("if the node plugins are on the host network, and no volume is mounted with ceph-fuse or rbd-nbd")
             }
-            Self::IsReplaceable(_) => say!("if a controller recreates the pod, and it may be interrupted"),
+            Self::OperatorCanStart => {
+                say!(
+                    "if no CephCluster is being deleted, and the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints exist"
+                )
+            }
+            Self::HasReplicas { pool, min_size } => say!("if every PG of {} has {} replicas", pool, min_size),
+            Self::IsReplaceable(_) | Self::IsRecreated(_) => {
+                say!("if a controller recreates the pod, and it may be interrupted")
+            }
             Self::IsReplicatedPool(pool) => say!("if {} is a replicated pool", pool),
             Self::IsUndamaged(filesystem) => say!("if no rank of {} is damaged", filesystem),
             Self::PreflightAllows | Self::IsVersionAllowed(_) => say!("if rookdoctor preflight allows it"),
@@ -55,14 +72,21 @@ impl Precondition {
     /// The harm if it is false.
     pub fn harm(&self) -> Text {
         match self {
-            Self::OsdsCanStop(osds) => say!("PGs would be inactive without OSD {}", osds.join(" ")),
-            Self::MonCanStop(_) | Self::NetworkCanStop(_) => say!("the mons would lose their quorum"),
+            Self::OsdsCanStop(osds) => {
+                say!("PGs are undersized, and can become inactive without OSD {}", osds.join(" "))
+            }
+            Self::MonCanStop(_) => say!("the mons would lose their quorum"),
+            Self::NetworkCanStop(_) => say!("Ceph cannot spare the daemons of that node"),
             Self::MountsSurvive(_) => {
                 say!(
                     "mounted volumes would hang when the CSI node plugin restarts, so stop the pods that use them first"
                 )
             }
-            Self::IsReplaceable(pod) => say!("nothing would recreate the pod {}", pod.name),
+            Self::OperatorCanStart => say!(
+                "the operator would wipe a CephCluster that is being deleted, or create a new cluster because rook-ceph-mon or rook-ceph-mon-endpoints is missing"
+            ),
+            Self::HasReplicas { pool, .. } => say!("the PGs of {} would become inactive", pool),
+            Self::IsReplaceable(pod) | Self::IsRecreated(pod) => say!("nothing would recreate the pod {}", pod.name),
             Self::IsReplicatedPool(pool) => say!("{} is erasure coded, and its profile decides what is safe", pool),
             Self::IsUndamaged(filesystem) => say!("a rank of {} is damaged", filesystem),
             Self::PreflightAllows | Self::IsVersionAllowed(_) => say!("rookdoctor preflight does not allow it"),
@@ -72,6 +96,9 @@ impl Precondition {
     /// Whether a plan of `fix` tests it again before the step.
     pub(crate) fn is_guarded(&self) -> bool {
         use Precondition::*;
-        matches!(self, OsdsCanStop(_) | MonCanStop(_) | IsReplaceable(_) | IsReplicatedPool(_) | IsUndamaged(_))
+        matches!(
+            self,
+            OsdsCanStop(_) | MonCanStop(_) | IsReplaceable(_) | IsRecreated(_) | IsReplicatedPool(_) | IsUndamaged(_)
+        )
     }
 }

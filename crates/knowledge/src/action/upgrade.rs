@@ -41,6 +41,16 @@ impl Upgrade {
     /// The release, the chart and its repository.
     pub const DRIVERS_CHART: &str = "ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator";
 
+    pub(super) fn arguments(&mut self) -> Vec<&mut String> {
+        match self {
+            Self::Manifest { file, version, ns, operator_ns } => vec![file, version, ns, operator_ns],
+            Self::OperatorChart { release, ns, version } => vec![release, ns, version],
+            Self::DriversChart { ns } => vec![ns],
+            Self::OperatorImage { ns, image } => vec![ns, image],
+            Self::CephImage { ns, cluster, image } => vec![ns, cluster, image],
+        }
+    }
+
     pub fn command(&self) -> String {
         match self {
             Self::Manifest { file, version, ns, operator_ns } => {

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use super::role::OPERATOR;
 use super::upgrade::Upgrade;
 use super::{Kind, Object, fields};
 use crate::operation::{CephChange, Edit, Operation, Resource, fill_json};
@@ -148,11 +149,15 @@ impl Write {
 
     /// Whether Rook reconciles the whole cluster because of it, and so looks for new disks.
     pub fn starts_reconcile(&self) -> bool {
-        const OPERATOR: &str = "rook-ceph-operator";
+        self.starts_operator() || self.object().is_some_and(|it| it.is(Resource::CephCluster))
+    }
+
+    /// Whether it starts or restarts the operator, or changes its settings.
+    pub(super) fn starts_operator(&self) -> bool {
         match self {
             Self::Edit(_, Edit::Scale(0)) | Self::Create(..) => false,
             Self::RestartPods(pods) => pods.apps.iter().any(|app| app == OPERATOR),
-            _ => self.object().is_some_and(|it| it.is(Resource::CephCluster) || it.name.starts_with(OPERATOR)),
+            _ => self.object().is_some_and(|it| it.name.starts_with(OPERATOR)),
         }
     }
 
@@ -171,7 +176,7 @@ impl Write {
             Self::RemoveShim { node, file } => (None, vec![node, file]),
             Self::Ceph(change) => (None, change.arguments()),
             Self::CephTask(task) => (None, task.arguments()),
-            Self::Upgrade(_) => (None, vec![]),
+            Self::Upgrade(upgrade) => (None, upgrade.arguments()),
         };
         object.into_iter().flat_map(|it| [&mut it.ns, &mut it.name]).chain(words).collect()
     }

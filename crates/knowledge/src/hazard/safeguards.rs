@@ -66,6 +66,10 @@ const ALL: &[Safeguard] = &[
         &[".requiresafereplicasize.", ".managepodbudgets.", "requireshealthypgs.", ".activestandby.", ".mirroring."],
     ),
     of(LowerRedundancy, UpTo(1.0), &[".replicasperfailuredomain."]),
+    // Ceph 20.2.0 corrupts data with it.
+    of(LoseData, OFF, &[".readaffinity.enabled."]),
+    // Daemons select their node by it, and it is the host in CRUSH.
+    of(StopIo, Enabled, &[".labels.kubernetes.io/hostname."]),
     of(StopIo, OneOf(&["true"]), &[".rook_csi_enable_"]),
     of(LoosenSecurity, StaysClosed, &[".gateway.port."]),
     of(LoosenSecurity, OneOf(&["false"]), &[".tlsv1_0.", ".tlsv1_1."]),

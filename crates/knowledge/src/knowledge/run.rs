@@ -207,7 +207,11 @@ mod tests {
         words.insert("name".into(), "c".into());
         assert_eq!(
             commands(&run, &words),
-            ["kubectl -n x get cm c -o jsonpath='{.data}' > a", "# if so: echo c", "rm b"]
+            [
+                "kubectl -n x get cm c -o jsonpath='{.data}' > a",
+                "# if so: echo c",
+                "# this is not known to be safe: rm b"
+            ]
         );
     }
 }

@@ -72,5 +72,5 @@ pub fn is_allowed_in_ceph(change: &CephChange) -> bool {
 }
 
 pub fn is_listed_option(name: &str) -> bool {
-    OPTIONS.iter().any(|prefix| name.starts_with(prefix))
+    OPTIONS.iter().any(|prefix| name.starts_with(prefix)) && !name.starts_with("osd_scrub_auto_repair")
 }

@@ -546,8 +546,11 @@ mod tests {
 
     #[test]
     fn only_the_comments_are_translated() {
-        let commands =
-            [Command::destroys("a").on("w1"), Command::changes("b"), Command::changes("c").when("if it hangs")];
+        let commands = [
+            Command::destroys("a").on("w1"),
+            Command::changes("b").after_that(),
+            Command::changes("c").when("if it hangs"),
+        ];
         assert_eq!(
             lines_in(&commands, Lang::Chinese),
             ["# 此操作可能丢失数据: a  # 在 w1 上", "# 在此之后: b", "# 如果它挂起: c"]
@@ -558,7 +561,7 @@ mod tests {
     fn only_what_is_safe_to_paste_is_not_a_comment() {
         for (command, line) in [
             (Command::reads("a"), "a"),
-            (Command::disrupts("a"), "a"),
+            (Command::disrupts("a"), "# this is not known to be safe: a"),
             (Command::reads("a").on("w1"), "a  # on w1"),
             (Command::reads("a").on("w1").note("the MTU"), "a  # on w1: the MTU"),
             (Command::reads("a").when("if so"), "# if so: a"),
@@ -572,21 +575,6 @@ mod tests {
         ] {
             assert_eq!(command.line(), line);
         }
-    }
-
-    #[test]
-    fn changes_wait_for_a_required_step_that_is_held_back() {
-        let after = |first| lines(&[first, Command::reads("b"), Command::changes("c"), Command::changes("d").on("w1")]);
-        assert_eq!(after(Command::changes("a").on("w1")), ["# on w1: a", "b", "# after that: c", "# on w1: d"]);
-        assert_eq!(after(Command::destroys("a"))[2], "# after that: c");
-        assert_eq!(after(Command::changes("a").on("w1").when("if so"))[2], "c");
-    }
-
-    #[test]
-    fn paste_begins_no_pause_that_a_hazard_keeps_it_from_ending() {
-        let around = |it| lines(&["ceph osd set noout", it, "ceph osd unset noout"].map(Command::changes));
-        assert!(around("ceph osd out 1").iter().all(|line| line.starts_with('#')));
-        assert!(!around("ceph osd in 1").iter().any(|line| line.starts_with('#')));
     }
 
     #[test]

@@ -296,7 +296,7 @@ pub(super) fn resize(facts: &Facts<'_>, pool: &Pool, replicas: usize) -> Result<
     }
     let (cluster, mut unseen) = (facts.cluster()?, Vec::new());
     let command = match users(facts, &mut unseen)?.owner(&pool.pool_name) {
-        Some(owner) => owner.set(&cluster.ns, "replicated/size", replicas),
+        Some(owner) => owner.set_number(&cluster.ns, "replicated/size", replicas),
         None if unseen.is_empty() => set_pool(cluster, &pool.pool_name, "size", replicas),
         // An owner that was not seen would write its own size back.
         None => return Ok(None),
@@ -317,7 +317,7 @@ fn with_hosts_as_domain(
         return Ok(finding);
     }
     let Some(owner) = users(facts, &mut Vec::new())?.owner(&pool.pool_name) else { return Ok(finding) };
-    let command = owner.set_failure_domain(&facts.cluster()?.ns, "host");
+    let command = owner.move_to(&facts.cluster()?.ns, "host");
     let remedy = finding.remedy.clone().step(command.when("if replicas on different hosts are enough"));
     Ok(Finding { remedy, ..finding })
 }

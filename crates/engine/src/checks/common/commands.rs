@@ -71,17 +71,6 @@ pub(crate) fn edit_cluster(cluster: &Cluster) -> Command {
     Write::OpenEditor(cluster_object(cluster)).into()
 }
 
-// OLD: to be deleted once no caller is left.
-pub(crate) fn data_command(facts: &Facts<'_>, words: &str) -> Result<String, Gap> {
-    Ok(data_shell(facts)?.line(words))
-}
-pub(crate) fn patch_cluster(cluster: &Cluster, spec: &str) -> String {
-    format!(r#"kubectl -n {} patch cephcluster {} --type merge -p '{{"spec":{{{spec}}}}}'"#, cluster.ns, cluster.name)
-}
-pub(crate) fn patch_cluster_json(cluster: &Cluster, patch: &serde_json::Value) -> String {
-    json_patch_cluster(cluster, patch.clone()).text
-}
-
 /// Adds the two import steps: the provider's output, and the script that creates Secrets from it.
 pub(crate) fn import_again(remedy: Remedy, ns: &str, class: Option<&StorageClass>) -> Remedy {
     let pool = class.filter(|class| !class.parameters.contains_key("fsName")).and_then(|it| it.parameters.get("pool"));

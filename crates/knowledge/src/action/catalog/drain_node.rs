@@ -1,7 +1,7 @@
 use super::*;
 
 action! {
-    /// Drains a node. Rook's PodDisruptionBudgets make it wait until Ceph can spare the node.
+    /// Drains a node. With `managePodBudgets` it waits until Ceph can spare the node.
     ///
     /// **Reach.** Its pods are evicted, and lose their `emptyDir` volumes.
     ///

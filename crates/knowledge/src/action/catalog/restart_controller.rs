@@ -11,5 +11,6 @@ action! {
 }
 
 fn terms(write: &Write, _: bool) -> Option<Terms> {
-    role::restart(write).filter(|it| it.role == Role::Controller).map(|it| Terms::applied(it.is_applied))
+    let restart = role::restart(write).filter(|it| it.role == Role::Controller)?;
+    Some(Terms::applied(restart.is_applied).requiring(is_recreated(&restart)).requiring(operator_can_start(write)))
 }

@@ -12,5 +12,6 @@ action! {
 
 fn terms(write: &Write, _: bool) -> Option<Terms> {
     let restart = role::restart(write).filter(|it| it.role == Role::NodeAgent)?;
-    (restart.scope != Scope::AllNodes || restart.is_applied).then(|| Terms::applied(restart.is_applied))
+    (restart.scope != Scope::AllNodes || restart.is_applied)
+        .then(|| Terms::applied(restart.is_applied).requiring(is_recreated(&restart)))
 }

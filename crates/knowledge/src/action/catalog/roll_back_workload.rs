@@ -5,7 +5,7 @@ action! {
     /// Gives a workload an earlier pod template: the operator, an MDS or RGW as part of a rollback, or a CNI agent. `fix`
     /// does that only for an operator image that never ran, and for a daemon whose image stays the same.
     ///
-    /// **Reach.** Its pods are replaced.
+    /// **Reach.** Its pods are replaced, those of a CNI agent node by node.
     ///
     /// **Undo.** Roll it back to the newer revision.
     examples: [Write::RollBack(Object::new("daemonset", "kube-system", "kube-multus-ds"), None)],
@@ -14,7 +14,12 @@ action! {
 fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
     let Write::RollBack(object, revision) = write else { return None };
     match role::of(&object.name) {
-        _ if object.name == OPERATOR => Some(Terms::applied(revision.is_none())),
+        // A named revision may differ in its variables, from which Rook sets up CSI.
+        _ if object.name == OPERATOR => Some(
+            Terms::applied(revision.is_none())
+                .requiring(operator_can_start(write))
+                .requiring(revision.map(|_| Precondition::MountsSurvive(Scope::AllNodes))),
+        ),
         _ if is_stateless_daemon(&object.name) => Some(Terms::applied(is_rollback)),
         role => (role == Role::NodeAgent).then(|| Terms::applied(false)),
     }

@@ -18,6 +18,7 @@ fn terms(write: &Write, _: bool) -> Option<Terms> {
         (role, replicas) => role == Role::Controller && (*replicas == 1 || object.name != OPERATOR),
     };
     let stops = role::restart(&Write::Restart(object.clone())).filter(|_| *replicas == 0).and_then(can_stop);
-    (is_allowed && object.is(Resource::Deployment))
-        .then(|| Terms::applied(role::is_restarted_by_fix(object)).requiring(stops))
+    (is_allowed && object.is(Resource::Deployment)).then(|| {
+        Terms::applied(role::is_restarted_by_fix(object)).requiring(stops).requiring(operator_can_start(write))
+    })
 }

@@ -1,11 +1,12 @@
 use super::*;
 use crate::action::fields::{self, Reach};
 use crate::operation::allowlist::is_listed_option;
+use crate::operation::keys;
 
 action! {
     /// Sets or removes fields of one object. The table below lists them all; a rollback has no way around it. Of the
     /// ConfigMaps only `rook-ceph-operator-config` is changed. Rook owns the pod templates of its daemons and of the CSI
-    /// drivers, and another image of the operator is an upgrade. Node labels that place OSDs in CRUSH are not changed.
+    /// drivers, and another image of the operator is an upgrade. Topology labels are not changed.
     ///
     /// **Reach.** That of the field.
     ///
@@ -25,7 +26,11 @@ fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
     if let Some([from, to]) = edit.moved() {
         return (object.is(Resource::CephCluster) && corrects_option(&from, &to)).then(|| Terms::applied(true));
     }
-    let is_plain = |it: &Value| matches!(it["op"].as_str(), Some("test" | "add" | "replace" | "remove"));
+    // An object in a JSON patch replaces all that is at its path, not only its own fields.
+    let is_plain = |it: &Value| match it["op"].as_str() {
+        Some("add" | "replace") if it["value"].is_object() => fields::reach(&object.kind, &keys(&it["path"])).is_some(),
+        op => matches!(op, Some("test" | "add" | "replace" | "remove")),
+    };
     let fields = edit.fields();
     if fields.is_empty() || matches!(edit, Edit::JsonPatch(patch) if !patch.as_array()?.iter().all(is_plain)) {
         return None;
@@ -36,7 +41,11 @@ fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
         is_applied &= may_apply(object, path, is_rollback)?;
     }
     let restarts_plugins = fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
-    Some(Terms::applied(is_applied).requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes))))
+    Some(
+        Terms::applied(is_applied)
+            .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes)))
+            .requiring(operator_can_start(write)),
+    )
 }
 
 /// Whether `fix` sets this field for any remedy. `None` if the object's field is not changed at all.
@@ -51,7 +60,7 @@ fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool
         Kind::Common(Resource::Deployment | Resource::DaemonSet) | Kind::StatefulSet if key(0) != "metadata" => {
             let is_of_rook = object.name.starts_with("rook-");
             match role::of(&object.name) {
-                _ if key(1) == "replicas" || (object.name == OPERATOR && key(5) == "image") => None,
+                _ if key(1) == "replicas" || (object.name == OPERATOR && key(5) != "resources") => None,
                 Role::Unknown => (key(1) == "strategy" || key(4) == "fsGroupChangePolicy").then_some(false),
                 Role::Controller | Role::NodeAgent
                     if role::is_restarted_by_fix(object) && !object.name.contains("plugin") =>
@@ -61,7 +70,7 @@ fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool
                 _ => None,
             }
         }
-        _ => Some(object.target().is_some()),
+        _ => Some(object.target().is_some() && key(1) != "cleanupPolicy"),
     }
 }
 

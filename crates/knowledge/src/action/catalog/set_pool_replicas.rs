@@ -11,7 +11,9 @@ action! {
 }
 
 fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::Pool { pool, field, .. }) = write else { return None };
+    let Write::Ceph(change @ CephChange::Pool { pool, field, value }) = write else { return None };
     let is_replicated = (field != "pg_autoscale_mode").then(|| Precondition::IsReplicatedPool(pool.clone()));
-    is_allowed_in_ceph(change).then(|| Terms::applied(true).requiring(is_replicated))
+    let has_replicas =
+        (field == "min_size").then(|| Precondition::HasReplicas { pool: pool.clone(), min_size: value.clone() });
+    is_allowed_in_ceph(change).then(|| Terms::applied(true).requiring(is_replicated).requiring(has_replicas))
 }

@@ -49,13 +49,23 @@ pub struct Owner<'s> {
 }
 
 impl Owner<'_> {
-    /// The command that sets a number of the pool: `replicated/size`.
-    pub fn set(&self, ns: &str, field: &str, value: usize) -> Command {
+    /// The command line of `set_number`.
+    pub fn set(&self, ns: &str, field: &str, value: usize) -> String {
+        self.set_number(ns, field, value).text
+    }
+
+    /// The command line of `move_to`.
+    pub fn set_failure_domain(&self, ns: &str, domain: &str) -> String {
+        self.move_to(ns, domain).text
+    }
+
+    /// Sets a number of the pool: `replicated/size`.
+    pub(crate) fn set_number(&self, ns: &str, field: &str, value: usize) -> Command {
         self.patch(ns, json!([{"op": "replace", "path": format!("{}/{field}", self.path), "value": value}]))
     }
 
     /// The rule of an existing pool changes only with `enableCrushUpdates`.
-    pub fn set_failure_domain(&self, ns: &str, domain: &str) -> Command {
+    pub(crate) fn move_to(&self, ns: &str, domain: &str) -> Command {
         let add =
             |field: &str, value: Value| json!({"op": "add", "path": format!("{}/{field}", self.path), "value": value});
         self.patch(ns, json!([add("failureDomain", domain.into()), add("enableCrushUpdates", true.into())]))

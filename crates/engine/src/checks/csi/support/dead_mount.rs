@@ -98,7 +98,7 @@ fn remount_kernel(name: &str, delete: Command) -> Remedy {
     ))
     .step(Command::from(Write::Edit(Object::node(name), Edit::Cordon(true))).untrusted())
     .step(delete)
-    .step(Command::from(Write::Drain(name.to_owned())).next_when("then, if other pods there use Ceph volumes"))
+    .step(Command::disrupts(format!("kubectl drain {name} --ignore-daemonsets")).next_when("then, if other pods there use Ceph volumes"))
     .step(Command::from(Write::uncordon(name)).next_when("then, when no pod there uses a Ceph volume any more"))
 }
 

@@ -43,7 +43,7 @@ pub(crate) fn explain(facts: &Facts<'_>, ended: Evidence, finding: Finding) -> R
         ));
         for (key, other, least) in [("dataChunks", coding, 2), ("codingChunks", data, 1)] {
             if let Some(before) = pool.size.checked_sub(other).filter(|before| *before >= least) {
-                let set = owner.set(ns, &format!("erasureCoded/{key}"), before);
+                let set = owner.set_number(ns, &format!("erasureCoded/{key}"), before);
                 remedy = remedy.step(set.when(format!("if it is {key} that was changed")));
             }
         }

@@ -1,0 +1,305 @@
+//! Only an action that has passed its check is runnable, in every output; and the facts decide its preconditions.
+
+use std::fs;
+use std::time::Duration;
+
+use rookdoctor::check::Remedy;
+use rookdoctor::diagnosis::{Diagnosis, ask};
+use rookdoctor::facts::archive::Tree;
+use rookdoctor::facts::{Cluster, Source};
+use rookdoctor::fix::runbook;
+use rookdoctor::knowledge::{self, Words};
+use rookdoctor::lang::Lang;
+use rookdoctor::report::human::{Look, render};
+use rookdoctor::report::{Document, Report, html, json, junit, markdown, sarif};
+use rookdoctor::shell::{Command, lines};
+use rookdoctor::{examples, say};
+use rookdoctor_engine::actions;
+use rookdoctor_knowledge::action::{self, Object, Pods, Upgrade, Write};
+use rookdoctor_knowledge::operation::CephChange;
+use serde_json::{Value, json};
+
+use crate::cli::{run, stderr, stdout};
+use crate::fixes::{after, capture, tree};
+use crate::rollback::edited;
+use crate::scenarios::{DIAGNOSES, diagnosis};
+use crate::support;
+
+const HEALTHY: &str = "healthy-classic-podnet";
+const NS: &str = "rook-ceph";
+
+/// Whether a line must be a comment, judged without the code that renders it.
+fn is_held_back(step: &Command) -> bool {
+    !step.only_reads()
+        && (action::preconditions(step).is_none() || step.precondition.is_some() || step.hazard().is_some())
+}
+
+#[test]
+fn no_built_in_fact_is_runnable_without_a_cluster() {
+    let mut changes = 0;
+    for run in knowledge::all().runs() {
+        let words: Words = run.iter().flat_map(|it| &it.names).map(|name| (name.clone(), "a".into())).collect();
+        let steps = knowledge::steps(run, &words);
+        for (line, step) in lines(&steps).iter().zip(&steps).filter(|(_, step)| !step.only_reads()) {
+            assert!(line.starts_with("# ") && !step.is_runnable(), "{line}");
+            changes += 1;
+        }
+    }
+    assert!(changes > 3000, "{changes}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn no_finding_has_a_runnable_line_that_is_no_action() {
+    let mut runnable = 0;
+    for (name, diagnosis) in DIAGNOSES.iter() {
+        for remedy in diagnosis.findings.iter().map(|it| &it.finding.remedy) {
+            for (line, step) in remedy.commands.iter().zip(&remedy.steps).filter(|(_, it)| !it.only_reads()) {
+                assert!(line.starts_with("# ") || !is_held_back(step), "{name}: {line}");
+                runnable += usize::from(!line.starts_with("# "));
+            }
+        }
+    }
+    assert!(runnable > 300, "{runnable}");
+}
+
+/// In each output, a `#` precedes every step that is held back. The bare command in JSON has a precondition or a host.
+fn assert_every_output(name: &str, source: &dyn Source, diagnosis: &Diagnosis) {
+    let report = Report::new(diagnosis, &support::run_of(source));
+    let mut texts = Vec::from([false, true].map(|verbose| render(&report, Look { width: 100, verbose, quiet: false })));
+    let document = Document::new(vec![report]);
+    texts.extend([markdown::markdown(&document), html::html(&document), junit::junit(&document).unwrap()]);
+    texts.push(json::json(&sarif::sarif(&document)).unwrap().replace("\\n", "\n").replace("\\\"", "\""));
+    let mut held_back = Vec::new();
+    for placed in &diagnosis.findings {
+        let runbook = runbook::runbook(&placed.id, &placed.finding, diagnosis.cluster.as_ref(), None);
+        texts.push(runbook::human(&runbook, 100, Lang::English));
+        held_back.extend(placed.finding.remedy.steps.iter().filter(|it| is_held_back(it)).map(|it| &it.text));
+    }
+    // Another finding may have the same command, and no condition for it.
+    let steps = diagnosis.findings.iter().flat_map(|it| &it.finding.remedy.steps);
+    held_back.retain(|text| steps.clone().all(|it| is_held_back(it) || !it.text.contains(*text)));
+    for text in texts {
+        let text = anstream::adapter::strip_str(&text).to_string();
+        let text = text.replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+        for (at, command) in held_back.iter().flat_map(|command| text.match_indices(*command)) {
+            let before = text[..at].rsplit('\n').next().unwrap().rsplit("<pre").next().unwrap();
+            let is_prose = before.rsplit('>').next().unwrap().contains(char::is_alphabetic);
+            assert!(before.contains("# ") || is_prose, "{name}: {before}{command}");
+        }
+    }
+    for document in [json::json(&document).unwrap(), json::yaml(&document).unwrap()] {
+        let report: Value = serde_saphyr::from_str(&document).unwrap();
+        for remedy in report["findings"].as_array().unwrap().iter().map(|it| &it["remedy"]) {
+            for (line, step) in remedy["commands"].as_array().unwrap().iter().zip(remedy["steps"].as_array().unwrap()) {
+                if held_back.iter().any(|it| step["command"] == **it) {
+                    assert!(line.as_str().unwrap().starts_with("# "), "{name}: {line}");
+                    assert!(!step["precondition"].is_null() || step["runsOn"] != "workstation", "{name}: {step}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn no_output_of_an_example_makes_advice_runnable() {
+    for example in examples::ALL {
+        assert_every_output(example.name, &support::bundle(tree(example.name)), diagnosis(example.name));
+    }
+}
+
+pub fn captures() -> Vec<String> {
+    let files = fs::read_dir(support::root().join("../data/real")).unwrap();
+    let names = files.filter_map(|it| Some(it.unwrap().file_name().to_str()?.strip_suffix(".tar.gz")?.to_owned()));
+    Vec::from_iter(std::collections::BTreeSet::from_iter(names))
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn no_output_of_a_capture_makes_advice_runnable() {
+    support::in_parallel(&support::one_in(6, 0, captures()), |name| {
+        let bundle = support::bundle(capture(name));
+        assert_every_output(name, &bundle, &support::run(&bundle));
+    });
+}
+
+/// The line of one action, or the summary if it is dropped.
+fn checked(tree: Tree, write: Write) -> String {
+    let cluster =
+        Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
+    let step = Command::from(write).in_shell(rookdoctor::checks::common::commands::ceph_shell(&cluster));
+    let bundle = support::bundle(tree);
+    let asked = ask(&bundle, &cluster, Duration::from_secs(60), |facts| {
+        let mut remedy = Remedy::guided(say!("x")).step(step.clone());
+        if let Err(wanted @ rookdoctor::facts::Gap::Wanted(_)) = actions::read(facts, &remedy) {
+            return Err(wanted);
+        }
+        actions::check(facts, &mut remedy);
+        Ok(remedy.commands.pop().unwrap_or_else(|| remedy.summary.english()))
+    });
+    tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(asked).unwrap()
+}
+
+/// The precondition of an action is true in the first cluster, false in the second, and unknown in the third.
+#[track_caller]
+fn assert_decided(write: &Write, [holds, fails, unknown]: [Tree; 3]) {
+    let lines = [holds, fails, unknown].map(|it| checked(it, write.clone()));
+    let starts = ["kubectl ", "not now, as ", "# if "];
+    assert!(lines.iter().zip(starts).all(|(line, start)| line.starts_with(start)), "{lines:#?}");
+}
+
+fn healthy(verbs: Value) -> Tree {
+    after(tree(HEALTHY), verbs)
+}
+
+fn without_quorum() -> Tree {
+    healthy(json!([{"no_quorum": ["a"]}]))
+}
+
+#[test]
+fn mon_restarts_only_if_the_quorum_survives() {
+    let restart = Write::Restart(Object::deployment(NS, "rook-ceph-mon-a"));
+    assert_decided(&restart, [tree(HEALTHY), healthy(json!([{"mon_down": ["b"]}])), without_quorum()]);
+}
+
+#[test]
+fn ovs_restarts_only_if_the_quorum_survives() {
+    let restart = Write::RestartPods(Pods::new("kube-system", "app", &["ovs"], Some("birch-w1")));
+    assert_decided(&restart, [tree(HEALTHY), healthy(json!([{"mon_down": ["b"]}])), without_quorum()]);
+}
+
+#[test]
+fn osd_restarts_only_if_its_pgs_stay_active() {
+    let restart = Write::Restart(Object::deployment(NS, "rook-ceph-osd-0"));
+    assert_decided(&restart, [tree(HEALTHY), undersized(json!({"osd_down": [1]})), without_quorum()]);
+    assert!(checked(undersized(json!({"osd_down": [0]})), restart).starts_with("kubectl "));
+}
+
+fn undersized(verb: Value) -> Tree {
+    let state = json!({"/pgmap/pgs_by_state/0/state_name": "active+undersized+degraded"});
+    healthy(json!([verb, {"answer": {"to": "status", "set": state}}]))
+}
+
+#[test]
+fn pool_size_is_set_only_without_erasure_coding() {
+    let set = Write::Ceph(CephChange::parse(&["osd", "pool", "set", "replicapool", "min_size", "2"]).unwrap());
+    let coded = healthy(json!([{"answer": {"to": "osd pool ls detail", "set": {"/1/erasure_code_profile": "k4m2"}}}]));
+    assert!(checked(tree(HEALTHY), set.clone()).starts_with("kubectl "));
+    assert!(checked(coded, set.clone()).starts_with("not now, as replicapool is erasure coded"));
+    assert!(checked(without_quorum(), set).contains("# if replicapool is a replicated pool"));
+}
+
+#[test]
+fn damaged_filesystem_is_not_made_joinable() {
+    let damaged = healthy(json!([{"answer": {"to": "fs dump", "set": {"/filesystems/0/mdsmap/damaged": [0]}}}]));
+    assert_decided(&Write::Ceph(CephChange::Joinable("shared".into())), [tree(HEALTHY), damaged, without_quorum()]);
+}
+
+#[test]
+fn node_plugins_are_replaced_only_if_mounts_survive() {
+    const SETS: &str = "namespaces/rook-ceph/apps/daemonsets.yaml";
+    const RBD: &str = "cluster-scoped-resources/core/persistentvolumes/pvc-2db0ad94-eb0c-4384-a63d-c190a8a5a951.yaml";
+    let config = Object::new("configmap", NS, "rook-ceph-operator-config");
+    let patch = Write::patch(config, json!({"data": {"CSI_ENABLE_CSIADDONS": "false"}}));
+    let with = |key: &str, value: &str| {
+        edited(tree(HEALTHY), RBD, "*", |it| it["spec"]["csi"]["volumeAttributes"][key] = value.into())
+    };
+    let off_host = edited(tree(HEALTHY), SETS, "*", |it| it["spec"]["template"]["spec"]["hostNetwork"] = false.into());
+    assert_decided(&patch, [tree(HEALTHY), off_host, with("tryOtherMounters", "true")]);
+    let pods = "namespaces/rook-ceph/core/pods.yaml";
+    let not_yet_replaced = edited(tree(HEALTHY), pods, "*", |it| it["status"]["podIP"] = "10.244.9.9".into());
+    assert!(checked(not_yet_replaced, patch.clone()).starts_with("# if the node plugins are on the host network"));
+    assert!(checked(with("mounter", "rbd-nbd"), patch).starts_with("not now, as mounted volumes would hang"));
+}
+
+#[test]
+fn application_pod_is_deleted_only_if_it_is_recreated() {
+    const PODS: &str = "namespaces/apps/core/pods.yaml";
+    let owned_by =
+        |owners: Value| edited(tree(HEALTHY), PODS, "*", |it| it["metadata"]["ownerReferences"] = owners.clone());
+    let by = |kind: &str| owned_by(json!([{"kind": kind, "name": "a", "controller": true}]));
+    assert_decided(
+        &Write::Restart(Object::pod("apps", "frontend-jrj725l7zl-ppqh7")),
+        [by("ReplicaSet"), owned_by(json!([])), by("Job")],
+    );
+}
+
+#[test]
+fn operator_starts_only_if_it_destroys_nothing() {
+    const CLUSTERS: &str = "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml";
+    let wiping = edited(tree(HEALTHY), CLUSTERS, "*", |it| {
+        it["metadata"]["deletionTimestamp"] = "2024-01-01T00:00:00Z".into();
+        it["spec"]["cleanupPolicy"]["confirmation"] = "yes-really-destroy-data".into();
+    });
+    let pod = "rook-ceph-mon-a-wt489lnbzf-ql2g7";
+    let without_secret = healthy(json!([{"missing": {"what": "Secret/rook-ceph-mon", "pod": pod, "since": "5m"}}]));
+    assert_decided(&Write::scale(NS, "rook-ceph-operator", 1), [tree(HEALTHY), wiping, without_secret]);
+}
+
+#[test]
+fn min_size_is_raised_only_if_the_replicas_exist() {
+    let set = Write::Ceph(CephChange::parse(&["osd", "pool", "set", "replicapool", "min_size", "3"]).unwrap());
+    let small = healthy(json!([{"answer": {"to": "osd pool ls detail", "set": {"/1/size": 2}}}]));
+    assert_decided(&set, [tree(HEALTHY), small, undersized(json!({"osd_down": [1]}))]);
+}
+
+#[test]
+fn diagnosis_applies_only_the_version_that_runs() {
+    let chart = |version: &str| Upgrade::OperatorChart { release: NS.into(), ns: NS.into(), version: version.into() };
+    let running = diagnosis(HEALTHY).operator_version.clone().unwrap();
+    assert!(checked(tree(HEALTHY), Write::Upgrade(chart(&running))).starts_with("helm "));
+    for write in [Write::Upgrade(chart("v1.99.0")), Write::Drain("birch-w1".into())] {
+        assert!(checked(tree(HEALTHY), write).starts_with("# if rookdoctor preflight allows it"));
+    }
+}
+
+fn explained(message: &str) -> String {
+    let document: Value =
+        serde_json::from_slice(&run(&["explain", "--message", message, "-o", "json"]).stdout).unwrap();
+    assert!(!document["winner"].is_null(), "{message}");
+    document["matches"].to_string()
+}
+
+#[test]
+fn message_alone_changes_no_network_and_no_kubelet_directory() {
+    let rejected =
+        explained("the legacy hostNetwork setting can only be set if the network.provider is set to the empty string");
+    assert!(!rejected.contains("patch"), "{rejected}");
+    let unregistered =
+        explained("driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers");
+    assert!(
+        unregistered.contains(" patch ") && !unregistered.contains("\"kubectl -n rook-ceph patch"),
+        "{unregistered}"
+    );
+}
+
+#[test]
+fn destructive_prose_is_withdrawn() {
+    for (message, withdrawn) in [
+        (
+            "failed to connect to any gateway address for subsystem nqn.2016-06.io.spdk:cnode1.rook-ceph",
+            "recreated PVC",
+        ),
+        (
+            "[WRN] BLAUM_ROTH_W_IS_NOT_PRIME: 1 or more EC profiles have a w value such that w+1 is not prime",
+            "Recreate the pool",
+        ),
+        ("[WRN] NVMEOF_GATEWAY_DELETING: 1 gateway(s) are in deleting state", "delete its namespaces"),
+        (
+            "network provider must be disabled (reverted to empty string) before a new provider is enabled",
+            r#"to \"\" first"#,
+        ),
+    ] {
+        assert!(!explained(message).contains(withdrawn), "{message}");
+    }
+}
+
+#[test]
+fn anonymized_capture_is_no_baseline() {
+    let data = |name: &str| support::root().join("../data/53c01b3d").join(name).display().to_string();
+    let with = |baseline: &str| run(&["--bundle", &data("capture.tar.gz"), "--baseline", &data(baseline)]);
+    let refused = with("issue.tar.gz");
+    assert!(refused.status.code() == Some(64) && stderr(&refused).contains("it is anonymized"), "{}", stderr(&refused));
+    assert!(stdout(&with("capture.tar.gz")).contains("NODE011"));
+}
