@@ -84,7 +84,7 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
         if cluster.external { remedy } else { remedy.auto() }
     } else if has_standby {
         Remedy::guided(say!(
-            "if its image lacks a package or a setting, use another Ceph version; disable the module if it is not needed"
+            "if its image lacks a package or a setting, use another Ceph version; disable the module if it is not needed. Never go below the Ceph version that is running"
         ))
     } else {
         Remedy::guided(say!(

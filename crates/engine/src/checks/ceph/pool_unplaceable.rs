@@ -45,7 +45,8 @@ check! {
     ///
     /// # Fix
     /// Add hosts (or zones), or give the pool fewer replicas or a smaller failure domain: do so in the CephBlockPool,
-    /// CephFilesystem or CephObjectStore that owns it, as the operator reapplies its own values.
+    /// CephFilesystem or CephObjectStore that owns it, as the operator reapplies its own values. Keep at least two
+    /// replicas.
     ///
     /// # References
     /// Ceph: health codes PG_DEGRADED, TOO_FEW_OSDS; "CRUSH Maps". Rook: CRDs/Block-Storage, `failureDomain`.
@@ -134,7 +135,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     if all_fit {
         let remedy = say!(
-            "add OSDs, or set osd_pool_default_size to what this cluster can place, in spec.cephConfig or the rook-config-override ConfigMap"
+            "add OSDs, or set osd_pool_default_size to what this cluster can place, in spec.cephConfig or the rook-config-override ConfigMap. Keep at least two replicas"
         );
         findings.extend(too_few(
             cluster,

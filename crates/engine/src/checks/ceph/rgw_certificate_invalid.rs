@@ -152,7 +152,8 @@ fn finding(store: &ObjectStore, told: Evidence) -> Option<Finding> {
     let severity = if failure.serves { Severity::Warning } else { Severity::Critical };
     let summary = say!("object store {}: {}", name, cause(&failure.why()));
 
-    let remedy = Remedy::guided(failure.cure()).step(restart_gateway(ns, name));
+    let remedy = Remedy::guided(failure.cure())
+        .step(restart_gateway(ns, name).when("when the Secret holds the right certificate and key"));
     let reference =
         Evidence::field(&object, "spec.gateway.sslCertificateRef", if secret.is_empty() { "none" } else { secret });
     Some(Finding::new(severity, object, summary, remedy).since(told.at).evidence([told, reference]))

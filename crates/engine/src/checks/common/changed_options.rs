@@ -252,10 +252,10 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
         match (unlike, by) {
             (true, By::Cluster) => say!("move {} to spec.cephConfig.global in the CephCluster, so that all daemons use the same value", options),
             (true, By::Ceph) => say!("set {} for all daemons (global), so that they use the same value", options),
-            (true, By::File) => say!("move {} to the [global] section of ConfigMap {}, and restart the daemons one at a time", options, OVERRIDE),
+            (true, By::File) => say!("move {} to the [global] section of ConfigMap {}, and restart the daemons one at a time. Before each restart, wait until the mons have quorum and all PGs are active+clean", options, OVERRIDE),
             (false, By::Cluster) => say!("remove {} from spec.cephConfig in the CephCluster, and then from Ceph, as Rook does not unset what it once set: the default applies again immediately", options),
             (false, By::Ceph) => say!("remove {} from the Ceph config: the default applies again immediately", options),
-            (false, By::File) => say!("remove {} from ConfigMap {}, and restart the daemons one at a time: the default then applies again", options, OVERRIDE),
+            (false, By::File) => say!("remove {} from ConfigMap {}, and restart the daemons one at a time: the default then applies again. Before each restart, wait until the mons have quorum and all PGs are active+clean", options, OVERRIDE),
         }
     });
     let mut remedy = Remedy::proved(say!("{}", clauses(ways)));

@@ -124,11 +124,11 @@ impl<'t> Refusal<'t> {
         let remedy = match (self.manifest(cluster), named) {
             (Some(manifest), named) => of_rook(facts, cluster, manifest, named)?,
             (None, Some(named)) => Remedy::proved(say!(
-                "add this permission to {}: apply the full manifest or chart of the running version, not just its images, or add only this rule with the last commands. Whatever is waiting for it continues automatically",
+                "add this permission to {}: apply the full manifest or chart of the running version, not just its images, or add only this rule with the last commands. Whatever is waiting for it continues automatically. Use your own copy of the manifests, or your Helm values: the stock ones reset your settings",
                 named
             )),
             (None, None) => Remedy::proved(say!(
-                "apply the full manifest or chart of the running version, not just its images: it contains the roles for {}. Or grant only this permission with the last commands. Whatever is waiting for it continues automatically",
+                "apply the full manifest or chart of the running version, not just its images: it contains the roles for {}. Or grant only this permission with the last commands. Whatever is waiting for it continues automatically. Use your own copy of the manifests, or your Helm values: the stock ones reset your settings",
                 self.account
             )),
         };

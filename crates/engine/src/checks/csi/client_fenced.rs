@@ -50,7 +50,7 @@ check! {
     /// An old mount may hold stale data, and write it once the fence is lifted: first reboot the node (or make sure
     /// that it was rebooted after it was fenced). Then set the NetworkFence to Unfenced, and delete it once its result
     /// is Succeeded; remove an entry that has no NetworkFence with `osd blocklist rm`. Remove the taint
-    /// `node.kubernetes.io/out-of-service` as well.
+    /// `node.kubernetes.io/out-of-service` as well. Before a reboot, check that Ceph can spare the node, and drain it.
     ///
     /// # References
     /// Rook: Storage-Configuration/Block-Storage-RBD/rbd-async-disaster-recovery-failover-failback; Rook 1.12 to
@@ -157,7 +157,7 @@ fn whole_hosts(dump: &OsdDump) -> Vec<Entry> {
 fn by_blocklist(cluster: &Cluster, name: &str, events: &[&Event], entries: &[&Entry]) -> Finding {
     let summary = say!("Ceph rejects {} as blocklisted, although the node is Ready", name);
     let remedy = Remedy::proved(say!(
-        "find out who fenced {} and why. Remove its blocklist entry only if the node has been rebooted since: an old mount may hold stale data. If no entry covers the whole node, a reboot is enough: its clients get new identities",
+        "find out who fenced {} and why. Remove its blocklist entry only if the node has been rebooted since: an old mount may hold stale data. If no entry covers the whole node, a reboot is enough: its clients get new identities. Before a reboot, check that Ceph can spare the node, and drain it",
         name
     ));
     let lift = entries.iter().enumerate().map(|(at, entry)| {

@@ -35,7 +35,8 @@ check! {
     /// # Fix
     /// Depending on the message: allow the controller through the NetworkPolicies to the sidecar's port, give the
     /// sidecar's ServiceAccount permission to create TokenReviews, or bring both sides to the same version. Then delete
-    /// the sidecar's pod or the CSIAddonsNode: it is recreated.
+    /// the sidecar's pod or the CSIAddonsNode: it is recreated. If that pod is a node plugin, first stop the pods with
+    /// ceph-fuse or rbd-nbd mounts there, which die with it.
     ///
     /// # References
     /// kubernetes-csi-addons: docs/csiaddonsnode.md, internal/controller/csiaddons/csiaddonsnode_controller.go,
@@ -105,7 +106,9 @@ fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], r
 fn ignored(nodes: &[&CsiAddonsNode]) -> Option<Finding> {
     let objects = objects(nodes);
     let summary = say!("no CSI-Addons controller has picked up {} sidecars: nothing uses them", nodes.len());
-    let remedy = Remedy::advice(say!("install the CSI-Addons controller, or disable the sidecars"));
+    let remedy = Remedy::advice(say!(
+        "install the CSI-Addons controller, or disable the sidecars. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first"
+    ));
     let evidence = Evidence::field(objects.first()?, "status.state", "none");
     Some(about(Severity::Info, &objects, summary, remedy)?.detail("ignored").evidence([evidence]))
 }

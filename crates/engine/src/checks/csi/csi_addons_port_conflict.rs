@@ -86,7 +86,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
         .auto(),
         Some(version) if knows_ports(version) => roll_out(
             Remedy::proved(say!(
-                "move the other listener to another port, or move all CSI-Addons sidecars (CSIADDONS_PORT, then the provisioners with their own keys), which also replaces the node plugins; {} and {} are free. Moving only the provisioners does not help. The operator rolls it out within a minute",
+                "move the other listener to another port, or move all CSI-Addons sidecars (CSIADDONS_PORT, then the provisioners with their own keys), which also replaces the node plugins; {} and {} are free. Moving only the provisioners does not help. The operator rolls it out within a minute. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
                 rbd,
                 cephfs
             ))
@@ -94,7 +94,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
             ns,
         ),
         Some((major, minor, patch)) => Remedy::proved(say!(
-            "upgrade Rook to v1.16.5, v1.17.0 or later: {} does not support CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to {} and {}. Until then, disable CSI-Addons if it is not needed",
+            "upgrade Rook to v1.16.5, v1.17.0 or later: {} does not support CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to {} and {}. Until then, disable CSI-Addons if it is not needed. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
             format!("v{major}.{minor}.{patch}"),
             rbd,
             cephfs
@@ -102,7 +102,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
         .step(switch_off)
         .step(set_ports_again.when("after the upgrade")),
         None => roll_out(Remedy::proved(say!(
-            "on Rook v1.16.5, v1.17.0 or later, set CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT to free ports, {} and {}; on an older version, upgrade first, or disable CSI-Addons (CSI_ENABLE_CSIADDONS) until then",
+            "on Rook v1.16.5, v1.17.0 or later, set CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT to free ports, {} and {}; on an older version, upgrade first, or disable CSI-Addons (CSI_ENABLE_CSIADDONS) until then. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
             rbd,
             cephfs
         ))
@@ -143,7 +143,7 @@ pub fn port_key(plugin: &Plugin<'_>) -> Option<&'static str> {
 fn of_csi_operator(ns: &str, clash: &Clash<'_>, version: Option<Version>) -> Remedy {
     if version.is_some_and(|version| version < (1, 18, 0)) {
         return Remedy::proved(say!(
-            "upgrade Rook to 1.18 or later: its ceph-csi-operator gives each CSI-Addons sidecar its own port, while the installed one uses 9070 for all. Until then, disable CSI-Addons if it is not needed"
+            "upgrade Rook to 1.18 or later: its ceph-csi-operator gives each CSI-Addons sidecar its own port, while the installed one uses 9070 for all. Until then, disable CSI-Addons if it is not needed. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first"
         ))
         .step(configure(ns, json!({ENABLE: "false"})));
     }

@@ -5,6 +5,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::pods::status_evidence;
+use crate::checks::common::quantity::{MIB, bytes, text};
 use crate::checks::common::refusal::newest;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds};
@@ -91,7 +92,10 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let ended = |pod: &Pod| Some(status_evidence(pod, pod.statuses().find(|it| it.terminated().is_some())?));
     let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| ended(pod)).collect();
     let remedy = if ends.iter().any(|end| end.excerpt.contains("OOMKilled")) {
-        let patch = json!({"resources": {"limits": {"memory": "512Mi"}}});
+        let managers = opened.seen.iter().filter_map(|(_, pod)| pod.container("manager"));
+        let limits = managers.filter_map(|it| bytes(&text(it.resources.limits.get("memory")?)));
+        let raised = limits.map(|limit| (2.0 * limit / MIB) as u64).max().unwrap_or_default().max(512);
+        let patch = json!({"resources": {"limits": {"memory": format!("{raised}Mi")}}});
         Remedy::proved(say!("raise the memory limit of the manager container: it is repeatedly killed at its limit"))
             .step(
                 Write::Edit(Object::deployment(ns, MANAGER), Edit::Container { name: "manager".into(), patch }).into(),

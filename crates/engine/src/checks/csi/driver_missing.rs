@@ -40,7 +40,8 @@ check! {
     /// Up to Rook 1.19 the operator deploys the drivers: check `ROOK_CSI_ENABLE_RBD`, `ROOK_CSI_ENABLE_CEPHFS` and
     /// `ROOK_CSI_DISABLE_DRIVER`, then restart it. From 1.20 the administrator manages the Driver resources: reapply
     /// `csi-operator.yaml` and `operator.yaml`, or the Helm chart `ceph-csi-drivers`. Missing ServiceAccounts are
-    /// defined in `common.yaml` (classic) or `csi-operator.yaml`.
+    /// defined in `common.yaml` (classic) or `csi-operator.yaml`. Use your own copy of the manifests, or your Helm
+    /// values: the stock ones reset your settings.
     ///
     /// # References
     /// Rook: Storage-Configuration/Ceph-CSI/ceph-csi-drivers; upgrade guide of Rook 1.20 (classic CSI removed).
@@ -117,7 +118,7 @@ fn absent(
                 .step(configure(ns, json!({key: wanted})))
         }
         (None, Some((major, minor, patch))) => Remedy::guided(say!(
-            "reapply this version's csi-operator.yaml and operator.yaml, or the ceph-csi-drivers Helm chart: as of Rook 1.20, the administrator creates the Driver resources"
+            "reapply this version's csi-operator.yaml and operator.yaml, or the ceph-csi-drivers Helm chart: as of Rook 1.20, the administrator creates the Driver resources. Use your own copy of the manifests, or your Helm values: the stock ones reset your settings"
         ))
         .step(Command::disrupts(install_drivers(ns, &format!("v{major}.{minor}.{patch}"))).when("with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace"))
         .step(Command::disrupts("kubectl apply -f csi-operator.yaml -f operator.yaml").when("without Helm, with your own manifests")),
@@ -175,7 +176,7 @@ fn without_account(facts: &Facts<'_>, plugin: &Plugin<'_>, events: &[Event]) -> 
     let summary =
         say!("the pods of {} cannot be created: ServiceAccount {}/{} does not exist", plugin.object(), ns, account);
     let remedy = Remedy::advice(say!(
-        "reapply {} from the installed Rook version, or upgrade its Helm release; the pods are then created automatically",
+        "reapply {} from the installed Rook version, or upgrade its Helm release; the pods are then created automatically. Use your own copy of the manifests, or your Helm values: the stock ones reset your settings",
         source
     ));
     let finding = Finding::critical(plugin.object(), summary, remedy)

@@ -232,7 +232,7 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
         (None, None) => (
             say!("{} has not registered {}: none of its node plugin pods runs there", node, driver),
             Remedy::proved(say!(
-                "let the node plugin run on {}: give it the tolerations and node affinity that this node requires (CSI_PLUGIN_TOLERATIONS, or nodePlugin.tolerations in the Driver), or keep pods with such volumes off the node",
+                "let the node plugin run on {}: give it the tolerations and node affinity that this node requires (CSI_PLUGIN_TOLERATIONS, or nodePlugin.tolerations in the Driver), or keep pods with such volumes off the node. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
                 node
             )),
             Vec::new(),

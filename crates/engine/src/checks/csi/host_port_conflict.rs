@@ -63,7 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn without_rook(clash: &Clash<'_>, found: &Clashes<'_>) -> Remedy {
     let port = free(&found.taken).next().unwrap_or_default();
     let remedy = Remedy::proved(say!(
-        "move the driver's metrics from port {} to another, such as {}, which no pod template on the host network uses: set httpMetrics.containerPort under nodeplugin or provisioner in its Helm values, or --metricsport in the manifests. Or find what else is using port {} (`ss -ltnp` on the node shows the process), and free it",
+        "move the driver's metrics from port {} to another, such as {}, which no pod template on the host network uses: set httpMetrics.containerPort under nodeplugin or provisioner in its Helm values, or --metricsport in the manifests. Or find what else is using port {} (`ss -ltnp` on the node shows the process), and free it. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
         clash.port,
         port,
         clash.port
@@ -100,7 +100,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
         return clash.without_liveness(ns, version);
     }
     Remedy::proved(say!(
-        "disable the liveness metrics: in this layout a driver's node plugin and provisioner use the same port, so they cannot share a host"
+        "disable the liveness metrics: in this layout a driver's node plugin and provisioner use the same port, so they cannot share a host. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first"
     ))
     .step(configure(ns, json!({"CSI_ENABLE_LIVENESS": "false"})))
 }

@@ -205,7 +205,7 @@ fn finding(
         .steps(renamed(group, &["-secret-name"], name, meant))
     } else if is_rooks && wanted(group)[0] == "adminID" && rook.is_some_and(|rook| rook >= USER_KEYS_ONLY) {
         Remedy::proved(say!(
-            "this ceph-csi is too old for Rook 1.18 and later, which write only userID and userKey: remove the override of its image, so that the one that comes with Rook runs"
+            "this ceph-csi is too old for Rook 1.18 and later, which write only userID and userKey: remove the override of its image, so that the one that comes with Rook runs. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first"
         ))
     } else if is_rooks {
         Remedy::proved(say!(

@@ -108,7 +108,7 @@ fn finding(facts: &Facts<'_>, flag: &str, pods: &[Unaware<'_>]) -> Result<Option
         image
     );
     let remedy = Remedy::guided(say!(
-        "remove whatever overrides the {} image (ROOK_CSI_*_IMAGE in rook-ceph-operator-config, the Driver's ImageSet, a mirror), or set the image version that this Rook version was built for",
+        "remove whatever overrides the {} image (ROOK_CSI_*_IMAGE in rook-ceph-operator-config, the Driver's ImageSet, a mirror), or set the image version that this Rook version was built for. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
         container
     ));
     let config = optional(facts.object::<ConfigMap>(ns, OPERATOR_CONFIG))?.flatten();

@@ -44,7 +44,8 @@ check! {
     ///
     /// # Fix
     /// Depending on the error: `fsGroup` or `fsGroupChangePolicy` in the pod's securityContext, `subPath` in its
-    /// volumeMounts, a larger PVC, a higher CephFS limit, or a new pod if the mount is dead.
+    /// volumeMounts, a larger PVC, a higher CephFS limit, or a new pod if the mount is dead. A new `subPath` hides the
+    /// files that the volume already holds.
     ///
     /// # References
     /// Kubernetes: "Configure a Security Context for a Pod or Container", "Using subPath". Rook:

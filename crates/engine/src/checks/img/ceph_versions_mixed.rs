@@ -32,7 +32,8 @@ check! {
     /// # Fix
     /// Remove what is holding the daemons back: the label `ceph.rook.io/do-not-reconcile`, a hand-edited image, OSDs
     /// that are not ok to stop. The operator then finishes the upgrade. Do not silence the code with
-    /// `skipUpgradeChecks`.
+    /// `skipUpgradeChecks`. Release one daemon at a time, with clean PGs in between, and never force an OSD that is not
+    /// ok to stop.
     ///
     /// # References
     /// Ceph: health code DAEMON_OLD_VERSION, `mon_warn_older_version_delay`. Rook: "Ceph Upgrades".

@@ -124,7 +124,7 @@ fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Ve
             "pin a full version in spec.cephVersion.image (v{} or later); the operator then moves every daemon to it",
             dotted(*newest)
         ),
-        None => say!("pin a full version in spec.cephVersion.image; the operator then moves every daemon to it"),
+        None => say!("pin a full version in spec.cephVersion.image; the operator then moves every daemon to it. Never go below the Ceph version that is running"),
     })
     .step(Write::OpenEditor(Object::of(Resource::CephCluster, ns, name)).into());
     let pods = builds.iter().map(|(digest, pods)| {

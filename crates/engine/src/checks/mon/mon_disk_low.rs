@@ -78,7 +78,8 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
     let named: Vec<(&str, &str)> = check.details().filter_map(|detail| Some((id(detail)?, detail))).collect();
     if named.is_empty() {
         let summary = say!("{}: {}", code, check.summary.message);
-        let remedy = Remedy::advice(say!("free up space on the monitors' filesystems"));
+        let remedy =
+            Remedy::advice(say!("free up space on the monitors' filesystems. Delete nothing in a monitor's store.db"));
         return vec![Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail(code)];
     }
     let finding = |(id, detail): (&str, &str)| {

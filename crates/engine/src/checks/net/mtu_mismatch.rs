@@ -39,7 +39,7 @@ check! {
     ///
     /// # Fix
     /// Use one MTU across the network: hosts, switch ports, NAD; then restart the pods that have the other, by failure
-    /// domain.
+    /// domain. Restart a mon only while the others hold quorum, and an OSD only when ceph osd ok-to-stop passes.
     ///
     /// # References
     /// Ceph: `osd_heartbeat_min_size`, health codes OSD_SLOW_PING_TIME_*; containernetworking/plugins: macvlan, `mtu`.
@@ -115,7 +115,7 @@ fn apart(network: &StorageNetwork<'_>, sizes: &Sizes<'_>) -> Finding {
         right
     );
     let mut remedy = Remedy::proved(say!(
-        "set the same MTU across the network: on the host interfaces, the switch and the NAD; then delete the pods that have a different one, one failure domain at a time and only when ceph osd ok-to-stop passes"
+        "set the same MTU across the network: on the host interfaces, the switch and the NAD; then delete the pods that have a different one, one failure domain at a time and only when ceph osd ok-to-stop passes. Change one node at a time, and never raise the MTU above what the switch carries"
     ));
     for (_, pod) in wrong().take(4) {
         remedy = remedy.step(delete(pod).when("when ceph osd ok-to-stop agrees and the one before is back"));
@@ -152,7 +152,7 @@ fn beside(network: &StorageNetwork<'_>, attachments: &[NetworkAttachment], sever
         list(others.iter().map(|(other, mtu)| format!("{} ({mtu})", other.full_name())))
     );
     let remedy = Remedy::proved(say!(
-        "give all NADs on one network the same MTU as the host interfaces and the switch; pods pick it up when they restart"
+        "give all NADs on one network the same MTU as the host interfaces and the switch; pods pick it up when they restart. Restart a mon only while the others hold quorum, and an OSD only when ceph osd ok-to-stop passes"
     ));
     let edits = others.iter().map(|(other, _)| edit_nad(&other.metadata.namespace, &other.metadata.name));
     let all = [(nad, ours)].into_iter().chain(others.iter().copied());

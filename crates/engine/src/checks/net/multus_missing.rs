@@ -32,8 +32,9 @@ check! {
     /// `kubectl get daemonsets -A | grep -i multus`; on the node, `ls /etc/cni/net.d` shows `00-multus.conf`.
     ///
     /// # Fix
-    /// Install Multus from its upstream manifest, or let its DaemonSet tolerate the taints of the storage
-    /// nodes. Pods that started without it must be deleted, so that they start again with their interface.
+    /// Install Multus from its upstream manifest, or let its DaemonSet tolerate the taints of the storage nodes. Pods
+    /// that started without it must be deleted, so that they start again with their interface. Restart a mon only while
+    /// the others hold quorum, and an OSD only when ceph osd ok-to-stop passes.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Multus"; k8snetworkplumbingwg/multus-cni, docs/quickstart.
@@ -105,7 +106,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
     let severity = if daemons.iter().all(|row| row.is_well()) { Severity::Warning } else { Severity::Critical };
     let edit = Write::OpenEditor(Object::new("daemonset", &daemon_set.namespace, &daemon_set.name));
     let remedy = Remedy::proved(say!(
-"let the DaemonSet run on node {}: compare its tolerations and node selector with the node's taints and labels; then delete the pods that started without their interface, one at a time",
+"let the DaemonSet run on node {}: compare its tolerations and node selector with the node's taints and labels; then delete the pods that started without their interface, one at a time. Restart a mon only while the others hold quorum, and an OSD only when ceph osd ok-to-stop passes",
         node
     ))
     .step(Command::from(edit).when("to add a toleration or widen its selector"));
@@ -120,7 +121,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
 
 fn install() -> Remedy {
     let remedy = Remedy::guided(say!(
-        "install Multus, with a pinned image tag and more memory than its release manifest sets; then restart the Ceph pods that started without it, monitors one at a time"
+        "install Multus, with a pinned image tag and more memory than its release manifest sets; then restart the Ceph pods that started without it, monitors one at a time. Restart a mon only while the others hold quorum, and an OSD only when ceph osd ok-to-stop passes"
     ));
     remedy.steps(multus::install().map(Command::disrupts))
 }

@@ -33,7 +33,8 @@ check! {
     /// # Fix
     /// Remove the gateway (a bridge that is the default gateway remains a plain gateway, with its address); a storage
     /// network needs specific routes at most. Then restart the pods that have the interface, monitors one by one. `fix`
-    /// does so for `isDefaultGateway`, under the same conditions as NET007.
+    /// does so for `isDefaultGateway`, under the same conditions as NET007. Restart a mon only while the others hold
+    /// quorum, and an OSD only when ceph osd ok-to-stop passes.
     ///
     /// # References
     /// containernetworking/plugins: bridge, host-local; Rook: CRDs/Cluster/network-providers.

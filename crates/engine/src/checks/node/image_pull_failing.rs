@@ -31,7 +31,7 @@ check! {
     ///
     /// # Fix
     /// Correct the image where it is set (`spec.cephVersion.image`, the operator's ConfigMap), the registry or its
-    /// credentials. Do not edit the Deployment: Rook overwrites it.
+    /// credentials. Do not edit the Deployment: Rook overwrites it. Never go below the Ceph version that is running.
     ///
     /// # References
     /// Kubernetes: Concepts, Images; Rook: Upgrade/ceph-upgrade, "Ceph images".

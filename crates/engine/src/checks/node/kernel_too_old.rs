@@ -37,7 +37,7 @@ check! {
     /// # Fix
     /// Upgrade the node's kernel, or keep pods with Ceph volumes off it. Or, if traffic may be unencrypted, turn off
     /// `requireMsgr2`, encryption and compression in the CephCluster. `rbd feature disable` removes a feature that the
-    /// kernel refuses from an image.
+    /// kernel refuses from an image. Drain and reboot one node at a time, each when all PGs are active+clean.
     ///
     /// # References
     /// Rook: CRDs/Cluster/network-providers, "Ceph networking"; CRDs/Cluster/ceph-cluster-crd, `network.connections`;
@@ -76,7 +76,7 @@ fn key_type(cluster: &CephCluster, nodes: &[NodeRow]) -> Option<Finding> {
         name_some(&objects, 0)
     );
     let remedy = Remedy::advice(say!(
-        "upgrade the kernel; or in spec.security.cephx, add aes to allowedCiphers and rotate the CSI keys to keyType aes"
+        "upgrade the kernel; or in spec.security.cephx, add aes to allowedCiphers and rotate the CSI keys to keyType aes. Keep the ciphers that allowedCiphers already lists"
     ));
     let evidence = Evidence::field(objects.first()?, "status.nodeInfo.kernelVersion", &old.first()?.kernel);
     Some(about(Severity::Info, &objects, summary, remedy)?.detail("key-type").evidence([evidence]))

@@ -69,7 +69,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     )?;
     let resources = cluster.seen.first().map(|(_, cluster)| &cluster.spec.resources);
     let home = facts.cluster()?;
-    let setting = |pod: &Pod, container: &str| Setting::of(home, resources, pod, container);
+    let setting = |pod: &Pod, container: &str| -> Option<Setting> {
+        let setting = Setting::of(home, resources, pod, container)?;
+        if container == "osd"
+            && let Some((_, object)) = cluster.seen.first()
+        {
+            let limit = text(pod.container(container)?.resources.limits.get("memory")?);
+            if !is_source_of_osd_limit(object, setting.path.last()?, &limit) {
+                return None;
+            }
+        }
+        Some(setting)
+    };
     let all = || killed.seen.iter().flat_map(|(row, pod)| Killed::of(row, pod));
     let osd = all().find(|killed| killed.container.name == "osd").and_then(|killed| bytes(&killed.limit()));
     let found = ooms(all(), setting).into_iter().map(|found| match found.detail.as_deref() {
@@ -199,7 +210,7 @@ fn oom(killed: &[Killed<'_>], setting: impl Fn(&Pod, &str) -> Option<Setting>) -
     } else {
         let by_hand = || {
             Remedy::guided(say!(
-                "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node is low on memory"
+                "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node is low on memory. An OSD's limit may be set for its device class, device set or node"
             ))
         };
         let raised = bytes(&limit).map(|limit| raised(&container.name, limit));
@@ -310,6 +321,21 @@ impl Setting {
         let patch = self.patch(json!({"metadataServer": {"cacheMemoryLimitFactor": 0.25}}));
         Remedy { summary, ..remedy }.step(patch.when("or, for a smaller cache"))
     }
+}
+
+/// Whether this key of `spec.resources` holds an OSD's limit, or is unset while no device class, device set or node has
+/// resources of its own. Otherwise a value for that key would miss this OSD, and could lower the limit of the others.
+pub(crate) fn is_source_of_osd_limit(cluster: &CephCluster, key: &str, limit: &str) -> bool {
+    let resources = &cluster.spec.resources;
+    if let Some(set) = resources.get(key).and_then(|it| it.pointer("/limits/memory")) {
+        return bytes(&text(set)) == bytes(limit);
+    }
+    let has_own = |path: &str| {
+        let entries = cluster.spec.all.pointer(path).and_then(Value::as_array);
+        entries.is_some_and(|all| all.iter().any(|it| it.pointer("/resources/limits/memory").is_some()))
+    };
+    let has_class = resources.keys().any(|it| it.starts_with("osd-"));
+    !(has_class || has_own("/storage/storageClassDeviceSets") || has_own("/storage/nodes"))
 }
 
 /// Twice the limit that was too small, and no less than what the daemon needs to work at all.

@@ -38,7 +38,7 @@ check! {
     ///
     /// # Fix
     /// Fix the cause: the image name or registry, the monitors' placement (the job uses the same), its node's network.
-    /// Then delete the job; the operator creates a new one.
+    /// Then delete the job; the operator creates a new one. Never go below the Ceph version that is running.
     ///
     /// # References
     /// Rook: pkg/operator/ceph/controller/version.go and pkg/operator/k8sutil/cmdreporter;

@@ -28,7 +28,8 @@ check! {
     ///
     /// # Fix
     /// Move the settings into the ConfigMap in the operator's namespace, and nowhere else. From Rook 1.20, CSI is
-    /// configured through the ceph-csi-operator's OperatorConfig and Driver resources.
+    /// configured through the ceph-csi-operator's OperatorConfig and Driver resources. If the node plugins are
+    /// replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues, "Operator environment variables are ignored"; Upgrade/rook-upgrade for
@@ -65,7 +66,7 @@ fn misplaced(map: &ConfigMap, home: &str) -> Finding {
     let ns = &map.metadata.namespace;
     let summary =
         say!("the operator in {} does not read its settings from {}: {} have no effect", home, ns, keys.join(", "));
-    let remedy = Remedy::guided(say!("move the settings into the ConfigMap in {}, then delete this one", home))
+    let remedy = Remedy::guided(say!("move the settings into the ConfigMap in {}, then delete this one. Check each one first, as it then takes effect: a CSI setting can replace the node plugins, whose ceph-fuse and rbd-nbd mounts die with them", home))
         .step(Write::OpenEditor(Object::new("configmap", home, OPERATOR_CONFIG)).into());
     let place = Evidence::field(&object, "metadata.namespace", ns);
     let settings = map.data.iter().take(8).map(|(key, value)| Evidence::field(&object, format!("data.{key}"), value));

@@ -92,7 +92,7 @@ fn absent(facts: &Facts<'_>, object: ObjectRef) -> Result<Finding, Gap> {
     let chart = format!("rook-ceph rook-ceph --repo https://charts.rook.io/release --version {release}");
     let evidence = Evidence::field(&object, "metadata", "no such Deployment");
     let summary = say!("namespace {} has no Deployment {}", object.namespace, OPERATOR);
-    let remedy = Remedy::guided(say!("reinstall the operator at the version the cluster had (`rook-version` on the daemons' Deployments); the custom resources and the data are untouched"))
+    let remedy = Remedy::guided(say!("reinstall the operator at the version the cluster had (`rook-version` on the daemons' Deployments); the custom resources and the data are untouched. Use your own manifests or Helm values, and uninstall nothing first: that can delete the CRDs"))
         .step(Command::disrupts(format!("helm -n {} upgrade --install {chart} -f values.yaml", object.namespace)).when("with Helm, and your values"))
         .step(Command::disrupts("kubectl apply -f common.yaml -f operator.yaml").when(format!("without Helm, with your manifests for {release}")));
     Ok(Finding::warning(object, summary, remedy).evidence([evidence]))

@@ -40,7 +40,8 @@ check! {
     /// Apply `crds.yaml`, `common.yaml` and, from Rook 1.18 on, `csi-operator.yaml` for exactly the operator's version;
     /// with Helm, upgrade the chart to that version, and from Rook 1.20 on the `ceph-csi-drivers` chart as well. For a
     /// cluster in its own namespace, also apply `common-second-cluster.yaml`. Permissions need no restart; controllers
-    /// for new kinds start when the operator does.
+    /// for new kinds start when the operator does. Use your own copy of the manifests, or your Helm values: the stock
+    /// ones reset your settings.
     ///
     /// # References
     /// Rook: Upgrade/rook-upgrade, "Update common resources and CRDs"; Helm-Charts/operator-chart.

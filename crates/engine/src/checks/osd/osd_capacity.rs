@@ -137,7 +137,7 @@ fn finding(
     let full_ratio = |value: &str| ceph(cluster, CephChange::Ratio { name: "full".into(), value: value.into() });
     let mut remedy = if full.is_some() {
         Remedy::guided(say!(
-            "expand the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data; to do so you can raise the full ratio by a few percent (ceph osd set-full-ratio), but set it back afterwards"
+            "expand the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data; to do so you can raise the full ratio by a few percent (ceph osd set-full-ratio), but set it back afterwards. Restart one OSD at a time, and wait until it is up and all PGs are active"
         ))
         .step(full_ratio("0.96").when("only for as long as deleting takes"))
         .step(full_ratio("0.95").when("when there is room again"))

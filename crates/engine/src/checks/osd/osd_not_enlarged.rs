@@ -35,7 +35,8 @@ check! {
     ///
     /// # Fix
     /// Fix what is blocking the volume expansion. Then restart the OSDs one by one, and set their weight to match their
-    /// size; Rook 1.15 and later does that automatically with `spec.storage.allowOsdCrushWeightUpdate`.
+    /// size; Rook 1.15 and later does that automatically with `spec.storage.allowOsdCrushWeightUpdate`. Restart each
+    /// OSD only when all PGs are active+clean.
     ///
     /// # References
     /// Rook: CRDs/Cluster/ceph-cluster-crd, `allowOsdCrushWeightUpdate`; pull request 15824; issue 14099.
@@ -100,7 +101,7 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
         cause(&say!("{}", innermost(&event.message)))
     );
     let remedy = Remedy::open(say!(
-        "fix what the end of the message reports; the resizer retries automatically. Then restart these OSDs one at a time, so that they pick up the new size"
+        "fix what the end of the message reports; the resizer retries automatically. Then restart these OSDs one at a time, so that they pick up the new size. Restart each only when all PGs are active+clean"
     ));
     Ok(Some(
         Finding::warning(objects[0].clone(), summary, remedy)

@@ -108,7 +108,7 @@ fn without_cluster_network(facts: &Facts<'_>, remedy: Remedy) -> Result<Remedy, 
     let Some(ranges) = ranges.filter(is_apart) else { return Ok(remedy) };
     let summary = remedy.summary.clone().then_interrupting(
         say!("changing the network restarts every OSD, and the public network then carries all traffic"),
-        say!("If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one at a time", ranges.join(", ")),
+        say!("If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one at a time. Restart each only when all PGs are active+clean", ranges.join(", ")),
     );
     let remove = Command::of([
         Write::patch(cluster_object(cluster), json!({"spec": {"network": {"addressRanges": {"cluster": null}}}})),

@@ -44,7 +44,8 @@ check! {
     /// # Fix
     /// A slow disk: check its SMART values and the kernel log, and replace it. One node: its controller, memory or
     /// network. Many: the network between the nodes (MTU, a switch) or one hung OSD, which restarting its pod clears.
-    /// If someone changed an option, such as osd_max_backfills, the finding names it: revert it.
+    /// If someone changed an option, such as osd_max_backfills, the finding names it: revert it. Before you replace a
+    /// disk, mark its OSD out and wait until `safe-to-destroy` passes.
     ///
     /// # References
     /// Ceph: health codes SLOW_OPS, BLUESTORE_SLOW_OP_ALERT and MDS_SLOW_METADATA_IO, "Troubleshooting OSDs". Rook:

@@ -126,7 +126,7 @@ fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&
     let names: Text = say!("{}", listed(nodes.iter().copied()));
     match odd {
         Some(Odd { here, elsewhere, .. }) => restart(Remedy::proved(say!(
-            "restart the OSD once. If it still does not respond, the node is at fault: only {} runs kernel {}, the others run {}. Boot its previous kernel and hold updates until a newer one is known to work",
+            "restart the OSD once. If it still does not respond, the node is at fault: only {} runs kernel {}, the others run {}. Boot its previous kernel and hold updates until a newer one is known to work. Before a reboot, check that Ceph can spare the node, and drain it",
             names,
             here,
             elsewhere

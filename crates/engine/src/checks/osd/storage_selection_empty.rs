@@ -35,7 +35,8 @@ check! {
     ///
     /// # Fix
     /// Correct the names, lists or filters in the CephCluster; the operator then reruns the prepare jobs. Filters are
-    /// regular expressions: `deviceFilter` on kernel names (`^sd[b-d]`), `devicePathFilter` on paths under `/dev`.
+    /// regular expressions: `deviceFilter` on kernel names (`^sd[b-d]`), `devicePathFilter` on paths under `/dev`. Rook
+    /// takes every empty disk that matches, so check what else does.
     ///
     /// # References
     /// Rook: CRDs/Cluster, "Storage Selection Settings"; "OSD pods are not created on my devices".
@@ -79,7 +80,7 @@ fn ignored_nodes(cluster: &Cluster, storage: &Storage) -> Option<Finding> {
     let names = storage.nodes.iter().map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ");
     let object = ObjectRef::cluster(cluster);
     let summary = say!("spec.storage.nodes is ignored, as useAllNodes is true: {}", names);
-    let remedy = Remedy::proved(say!("set useAllNodes to false, so that the list takes effect; or remove the list, and select disks on all nodes with deviceFilter or devicePathFilter"))
+    let remedy = Remedy::proved(say!("set useAllNodes to false, so that the list takes effect; or remove the list, and select disks on all nodes with deviceFilter or devicePathFilter. Rook takes every empty disk that matches, so check what else does"))
         .step(edit_cluster(cluster));
     let evidence = Evidence::field(&object, "spec.storage", format!("useAllNodes: true, nodes: {names}"));
     Some(Finding::new(severity, object, summary, remedy).detail("useAllNodes").evidence([evidence]))
@@ -126,7 +127,7 @@ fn on_node(
     let names: Vec<&str> = own.map(|device| device.name.as_str()).collect();
     let remedy = match (names.iter().find(|name| is_pattern(name)), log.absent.iter().find_map(|name| as_path(name))) {
         (Some(pattern), _) => Remedy::proved(say!(
-            "put the pattern {} in deviceFilter, or list each device: a name matches only one device; the operator then reruns the job",
+            "put the pattern {} in deviceFilter, or list each device: a name matches only one device; the operator then reruns the job. Rook takes every empty disk that matches, so check what else does",
             pattern
         )),
         (None, Some(path)) => Remedy::proved(say!(
@@ -138,7 +139,7 @@ fn on_node(
             listed(unlisted.iter().filter(|name| name.starts_with("loop")).copied())
         )),
         (None, None) => Remedy::proved(say!(
-            "correct the list or filter in spec.storage, or remove the node; the operator then reruns the job"
+            "correct the list or filter in spec.storage, or remove the node; the operator then reruns the job. Rook takes every empty disk that matches, so check what else does"
         )),
     }
     .step(edit_cluster(cluster));

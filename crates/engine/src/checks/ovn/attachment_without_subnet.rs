@@ -29,7 +29,8 @@ check! {
     ///
     /// # Fix
     /// Give the Subnet the provider `<attachment>.<namespace>.ovn`, or `<attachment>.<namespace>` if another plugin
-    /// creates the interface. Then recreate the pods on that network.
+    /// creates the interface. Then recreate the pods on that network. Restart a mon only while the others hold quorum,
+    /// and an OSD only when ceph osd ok-to-stop passes.
     ///
     /// # References
     /// Kube-OVN: guide, "Manage Multiple Interface"; pull request 6957.
@@ -85,7 +86,7 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
     );
     let patch = serde_json::json!({"spec": {"provider": provider}});
     let remedy = Remedy::proved(say!(
-        "Set spec.provider of the Subnet {} to {}, then delete the pods on this network: new ones get an address from it",
+        "Set spec.provider of the Subnet {} to {}, then delete the pods on this network: new ones get an address from it. Delete one at a time: a mon only while the others hold quorum, an OSD only when ceph osd ok-to-stop passes",
         name,
         provider
     ))

@@ -30,7 +30,8 @@ check! {
     ///
     /// # Fix
     /// Look for IP objects whose pod does not exist and delete them; otherwise give the namespace another Subnet, or
-    /// remove addresses from `excludeIps`. A range cannot be enlarged under running pods: they must all be recreated.
+    /// remove addresses from `excludeIps`. A range cannot be enlarged under running pods: they must all be recreated. A
+    /// pod that is starting, and a stopped virtual machine or StatefulSet pod, still needs its IP object.
     ///
     /// # References
     /// Kube-OVN: user guide, "Subnet"; pkg/ipam (NoAvailableAddress); kube-ovn #5910 (counts that stay at 0).
@@ -114,7 +115,7 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
             )
         }
     };
-    let remedy = Remedy::proved(say!("delete the IP objects in {} whose pods no longer exist; if there are none, assign another Subnet to the namespace", name))
+    let remedy = Remedy::proved(say!("delete the IP objects in {} whose pods no longer exist; if there are none, assign another Subnet to the namespace. A pod that is starting, and a stopped virtual machine or StatefulSet pod, still needs its IP object", name))
         .step(super::addresses_of(name).when("to find those whose pod or virtual machine is gone"))
         .step(Command::changes("kubectl delete ips.kubeovn.io <name>").when("for each of them"));
     // The range of an underlay network is not free to choose.

@@ -56,7 +56,7 @@ pub(super) fn cni(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
                     ))
                     .on(node.name),
                 )
-                .steps(recreate(node)),
+                .steps(recreate(node).into_iter().map(Command::after_that)),
                 evidence,
             ),
             // Cilium renames the file again and again; the check names its setting.

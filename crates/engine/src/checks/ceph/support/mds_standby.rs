@@ -57,7 +57,7 @@ fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&
     if let Some(features) = standbys.iter().map(lacking).min_by_key(Vec::len).filter(|features| !features.is_empty()) {
         let why = say!("the filesystem has features that they lack ({}), as with an older version", listed(features));
         let remedy = Remedy::proved(say!(
-            "run the MDS on the Ceph version that last served the filesystem, or a later one: set spec.cephVersion.image in the CephCluster"
+            "run the MDS on the Ceph version that last served the filesystem, or a later one: set spec.cephVersion.image in the CephCluster. Never go below the Ceph version that is running"
         ));
         return (why, remedy.step(image("<image>").when("with the image of before")));
     }

@@ -59,7 +59,7 @@ pub(crate) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> R
     });
     let remedy = Remedy::proved(fix)
         .step(Command::changes(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string()))))
-        .step(ceph(cluster, CephChange::Joinable(name.clone())));
+        .step(ceph(cluster, CephChange::Joinable(name.clone())).after_that());
     let missing = Evidence::field(&object, "metadata", "not found");
     Ok(Finding { summary, remedy, objects: vec![object], detail: None, ..finding }.evidence([missing]).lacks(Some(&[])))
 }

@@ -108,10 +108,10 @@ impl Clash<'_> {
     pub fn without_liveness(&self, ns: &str, version: Option<Version>) -> Remedy {
         let summary = match version {
             Some(version) if version >= (1, 20, 0) => say!(
-                "remove `liveness` from the Drivers and the OperatorConfig, or move the controller plugins off the host network: a Driver has one metrics port for both its plugins"
+                "remove `liveness` from the Drivers and the OperatorConfig, or move the controller plugins off the host network: a Driver has one metrics port for both its plugins. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first"
             ),
             Some(version) if version >= (1, 18, 3) => say!(
-                "remove `liveness` from the Drivers: Rook v1.18.3 and later does not set it, so it is a leftover or was set manually"
+                "remove `liveness` from the Drivers: Rook v1.18.3 and later does not set it, so it is a leftover or was set manually. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first"
             ),
             _ => {
                 let remedy = Remedy::proved(say!("upgrade Rook to v1.18.3 or later, which no longer sets `liveness` on the Drivers. Do not edit a Driver: Rook overwrites it").then_interrupting(say!("this moves every other Rook pod as well, so take it only if monitors and OSDs are reachable from the pod network"), say!("Until the upgrade, move the controller plugins off the host network (ROOK_ENFORCE_HOST_NETWORK)")));

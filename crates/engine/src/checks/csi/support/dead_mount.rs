@@ -93,7 +93,7 @@ fn remount_fuse(node: &str, volume: &PersistentVolume, delete: Command) -> Remed
 /// affected, so a person decides on it.
 fn remount_kernel(name: &str, delete: Command) -> Remedy {
     Remedy::proved(say!(
-        "Move the pods with Ceph volumes off {}, or reboot it. Its volumes share one client, which stays locked out as long as any of them is mounted, even after the entry expires. No data in Ceph is damaged. Then find out why it was blocklisted: usually the node was unresponsive for a few minutes, or another node took over its volume",
+        "Move the pods with Ceph volumes off {}, or reboot it. Its volumes share one client, which stays locked out as long as any of them is mounted, even after the entry expires. No data in Ceph is damaged. Then find out why it was blocklisted: usually the node was unresponsive for a few minutes, or another node took over its volume. Before a reboot, check that Ceph can spare the node, and drain it",
         name
     ))
     .step(Command::from(Write::Edit(Object::node(name), Edit::Cordon(true))).untrusted())

@@ -90,7 +90,7 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
         let reason = Reason::new(say!("the filesystem's pool is full, not the PVC"), remedy, evidence);
         return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));
     }
-    let more = set_mds_option(cluster, "mds_bal_fragment_size_max", "200000");
+    let more = set_mds_option(cluster, "mds_bal_fragment_size_max", "200000").when("if the limit is lower now");
     if !deletes {
         let why = say!(
             "one of its directories has more entries than CephFS allows (mds_bal_fragment_size_max); a full PVC is reported as quota exceeded"
@@ -123,7 +123,7 @@ fn snapshots(cluster: &Cluster) -> Reason {
     let remedy = Remedy::proved(say!(
         "Delete unneeded snapshots (rmdir in the .snap directory), and keep fewer. If you need more, raise mds_max_snaps_per_dir in small steps"
     ))
-    .step(set_mds_option(cluster, "mds_max_snaps_per_dir", "150").when("if more than 100 are wanted"));
+    .step(set_mds_option(cluster, "mds_max_snaps_per_dir", "150").when("if more than 100 are wanted, and the limit is lower now"));
     Reason::new(why, remedy, Vec::new())
 }
 

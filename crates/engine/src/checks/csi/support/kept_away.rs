@@ -46,7 +46,7 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
             let change = TOLERATIONS.change(facts, &[plugin.driver()], &wanted)?;
             let written: Vec<String> = taints.iter().map(|taint| taint.to_string()).collect();
             let remedy = Remedy::proved(say!(
-                "let the node plugin tolerate the taint: set {}. Its pod then starts on {}, and the waiting pods get their volumes. Or remove the taint if it is not needed, or keep pods with Ceph volumes off this node",
+                "let the node plugin tolerate the taint: set {}. Its pod then starts on {}, and the waiting pods get their volumes. Or remove the taint if it is not needed, or keep pods with Ceph volumes off this node. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
                 change.place,
                 name
             ));
@@ -70,7 +70,7 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
         Some(Barred::Labels(asked)) => Some(Reason {
             words: say!("{} needs the node label {}, which is missing", plugin.object(), asked),
             remedy: Remedy::proved(say!(
-                "give {} that label if pods with Ceph volumes belong there, or widen `CSI_PLUGIN_NODE_AFFINITY` (`nodePlugin.affinity` in the Driver as of Rook 1.20); otherwise keep such pods off it",
+                "give {} that label if pods with Ceph volumes belong there, or widen `CSI_PLUGIN_NODE_AFFINITY` (`nodePlugin.affinity` in the Driver as of Rook 1.20); otherwise keep such pods off it. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
                 name
             )),
             evidence: vec![Evidence::field(&plugin.object(), "node affinity", asked)],

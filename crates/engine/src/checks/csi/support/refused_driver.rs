@@ -72,7 +72,7 @@ impl Owner<'_> {
             "delete the old CSIDriver objects and restart the ceph-csi-operator: it recreates them, and then the controllers and node plugins. No volume depends on these objects"
         ))
         .step(Command::changes(format!("kubectl delete csidriver {}", drivers.join(" "))))
-        .step(Write::Restart(Object::deployment(ns, MANAGER)).into());
+        .step(Command::from(Write::Restart(Object::deployment(ns, MANAGER))).after_that());
         let mark = |driver: &&str| {
             let object = objects.iter().find(|it| it.metadata.name == **driver)?;
             let owner = object.metadata.annotations.get(OWNER).map_or("none", String::as_str);

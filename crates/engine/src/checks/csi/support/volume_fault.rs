@@ -62,7 +62,17 @@ impl Fault {
             Self::Wide | Self::Unsupported if family(at.driver_name()) != Some("cephfs") => return None,
             Self::Full => at.full(why, fix),
             Self::Denied | Self::Unopened => at.denied(why, fix),
-            Self::LostAndFound | Self::NotEmpty => (why, at.with_directory(fix)),
+            Self::LostAndFound => (why, at.with_directory(fix)),
+            Self::NotEmpty => {
+                // A subPath hides what the volume holds, and the application starts empty.
+                let mut remedy = at.with_directory(fix);
+                remedy.edit_steps(|steps| {
+                    for step in steps.iter_mut() {
+                        *step = step.clone().or_when("if the application needs none of the files there");
+                    }
+                });
+                (why, remedy)
+            }
             Self::OpenToGroup => (why, at.patched(fix, &on_root_mismatch())),
             Self::ReadOnly | Self::CutOff => (why, at.remounted(fix)),
             Self::OtherOwner | Self::Damaged | Self::Locked | Self::OtherMount => (why, at.edited(fix)),
@@ -118,7 +128,7 @@ impl Use<'_> {
             _ => (
                 say!("the files probably belong to another user, and only that user can access them"),
                 self.edited(say!(
-                    "Change the files' owner to the pod's user once, with an init container that runs chown -R as root, or run the pod as the user that owns them (runAsUser)"
+                    "Change the files' owner to the pod's user once, with an init container that runs chown -R as root, or run the pod as the user that owns them (runAsUser). Do not change the owner if other workloads use these files"
                 )),
             ),
         }

@@ -33,7 +33,7 @@ pub(crate) fn evicted(pod: &Pod) -> Option<Finding> {
     let is_protected = pod.spec.priority_class_name.starts_with("system-");
     let remedy = if is_protected {
         Remedy::proved(say!("free up {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the waiting pods start automatically", short, node))
-            .step(delete(pod))
+            .step(delete(pod).when("when the node has room again"))
     } else {
         let remedy = Remedy::proved(say!(
             "free up {} on {}, then delete the evicted pod: its DaemonSet recreates it, and the waiting pods start automatically. It is among the first to be evicted, as it has no priority and may use more than it requests: give it `priorityClassName: system-node-critical`, like other node daemons",

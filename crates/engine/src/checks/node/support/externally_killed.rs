@@ -69,7 +69,7 @@ fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Fi
     );
 
     let remedy = Remedy::proved(say!(
-        "set memory requests and limits for the daemons in spec.resources in the CephCluster (mon, mgr and osd). The host's OOM handler (Talos and systemd each have one) then kills others first. Limit or move whatever is using up the memory on {}",
+        "set memory requests and limits for the daemons in spec.resources in the CephCluster (mon, mgr and osd). The host's OOM handler (Talos and systemd each have one) then kills others first. Limit or move whatever is using up the memory on {}. Keep each limit well above what the daemon uses now: Rook restarts the daemons with it",
         node
     ))
     .step(Command::reads("kubectl top pods -A --sort-by=memory"))

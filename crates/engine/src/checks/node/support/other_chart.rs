@@ -37,10 +37,10 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let (ns, name) = (&object.namespace, operator.metadata.annotations.get("meta.helm.sh/release-name"));
     let name = name.map_or("rook-ceph", String::as_str);
     let remedy = Remedy::proved(say!(
-        "Use the same version for image and chart: remove image.tag from the chart values, or set it to {}, and upgrade the Helm release. Or install the chart that matches the image version. The pods then appear automatically",
+        "Use the same version for image and chart: remove image.tag from the chart values, or set it to {}, and upgrade the Helm release. Or install the chart that matches the image version. The pods then appear automatically. If the newer image has already updated the cluster, upgrade the chart: Rook does not support a downgrade",
         chart
     ))
-    .step(Command::disrupts(format!("helm -n {ns} upgrade {name} rook-release/rook-ceph --version {chart} --reuse-values --set image.tag={chart}")));
+    .step(Command::disrupts(format!("helm -n {ns} upgrade {name} rook-release/rook-ceph --version {chart} --reuse-values --set image.tag={chart}")).when("if no newer Rook has updated the cluster yet"));
     let told = Evidence::field(&object, format!("image, and label {CHART}"), format!("{tag}, {chart}"));
     Ok(Finding { summary, remedy, ..finding }.evidence([told]))
 }

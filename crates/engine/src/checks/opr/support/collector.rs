@@ -94,7 +94,7 @@ fn conversion(
         ),
     )
     .step(Command::reads(format!("kubectl get {crd} -A")))
-    .step(Write::patch(Object::new("crd", "", &crd), no_webhook).into());
+    .step(Command::from(Write::patch(Object::new("crd", "", &crd), no_webhook)).when("if the webhook is gone for good"));
     evidence.extend(definition.map(|it| {
         let object = ObjectRef::of::<Definition>(&it.metadata);
         Evidence::field(

@@ -35,7 +35,7 @@ pub(crate) fn findings(facts: &Facts<'_>, pod: &PodRow, log: &Log) -> Result<Vec
             "fix the reported error. If it only timed out, restart the operator: it then sets up module {} again",
             module
         ))
-        .step(restart(ns));
+        .step(restart(ns).when("if it only timed out, or the error is fixed"));
         Finding::warning(object.clone(), summary, remedy)
             .detail(module)
             .denies(State::Modules)

@@ -59,8 +59,9 @@ pub(crate) fn half_made(
         let ended = format!("{} exit code {}", end.reason, end.exit_code);
         let ended = Evidence::field(&object, format!("last state of container {CONTAINER}"), ended).at(end.finished_at);
         let limit = pod.container(CONTAINER).and_then(|it| it.resources.limits.get("memory")).filter(|_| was_killed);
+        let killed_at = limit.and_then(|limit| bytes(&text(limit)));
         let limit = limit.map(|limit| Evidence::field(&object, "resources.limits.memory", text(limit)));
-        findings.push(finding(facts, row, &begun, was_killed)?.evidence([ended]).evidence(limit));
+        findings.push(finding(facts, row, &begun, was_killed, killed_at)?.evidence([ended]).evidence(limit));
     }
     Ok((findings, gaps))
 }
@@ -121,7 +122,13 @@ fn new_device(text: &str) -> Option<&str> {
     told.or_else(|| text.split_once("ln -s ")?.1.strip_suffix("/block")?.split(' ').next())
 }
 
-fn finding(facts: &Facts<'_>, row: &PodRow, begun: &Begun<'_>, was_killed: bool) -> Result<Finding, Gap> {
+fn finding(
+    facts: &Facts<'_>,
+    row: &PodRow,
+    begun: &Begun<'_>,
+    was_killed: bool,
+    killed_at: Option<f64>,
+) -> Result<Finding, Gap> {
     let (cluster, node, Begun { osd, disk }) = (facts.cluster()?, &row.node, begun);
     let what = osd.map_or_else(|| say!("an OSD"), |osd| say!("osd.{}", osd));
     let how = if was_killed {
@@ -145,12 +152,13 @@ fn finding(facts: &Facts<'_>, row: &PodRow, begun: &Begun<'_>, was_killed: bool)
     if was_killed {
         let own = facts.ceph_cluster()?.spec.resources.get("prepareosd").and_then(|own| own.pointer("/limits/memory"));
         // Without a limit of Rook's, a LimitRange of the namespace gave one.
-        let limit = own.is_none().then_some("2Gi");
+        let gibibytes = (2.0 * killed_at.unwrap_or_default() / (1024.0 * MIB)).ceil().max(2.0) as u64;
+        let limit = own.is_none().then(|| format!("{gibibytes}Gi"));
         let steps = say!(
             "raise or remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}",
             remedy.summary
         );
-        remedy = Remedy::proved(steps).step(set_limit(cluster, limit));
+        remedy = Remedy::proved(steps).step(set_limit(cluster, limit.as_deref()));
     }
     let remedy = remedy.step(operator::restart(&cluster.operator_ns).when("when the disk is wiped"));
     let detail = osd.map_or_else(|| disk.trim_start_matches("/dev/").to_owned(), |osd| format!("osd.{osd}"));

@@ -75,7 +75,7 @@ pub(crate) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
         let remedy = say!(
             "check the storage network: the OSD is running, but its peers get no response from it. Then restart the OSD"
         );
-        return Remedy::guided(remedy).step(restart_osds(cluster, [first.id]));
+        return Remedy::guided(remedy).step(restart_osds(cluster, [first.id]).when("when the storage network works"));
     }
     let remedy = Remedy::guided(say!("fix what keeps the pod from running; the OSD then rejoins automatically"));
     // Where several are down, each may hold the last copy of something.

@@ -46,11 +46,11 @@ fn finding(facts: &Facts<'_>, cluster: &Cluster, command: &str, group: &[(&PodRo
             device
         ),
         Some(device) => say!(
-            "Detach {} from the node, or repair it: the node's kernel log shows what it is waiting for. Only a node reboot clears a command that is stuck in the kernel. Then delete the job and restart the operator",
+            "Detach {} from the node, or repair it: the node's kernel log shows what it is waiting for. Only a node reboot clears a command that is stuck in the kernel. Then delete the job and restart the operator. Before a reboot, check that Ceph can spare the node, and drain it",
             device
         ),
         None => say!(
-            "On the node, find out what this command is waiting for; if it is stuck in the kernel, only a reboot clears it. Then delete the job and restart the operator"
+            "On the node, find out what this command is waiting for; if it is stuck in the kernel, only a reboot clears it. Then delete the job and restart the operator. Before a reboot, check that Ceph can spare the node, and drain it"
         ),
     });
     let summary = say!("device discovery is stuck on {}: {}", pod.node, what);

@@ -87,7 +87,7 @@ pub(crate) fn job_of(pod: &PodRow) -> ObjectRef {
 pub(crate) fn once_more(remedy: Remedy, cluster: &Cluster, job: &str) -> Remedy {
     remedy
         .step(Command::changes(format!("kubectl -n {} delete job {job}", cluster.ns)))
-        .step(operator::restart(&cluster.operator_ns))
+        .step(operator::restart(&cluster.operator_ns).after_that())
 }
 
 /// Jobs are named after their node; a long name is hashed, and the pod then still runs there.
