@@ -126,7 +126,7 @@ messages:
   if: ['Object metadata.deletionTimestamp']
   releases: 'rook <1.19.3'
   means: the object store is to be deleted, and this version of Rook first tries to query it for buckets, which fails when its pools do not exist
-  cure: Upgrade Rook to 1.19.3 or later, which deletes a store without pools. If the pools exist, get their placement groups active; Rook then continues automatically.
+  cure: Upgrade Rook to 1.19.3 or later, which deletes a store without pools. If the pools exist, get their placement groups active; Rook then continues automatically. If the deletion was a mistake, follow "Restoring CRDs After Deletion" of the disaster recovery guide instead.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.3', if: 'on Rook 1.19, without Helm'}
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to get admin ops API context: failed to create or retrieve rgw admin ops user'
@@ -144,7 +144,7 @@ messages:
 - id: rook-failed-list-buckets-cephobjectstore
   says: 'failed to list buckets in CephObjectStore'
   means: the CephObjectStore is being deleted, but its gateway does not report whether buckets are left
-  cure: Bring the pods rook-ceph-rgw-* back, so that the operator can look for buckets; the deletion then continues or names the buckets that block it.
+  cure: Bring the pods rook-ceph-rgw-* back, so that the operator can look for buckets; the deletion then continues or names the buckets that block it. If the deletion was a mistake, follow "Restoring CRDs After Deletion" of the disaster recovery guide instead.
   look: ['Pods {ns} app=rook-ceph-rgw']
   seen: 'failed to get dependents of CephObjectStore "rook-ceph/my-store": failed to list buckets in CephObjectStore "rook-ceph/my-store"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/dependents.go
@@ -164,7 +164,7 @@ messages:
   - 'failed to set lifecycle configuration for bucket "{bucket}"{...}InvalidArgument'
   lasts: true
   means: the object store does not accept the rules in spec.additionalConfig.bucketLifecycle of the OBC
-  cure: 'Correct them: each rule needs an ID of its own, a Status, a Filter or Prefix, and at least one action with a number of days above 0. Transitions may only name storage classes that the object store has.'
+  cure: 'Correct them: each rule needs an ID of its own, a Status, a Filter or Prefix, and at least one action with a number of days above 0. Transitions may only name storage classes that the object store has. Check each Expiration first: it also deletes existing objects, and an empty Prefix or Filter matches the whole bucket.'
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to correct bucketLifecycle'}
   seen:
@@ -176,7 +176,7 @@ messages:
   says: 'failed to unmarshal lifecycle configuration for bucket "{bucket}"'
   lasts: true
   means: bucketLifecycle of the ObjectBucketClaim is not valid JSON for a lifecycle
-  cure: 'Write it as one JSON object with the key Rules, as aws s3api put-bucket-lifecycle-configuration expects it: names in capital letters, ID, Status, Prefix or Filter, and numbers without quotes.'
+  cure: 'Write it as one JSON object with the key Rules, as aws s3api put-bucket-lifecycle-configuration expects it: names in capital letters, ID, Status, Prefix or Filter, and numbers without quotes. Check each Expiration first: it also deletes existing objects, and an empty Prefix or Filter matches the whole bucket.'
   run:
   - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to correct bucketLifecycle'}
   seen: 'failed to set bucket lifecycle: failed to unmarshal lifecycle configuration for bucket "photos": invalid character ''R'' looking for beginning of object key string'
@@ -232,7 +232,7 @@ messages:
   look: ['StorageClass/{storageclass} provisioner']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
-  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the corrected provisioner in the file'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the class is meant for this Rook, with the corrected provisioner in the file'}
   seen: 'controller.go:223]  "msg"="unsupported provisioner" "key"="metrics/backups" "got"="ceph.rook.io/bucket"'
   source: https://github.com/rook/rook/issues/5675
 - id: rook-nosuch-bucket
@@ -240,10 +240,10 @@ messages:
   in: [rook-ceph-operator, cephobjectstore, objectbucketclaim]
   weak: true
   means: 'the object store has no bucket of this name: it was deleted there, or the gateway interprets the host name it is called by as a bucket name'
-  cure: 'Check with "radosgw-admin bucket list" whether the bucket still exists. If it does, remove rgw_dns_name where it is set: rook-config-override, spec.cephConfig or spec.gateway.rgwConfig. Since Rook 1.15 host names of your own belong in spec.hosting.dnsNames of the CephObjectStore.'
+  cure: 'Check with "radosgw-admin bucket list" whether the bucket still exists. If it does, remove rgw_dns_name where it is set: rook-config-override, spec.cephConfig or spec.gateway.rgwConfig. Since Rook 1.15 host names of your own belong in spec.hosting.dnsNames of the CephObjectStore. List there all names that clients use, and do so first: clients that put the bucket into the host name need one of the two settings.'
   look: ['Setting rgw_dns_name']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> rgw_dns_name', if: 'if the bucket exists, for each section that has the option'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> rgw_dns_name', if: 'if the bucket exists and no client depends on the option, for each section that has it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --rgw-realm={store}'}
   seen: 'error provisioning bucket: Provision: can''t create ceph user: failed to get ceph user "ceph-user-x1": NoSuchBucket tx000001-0061ea-3a6490-my-store'
   source: https://github.com/rook/rook/issues/15084
@@ -253,7 +253,7 @@ messages:
   if: ['Setting rgw_dns_name']
   lasts: true
   means: rgw_dns_name is set to a name other than the one by which the operator calls the gateway, so the gateway interprets that host name as a bucket name
-  cure: Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list your own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid.
+  cure: 'Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list your own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid. List there all names that clients use, and do so first: clients that put the bucket into the host name need one of the two settings.'
   look: ['Setting rgw_dns_name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'first, if it stands in spec.cephConfig'}
@@ -268,7 +268,7 @@ messages:
   if: ['ConfigMap/rook-config-override data.config has rgw_dns_name']
   lasts: true
   means: rgw_dns_name is set to a name other than the one by which the operator calls the gateway, so the gateway interprets that host name as a bucket name
-  cure: Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list your own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid.
+  cure: 'Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list your own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid. List there all names that clients use, and do so first: clients that put the bucket into the host name need one of the two settings.'
   look: ['Setting rgw_dns_name']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
@@ -289,7 +289,7 @@ messages:
   says: 'OBC config "{key}" is not allowed'
   releases: 'rook >=1.17'
   means: the ObjectBucketClaim uses {key}, which administrators must allow first since Rook 1.17
-  cure: Add {key} to ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS in the ConfigMap rook-ceph-operator-config (default maxObjects,maxSize), if users may set it; or remove {key} from the OBC.
+  cure: 'Add {key} to ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS in the ConfigMap rook-ceph-operator-config (default maxObjects,maxSize), if users may set it. Or remove {key} from the OBC, unless clients of an existing bucket depend on it: the bucket loses that setting.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS":"maxObjects,maxSize,{key}"}}''', if: 'if users may set {key} and the setting has its default'}
@@ -322,12 +322,12 @@ messages:
   says: 's3 user uid="{user}" have following buckets'
   lasts: true
   means: 'the user {user} of the object store is being deleted, but still owns buckets'
-  cure: Link the buckets to another user ("radosgw-admin bucket link"). The deletion of the user then completes automatically.
+  cure: Check that no client still uses the keys of {user}. Then link the buckets to another user ("radosgw-admin bucket link"). The deletion of the user then completes automatically.
   risky:
     loses: deleted buckets and objects cannot be brought back, so copy what is needed first
     advice: Or delete the buckets that nobody needs.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<other user> --rgw-realm={store}', if: 'for each bucket that shall stay'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket link --bucket=<bucket> --uid=<other user> --rgw-realm={store}', if: 'if no client uses the keys of {user}, for each bucket that shall stay'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin bucket list --uid={user} --rgw-realm={store}'}
   seen: 's3 user uid="my-user" have following buckets "[ "photos" ]": exit status 17'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user.go

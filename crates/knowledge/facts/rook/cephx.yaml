@@ -19,7 +19,7 @@ messages:
   says: 'cephx server {entity}: unexpected key: req.key='
   lasts: true
   means: '{entity} presents a key that the mons do not know, usually the one from before a rotation'
-  cure: Restart the pod of this client; a toolbox keeps the old key until then. If that does not help, compare the Secret it uses with "ceph auth get-key", run in a mon pod, and correct the Secret. For client.admin these are rook-ceph-mon and rook-ceph-admin-keyring.
+  cure: Restart the pod of this client; a toolbox keeps the old key until then. If that does not help, compare the Secret it uses with "ceph auth get-key", run in a mon pod, and correct the Secret. For client.admin these are rook-ceph-mon and rook-ceph-admin-keyring. Do not restart a CSI node plugin while its node has ceph-fuse or rbd-nbd mounts.
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-tools', if: 'if the client is the toolbox'}
   - {disrupts: 'kubectl -n <namespace> delete pod <pod of the client>', if: 'for another client, unless it is a CSI node plugin with ceph-fuse or rbd-nbd mounts'}
@@ -36,7 +36,7 @@ messages:
 - id: rook-does-not-support-key-type-change-requested
   says: 'does not support key type "{type}"; change the requested keyType or upgrade Ceph'
   means: keyType {type} is set in spec.security.cephx, but the running Ceph version supports only aes keys
-  cure: Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph to 19.2.6 or 20.2.4 first.
+  cure: 'Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph first: Ceph 19 to 19.2.6, Ceph 20 to 20.2.4.'
   look: ['CephCluster spec.security.cephx.*.keyType']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to remove keyType'}
@@ -98,7 +98,7 @@ messages:
   says: 'failed to recover from prior admin cephx key rotation'
   releases: 'rook >=1.18'
   means: a change of the admin key was interrupted, and the operator can use neither the old nor the new key
-  cure: Upgrade to Rook 1.19.10, 1.20.6 or later, which fix several such cases. If it persists, read the valid key in a mon pod (ceph -n mon. -k /etc/ceph/keyring-store/keyring -m $ROOK_CEPH_MON_HOST auth get client.admin) and compare it with ceph-secret in the Secret rook-ceph-mon.
+  cure: Upgrade to Rook 1.19.10, 1.20.6 or later, which fix several such cases. If it persists, read the valid key in a mon pod (ceph -n mon. -k /etc/ceph/keyring-store/keyring -m $ROOK_CEPH_MON_HOST auth get client.admin) and compare it with ceph-secret in the Secret rook-ceph-mon. Never go back to an older Rook release.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19 before 1.19.10, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.6', if: 'on Rook 1.20 before 1.20.6, without Helm'}
@@ -206,10 +206,10 @@ messages:
 - id: rook-keyring-does-not-match-existing
   says: 'The keyring does not match the existing keyring in'
   means: the node still has the mon data of a former cluster under dataDirHostPath, with the keys of that cluster
-  cure: 'Find out whether the former cluster is still needed: its OSD disks may hold data. If so, restore its Secret rook-ceph-mon, and leave dataDirHostPath as it is.'
+  cure: 'Find out whether the former cluster is still needed: its OSD disks may hold data. If so, leave dataDirHostPath as it is, and restore its Secret rook-ceph-mon, but never over the Secret of a cluster that holds data.'
   risky:
     loses: the mon directories hold the maps and keys without which the OSDs of that cluster cannot be used, so move them and do not delete them
-    advice: Only if the former cluster is abandoned, move the mon directories under dataDirHostPath aside on each node, and let the mon pods restart.
+    advice: Only if the former cluster is abandoned, move the directory of the failing mon under dataDirHostPath aside, and let its pod restart. Leave the directories of running mons alone.
   look: ['CephCluster spec.dataDirHostPath']
   run:
   - {destroys: 'mv -n mon-{mon} mon-{mon}.former', on: '{node}', if: 'only if the former cluster is proved to be given up, below dataDirHostPath'}

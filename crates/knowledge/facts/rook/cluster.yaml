@@ -2,7 +2,7 @@ messages:
 - id: rook-attempt-determine-ceph-version-current-cluster-image
   says: 'attempt to determine ceph version for the current cluster image timed out'
   means: the CephCluster has not yet recorded the version of its current image, because its version job has not finished
-  cure: Get the Job rook-ceph-detect-version to finish. If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, fix the pod network of its node. Fix any other fault in the status of the CephCluster; this controller then continues automatically.
+  cure: Get the Job rook-ceph-detect-version to finish. If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, fix the pod network of its node. Fix any other fault in the status of the CephCluster; this controller then continues automatically. Never set an image older than "ceph versions" shows, or a placement that excludes the nodes of the mons.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'ceph version not found for image "quay.io/ceph/ceph:v19.2.1" used by cluster "rook-ceph" in namespace "rook-ceph". attempt to determine ceph version for the current cluster image timed out'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
@@ -41,9 +41,9 @@ messages:
   if: ['CephCluster no spec.dataDirHostPath']
   lasts: true
   means: spec.dataDirHostPath of the CephCluster is missing, so the directories of its pods have no base path and containerd cannot find them
-  cure: Set spec.dataDirHostPath to /var/lib/rook. A missing field can still be set; once it has a value, that cannot change.
+  cure: Set spec.dataDirHostPath to /var/lib/rook, or to another path if another cluster uses that one on these nodes. A missing field can still be set; once it has a value, that cannot change.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'if no other cluster uses /var/lib/rook on these nodes'}
   seen: 'OCI runtime create failed: runc create failed: unable to start container process: error during container init: failed to fulfil mount request: open /run/containerd/io.containerd.runtime.v2.task/k8s.io/mon/rook-ceph/log: no such file or directory'
   source: https://github.com/rook/rook/issues/15231
 - id: rook-keys-must-valid-ceph-health-check-codes
@@ -98,7 +98,7 @@ messages:
   if: ['Deployment/rook-ceph-operator spec.template.spec.containers.*.image has rook/ceph:master']
   lasts: true
   means: the operator runs the image master, which is under development and newer than the installed CRDs; the chart rook-ceph 1.17.0 specifies it by mistake
-  cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
+  cure: If the chart rook-ceph has version 1.17.0, upgrade it to 1.17.1, which specifies a released version again. Otherwise set image.tag in its values to the chart version.
   run:
   - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0', hazard: downgrade}
   seen: 'no matches for kind "CephNVMeOFGateway" in version "ceph.rook.io/v1"'
@@ -161,7 +161,7 @@ messages:
   - 'unknown field "spec.cephImage"'
   lasts: true
   means: cephImage is under cephClusterSpec in the values of the chart rook-ceph-cluster, so it lands in the CephCluster, which has no such field
-  cure: Move cephImage to the top level of the chart values, next to cephClusterSpec, and remove cephVersion from cephClusterSpec.
+  cure: Move cephImage to the top level of the chart values, next to cephClusterSpec, and remove cephVersion from cephClusterSpec. Its tag must not be older than the Ceph version that runs.
   seen:
   - 'failed to create typed patch object (rook-ceph/rook-ceph; ceph.rook.io/v1, Kind=CephCluster): .spec.cephImage: field not declared in schema'
   - 'CephCluster in version "v1" cannot be handled as a CephCluster: strict decoding error: unknown field "spec.cephImage"'
@@ -170,7 +170,7 @@ messages:
   says: 'spec.dataDirHostPath in body should match'
   lasts: true
   means: 'spec.dataDirHostPath of the CephCluster does not begin with a slash'
-  cure: Set spec.dataDirHostPath to an absolute path, usually /var/lib/rook.
+  cure: Set spec.dataDirHostPath to an absolute path, usually /var/lib/rook. An existing cluster must keep its path, and a new one needs a path that no other cluster uses.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.dataDirHostPath: Invalid value: "var/lib/rook": spec.dataDirHostPath in body should match ''^/(\S+)'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-spec-logcollector-periodicity-body-should-match
@@ -184,6 +184,6 @@ messages:
   says: 'unknown field "spec.driveGroups"'
   lasts: true
   means: the CephCluster requests drive groups, which Rook no longer has since 1.6
-  cure: 'Name the disks in spec.storage instead: nodes with devices, deviceFilter or devicePathFilter. Existing OSDs keep running.'
+  cure: 'Name the disks in spec.storage instead: nodes with devices, deviceFilter or devicePathFilter. Existing OSDs keep running. Rook takes every empty disk that a filter matches, so keep it narrow.'
   seen: 'strict decoding error: unknown field "spec.driveGroups"'
   source: https://github.com/rook/rook/commit/efa7d66d4

@@ -16,7 +16,10 @@ messages:
   releases: 'rook <1.17'
   lasts: true
   means: the sidecar csi-addons checks who calls it, and the roles of this Rook version do not allow it to query the API server
-  cure: Upgrade Rook to 1.17 or later together with its common.yaml or chart, or use the csi-addons image that this Rook version ships.
+  cure: Check that no volume is mounted with ceph-fuse or rbd-nbd. Upgrade Rook to 1.17 or later together with its common.yaml or chart, or use the csi-addons image that this Rook version ships.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   seen: 'tokenreviews.authentication.k8s.io is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot create resource "tokenreviews" in API group "authentication.k8s.io" at the cluster scope'
   source: https://github.com/rook/rook/commit/7ccd0cba1
 - id: rook-cannot-resource-volumegroupreplication-api-group
@@ -39,17 +42,20 @@ messages:
   says: 'cannot save csi config due to missing env var "{variable}"'
   lasts: true
   means: 'the Deployment of the operator lacks the variable {variable}, so the addresses of the monitors do not reach CSI'
-  cure: Apply operator.yaml of your Rook version again, or upgrade the chart, so that the Deployment gets all its variables.
+  cure: 'Add the variable {variable} to the Deployment of the operator, as operator.yaml of your Rook version defines it. Do not apply the whole file: that resets your settings in rook-ceph-operator-config.'
   seen: 'failed to update csi cluster config: cannot save csi config due to missing env var "POD_NAMESPACE"'
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/cluster_config.go
 - id: rook-ceph-csi-version-job-returned
   says: 'ceph CSI version job returned {code}'
   lasts: true
   means: 'the image in ROOK_CSI_CEPH_IMAGE starts, but cannot run cephcsi: it is a different image, or one for another CPU architecture'
-  cure: Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to a quay.io/cephcsi/cephcsi image that exists for the nodes' CPU architecture.
+  cure: Check that no volume is mounted with ceph-fuse or rbd-nbd. Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to a quay.io/cephcsi/cephcsi image that exists for the nodes' CPU architecture. Use the version that your Rook release ships.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with a version that exists for the nodes'' CPU architecture'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with the version that your Rook release ships, if no volume is mounted with ceph-fuse or rbd-nbd'}
   seen: 'E | ceph-csi: failed to reconcile failed to configure ceph csi: invalid csi version: ceph CSI version job returned 1'
   source: https://github.com/rook/rook/blob/v1.14.12/pkg/operator/ceph/csi/spec.go
 - id: rook-configmap-rook-ceph-csi-config-not-found
@@ -65,7 +71,7 @@ messages:
   if: ['CephCluster spec.network.connections.requireMsgr2 = true', 'CephConnection/{ns} spec.monitors has :6789']
   releases: 'rook >=1.18.0, rook <1.18.5'
   means: requireMsgr2 is on, so the mons listen only on port 3300, and this Rook version gives the CSI drivers the old port 6789
-  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}, or set requireMsgr2 to false. Pending PVCs continue automatically.
+  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.5', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io {ns}', if: 'until the upgrade, to write 3300 for 6789'}
@@ -127,7 +133,7 @@ messages:
   releases: 'rook >=1.10.2, rook <1.10.13'
   lasts: true
   means: common.yaml and the chart of this Rook version have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes
-  cure: 'Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Or apply common.yaml of Rook 1.10.13, 1.11.2 or later.'
+  cure: Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Rook 1.10.13 and 1.11.2 fix this.
   run:
   - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]''', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l app=csi-rbdplugin-provisioner'}
@@ -138,7 +144,7 @@ messages:
   releases: 'rook >=1.11.0, rook <1.11.2'
   lasts: true
   means: common.yaml and the chart of this Rook version have the verb "watch" misspelt with a quotation mark, so the RBD provisioner may not watch nodes
-  cure: 'Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Or apply common.yaml of Rook 1.10.13, 1.11.2 or later.'
+  cure: Correct the verb for nodes in the ClusterRole rbd-external-provisioner-runner to watch, then delete the provisioner pods. Rook 1.10.13 and 1.11.2 fix this.
   run:
   - {disrupts: 'kubectl patch clusterrole rbd-external-provisioner-runner --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["nodes"],"verbs":["watch"]}}]''', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l app=csi-rbdplugin-provisioner'}
@@ -211,7 +217,10 @@ messages:
 - id: rook-driver-namespace-exists-cannot-imported-into-current
   says: 'Driver "{name}" in namespace "{...}" exists and cannot be imported into the current release'
   means: the operator created the Driver {name} before Rook 1.20, and the chart ceph-csi-drivers does not adopt what it did not create
-  cure: 'Mark the Driver for Helm with the two commands below, then install the chart again. Do not delete it: the pods that mount volumes belong to it. Rook 1.19.5 and later mark it before the upgrade.'
+  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Mark the Driver for Helm with the two commands below, then install the chart again. Do not delete it: the pods that mount volumes belong to it. Rook 1.19.5 and later mark it before the upgrade. The chart overwrites its settings, so first copy yours (kubelet directory, tolerations, host network) into the values.'
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
   - {changes: 'kubectl -n {operator_ns} label drivers.csi.ceph.io {name} app.kubernetes.io/managed-by=Helm --overwrite'}
   - {changes: 'kubectl -n {operator_ns} annotate drivers.csi.ceph.io {name} meta.helm.sh/release-name=ceph-csi-drivers meta.helm.sh/release-namespace={operator_ns} --overwrite'}
@@ -222,7 +231,7 @@ messages:
   releases: 'rook >=1.11.2, rook <1.11.3'
   overrides: [csi-empty-monitor-list-cluster-id-config]
   means: this Rook version loses the IPv6 addresses of the mons when it writes the settings of the CSI driver for requireMsgr2
-  cure: Upgrade Rook to 1.11.3 or later, which rewrites the mon list. No volume is affected.
+  cure: Upgrade Rook to 1.11.3 or later, which rewrites the mon list.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.3', if: 'on Rook 1.11, without Helm'}
   seen: 'rpc error: code = InvalidArgument desc = empty monitor list for cluster ID (rook-ceph) in config'
@@ -260,7 +269,7 @@ messages:
   says: 'failed to list {kind}: Unauthorized'
   in: [rook-, csi-]
   means: 'the API server no longer accepts the token of this pod, because the keys or certificates of Kubernetes were renewed after it started'
-  cure: Restart the operator, then the other pods of Rook and the CSI controllers that are refused, one at a time; they then get a new token.
+  cure: Restart the operator, then the other pods of Rook and the CSI controllers that are refused, one at a time; they then get a new token. After each mon or OSD wait for full quorum and active+clean PGs.
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: If node plugins are refused too, restart them node by node, and drain a node with such mounts first.
@@ -275,7 +284,7 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: CSI_{setting} in the settings of the operator is not the expected YAML, so the CSI pods start without it
-  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, write CSI_{setting} in the ConfigMap rook-ceph-operator-config as a block: a vertical bar after the key, then the list as it appears in a pod spec. In the chart values give a list, not a string with a bar.'
+  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, write CSI_{setting} in the ConfigMap rook-ceph-operator-config as a block: a vertical bar after the key, then the list as it appears in a pod spec. In the chart values give a list, not a string with a bar. A node affinity of the plugins must include every node that mounts volumes.'
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
@@ -300,7 +309,7 @@ messages:
   says: 'failed to parse CSI_{setting}. Defaulting to'
   weak: true
   means: CSI_{setting} in the settings of the operator has a value that Rook cannot read, so the default applies
-  cure: Write an integer for it in the ConfigMap rook-ceph-operator-config, and for durations a unit after the number, such as 137s.
+  cure: Write an integer for it in the ConfigMap rook-ceph-operator-config, and for durations a unit after the number, such as 137s. This can restart the CSI node plugins, so first stop the pods that have ceph-fuse or rbd-nbd mounts.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_{setting}']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_{setting}":"<value>"}}''', if: 'with a whole number, and a unit for times'}
@@ -324,7 +333,7 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: '{setting} in the settings of the Rook operator is not a port number'
-  cure: Correct {setting} in the ConfigMap rook-ceph-operator-config, or remove it for the default.
+  cure: Correct {setting} in the ConfigMap rook-ceph-operator-config, or remove it for the default. This can restart the CSI node plugins, so first stop the pods that have ceph-fuse or rbd-nbd mounts.
   look: ['ConfigMap/rook-ceph-operator-config data.{setting}']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<port>"}}''', if: 'with a port up to 65535'}
@@ -337,10 +346,10 @@ messages:
   releases: 'rook <1.20'
   lasts: true
   means: '{setting} in the settings of the operator is neither true nor false, so Rook sets up and updates no CSI driver'
-  cure: 'Write "true" or "false", with the quotes, for {setting} in the ConfigMap rook-ceph-operator-config. An empty value is wrong, too.'
+  cure: 'Write "true" or "false", with the quotes, for {setting} in the ConfigMap rook-ceph-operator-config. An empty value is wrong, too. Keep the value that the drivers run with: another one can remove a driver or restart the node plugins.'
   look: ['ConfigMap/rook-ceph-operator-config data.{setting}']
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<choice>"}}''', if: 'with true or false'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<choice>"}}''', if: 'with true or false, whichever the drivers run with'}
   seen:
   - 'E | ceph-csi: failed to reconcile failed to configure ceph csi: failed to configure CSI parameters: failed to parse value for ''CSI_ENABLE_HOST_NETWORK'': strconv.ParseBool: parsing "": invalid syntax'
   - 'E | ceph-csi: failed to reconcile failed to configure ceph csi: failed to configure CSI parameters: unable to parse value for ''ROOK_CSI_ENABLE_RBD'': strconv.ParseBool: parsing "yes": invalid syntax'
@@ -349,11 +358,14 @@ messages:
   says: 'Failed to pull image "{...}cephcsi/cephcsi:3.{version}"'
   lasts: true
   means: 'the tag lacks its first letter: the images of the CSI driver are called v3.{version}; the examples of Rook 1.15.2 to 1.15.4 have that mistake'
-  cure: Write v3.{version} in ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config, or remove that setting, so that Rook chooses the matching image.
+  cure: Check that no volume is mounted with ceph-fuse or rbd-nbd. Write v3.{version} in ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config, or remove that setting, so that Rook chooses the matching image.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.{version}"}}''', if: 'if the image comes from quay.io'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for another registry'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for another registry, if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   seen: 'Failed to pull image "quay.io/cephcsi/cephcsi:3.12.2": rpc error: code = NotFound desc = failed to pull and unpack image'
   source: https://github.com/rook/rook/commit/55441ee40
 - id: rook-failed-validate-csi-parameters-missing
@@ -371,10 +383,13 @@ messages:
   in: [csi-, rook-ceph.]
   weak: true
   means: the CSI image is older than the operator that starts it, and does not support a new option
-  cure: Remove custom images (ROOK_CSI_CEPH_IMAGE and related settings) from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching version.
+  cure: Check that no volume is mounted with ceph-fuse or rbd-nbd. Remove custom images (ROOK_CSI_CEPH_IMAGE and related settings) from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching version. If the nodes pull only from your own registry, keep the settings and raise their tags to those versions.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, to remove the entries ROOK_CSI_*_IMAGE'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, to correct the entries ROOK_CSI_*_IMAGE, if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   seen: 'flag provided but not defined: -enable-read-affinity'
   source: https://github.com/red-hat-storage/ocs-operator/pull/1915
 - id: rook-flag-provided-but-not-defined-enable-volume
@@ -405,7 +420,7 @@ messages:
   releases: 'rook >=1.16.0, rook <1.18'
   lasts: true
   means: the roles of the CSI drivers are older than this Rook version, whose CSI-Addons sidecar looks up its own pod when it starts
-  cure: Apply common.yaml of the running Rook version. With the Helm chart rook-ceph set csi.csiAddons.enabled to true instead, which includes the roles.
+  cure: Apply common.yaml of the running Rook version. With the Helm chart rook-ceph set csi.csiAddons.enabled to true instead, which includes the roles. Put your namespaces into common.yaml first, or Rook loses its permissions.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set csi.csiAddons.enabled=true', if: 'with Helm', hazard: loosen-security}
@@ -415,7 +430,10 @@ messages:
   says: 'multus/csi pod networking is applied but the csi version "{version}" does not support it, need at least "{least}"'
   lasts: true
   means: the CSI image has version {version}, and with Multus or without host network Rook needs at least {least}
-  cure: Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to version {least} or later.
+  cure: Check that no volume is mounted with ceph-fuse or rbd-nbd. Set ROOK_CSI_CEPH_IMAGE in the ConfigMap rook-ceph-operator-config to version {least} or later, ideally the one that your Rook release ships.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:<release>"}}''', if: 'with {least} or a later version'}
@@ -425,16 +443,22 @@ messages:
   says: 'no matches for kind "{kind}" in version "csi.ceph.io/v1"'
   releases: 'rook >=1.18'
   means: the CRDs of the ceph-csi-operator are missing or older than this Rook version needs
-  cure: 'Manifests: apply csi-operator.yaml of the running Rook version. Helm: update the chart rook-ceph with its subchart ceph-csi-operator enabled. Then restart the operator.'
+  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Manifests: apply csi-operator.yaml of the running Rook version. Helm: update the chart rook-ceph with its subchart ceph-csi-operator enabled. Then restart the operator. Keep your namespace, chart version and values.'
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm'}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm, if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
   seen: 'failed to create/update cephConnection: failed to get ceph connection CR: no matches for kind "CephConnection" in version "csi.ceph.io/v1"'
   source: https://github.com/rook/rook/issues/16721
 - id: rook-operatorconfig-namespace-exists-cannot-imported-into
   says: 'OperatorConfig "{name}" in namespace "{...}" exists and cannot be imported into the current release'
   means: the operator created the OperatorConfig {name} before Rook 1.20, and the chart ceph-csi-drivers does not adopt what it did not create
-  cure: 'Mark the OperatorConfig for Helm with the two commands below, then install the chart again. Rook 1.19.5 and later mark it before the upgrade.'
+  cure: Check that no volume is mounted with ceph-fuse or rbd-nbd. Mark the OperatorConfig for Helm with the two commands below, then install the chart again. Rook 1.19.5 and later mark it before the upgrade. The chart overwrites its settings, so first copy yours (kubelet directory, tolerations, host network) into the values.
+  risky:
+    interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
+    advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
   - {changes: 'kubectl -n {operator_ns} label operatorconfigs.csi.ceph.io {name} app.kubernetes.io/managed-by=Helm --overwrite'}
   - {changes: 'kubectl -n {operator_ns} annotate operatorconfigs.csi.ceph.io {name} meta.helm.sh/release-name=ceph-csi-drivers meta.helm.sh/release-namespace={operator_ns} --overwrite'}
@@ -444,7 +468,7 @@ messages:
   says: 'port value is greater than 65535 for {setting}.'
   lasts: true
   means: '{setting} in the settings of the Rook operator is not a port number'
-  cure: Correct {setting} in the ConfigMap rook-ceph-operator-config, or remove it for the default.
+  cure: Correct {setting} in the ConfigMap rook-ceph-operator-config, or remove it for the default. This can restart the CSI node plugins, so first stop the pods that have ceph-fuse or rbd-nbd mounts.
   look: ['ConfigMap/rook-ceph-operator-config data.{setting}']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"{setting}":"<port>"}}''', if: 'with a port up to 65535'}
@@ -455,7 +479,7 @@ messages:
   if: ['CephCluster spec.security.cephx.csi.keyType = aes256k']
   lasts: true
   means: the CSI keys are of type aes256k, as spec.security.cephx.csi.keyType says, and the kernel of this node cannot use them
-  cure: Run the pod on a node with kernel 7.0 or later, or upgrade the kernel of this node. Older kernels need CSI keys of type aes.
+  cure: Run the pod on a node with kernel 7.0 or later, or drain this node and upgrade its kernel. Older kernels need CSI keys of type aes.
   risky:
     interrupts: a rotation deletes the old keys beyond keepPriorKeyCountMax, and volumes that are mounted with them lose access, so raise that by one in the same change
     advice: 'To go back to aes, allow it in allowedCiphers, and set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
@@ -489,7 +513,7 @@ messages:
   says: 'failed to run CmdReporter rook-ceph-csi-detect-version'
   releases: 'rook <1.16'
   means: the operator could not detect the version of the CSI image, so it created no CSI pods, and it does not try again automatically
-  cure: Get the Job rook-ceph-csi-detect-version to run. If its image is not pulled, correct ROOK_CSI_CEPH_IMAGE or the access to the registry; if it cannot be scheduled, correct CSI_PROVISIONER_TOLERATIONS or CSI_PROVISIONER_NODE_AFFINITY; if a webhook did not answer, bring that back. Then restart the operator.
+  cure: 'Get the Job rook-ceph-csi-detect-version to run. If its image is not pulled, correct ROOK_CSI_CEPH_IMAGE or the access to the registry; if it cannot be scheduled, correct CSI_PROVISIONER_TOLERATIONS or CSI_PROVISIONER_NODE_AFFINITY; if a webhook did not answer, bring that back. Then restart the operator. Keep the CSI version: another image restarts the node plugins, which hangs ceph-fuse and rbd-nbd mounts.'
   look: ['Pods {operator_ns} app=rook-ceph-csi-detect-version']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after the repair'}
@@ -538,13 +562,13 @@ messages:
   if: ['ServiceAccount/{account}-nodeplugin-sa no metadata.name']
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
-  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes.'
+  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes. Copy your CSI settings (driver names, kubelet directory, tolerations) into the values before you install.'
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
   - {changes: 'helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator', if: 'with Helm'}
-  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses', hazard: stop-io}
+  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, you have no CSI settings of your own, and these driver names are the provisioners of your StorageClasses', hazard: stop-io}
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm', hazard: stop-io}
   seen: 'Error creating: pods "rook-ceph.rbd.csi.ceph.com-ctrlplugin-7c9d-" is forbidden: error looking up service account rook-ceph/rbd-ctrlplugin-sa: serviceaccount "rbd-ctrlplugin-sa" not found'
   source: https://github.com/rook/rook/issues/17644
@@ -569,13 +593,13 @@ messages:
   if: ['ServiceAccount/{account}-ctrlplugin-sa no metadata.name']
   releases: 'rook >=1.20'
   means: since Rook 1.20 the drivers and their ServiceAccounts come from a chart of their own, ceph-csi-drivers, and it is not installed
-  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes.'
+  cure: 'Check that no volume is mounted with ceph-fuse or rbd-nbd. Helm: install the chart ceph-csi-drivers in the namespace of the operator, with the values file that Rook ships for it. Manifests: apply csi-operator.yaml of this Rook version. The pods then appear within minutes. Copy your CSI settings (driver names, kubelet directory, tolerations) into the values before you install.'
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   run:
   - {changes: 'helm repo add ceph-csi-operator https://ceph.github.io/ceph-csi-operator', if: 'with Helm'}
-  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, and these driver names are the provisioners of your StorageClasses', hazard: stop-io}
+  - {changes: 'helm install ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} -f https://raw.githubusercontent.com/rook/rook/v1.20.6/deploy/charts/ceph-csi-drivers/values.yaml --set operatorConfig.namespace={operator_ns} --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'with Helm, if the chart is not installed, you have no CSI settings of your own, and these driver names are the provisioners of your StorageClasses', hazard: stop-io}
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml | sed -e ''s/namespace: rook-ceph$/namespace: {operator_ns}/'' -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' | kubectl apply --server-side -f -', if: 'without Helm', hazard: stop-io}
   seen: 'Error creating: pods "rook-ceph.cephfs.csi.ceph.com-nodeplugin-" is forbidden: error looking up service account rook-ceph/cephfs-nodeplugin-sa: serviceaccount "cephfs-nodeplugin-sa" not found'
   source: https://github.com/rook/rook/issues/18081
@@ -611,7 +635,7 @@ messages:
   in: [rook-ceph, csi-]
   lasts: true
   means: OpenShift does not allow these pods, because no SecurityContextConstraints (SCC) of Rook permit host directories, the host network or devices in this namespace
-  cure: Apply the SecurityContextConstraints from operator-openshift.yaml of Rook with the right namespaces; the Helm charts include them on OpenShift. The pods then appear automatically.
+  cure: Apply the SecurityContextConstraints from operator-openshift.yaml of Rook with the right namespaces; the Helm charts include them on OpenShift. The pods then appear automatically. Apply nothing else from that file, and keep the users that an existing SCC lists.
   seen: 'Error creating: pods "csi-cephfsplugin-provisioner-5b6959d889-" is forbidden: unable to validate against any security context constraint: [spec.volumes[1]: Invalid value: "hostPath"]'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/ceph-openshift.md
 - id: rook-unable-validate-against-any-security-context-in-csi-rbdplugin-holder
@@ -642,7 +666,7 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = false', 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = false']
   releases: 'rook >=1.14.2, rook <1.14.3'
   means: the CSI drivers are switched off, and Rook 1.14.2 then never creates the ConfigMap rook-ceph-csi-config that it waits for
-  cure: 'Upgrade Rook to 1.14.3 or later. Until then switch one CSI driver on with ROOK_CSI_ENABLE_RBD in the ConfigMap rook-ceph-operator-config.'
+  cure: Upgrade Rook to 1.14.3 or later. Until then switch one CSI driver on with ROOK_CSI_ENABLE_RBD in the ConfigMap rook-ceph-operator-config. Do not switch a driver on if a ceph-csi of your own runs under the same driver name.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''', if: 'until the upgrade, and only if no ceph-csi of your own runs under the same driver names'}
@@ -654,7 +678,7 @@ messages:
   releases: 'rook >=1.14.0, rook <1.14.3'
   lasts: true
   means: the CSI drivers are switched off by ROOK_CSI_DISABLE_DRIVER, and this version then never creates the ConfigMap rook-ceph-csi-config that it waits for before the monitors
-  cure: Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config, at least until the cluster is up, or upgrade Rook to 1.14.3 or later. The operator then continues automatically.
+  cure: Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config, at least until the cluster is up, or upgrade Rook to 1.14.3 or later. The operator then continues automatically. Do not switch a driver on if a ceph-csi of your own runs under the same driver name.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_DISABLE_DRIVER":"false"}}''', if: 'unless you upgrade, and only if no ceph-csi of your own runs under the same driver names'}
   seen: 'failed to save mons: failed to update csi cluster config: waiting for CSI config map to be created: configmaps "rook-ceph-csi-config" not found'
@@ -694,7 +718,7 @@ messages:
   releases: 'rook >=1.20'
   weak: true
   means: 'the driver runs without its snapshot sidecar: since Rook 1.20 the chart ceph-csi-drivers leaves it out unless snapshotPolicy is set'
-  cure: If the snapshot does not become ready within minutes, set drivers.rbd.snapshotPolicy (or drivers.cephfs.snapshotPolicy) in the values of the chart ceph-csi-drivers to volumeSnapshot and upgrade it. Pending snapshots then continue.
+  cure: If the snapshot does not become ready within minutes, set drivers.rbd.snapshotPolicy (or drivers.cephfs.snapshotPolicy) in the values of the chart ceph-csi-drivers to volumeSnapshot and upgrade it. Pending snapshots then continue. Keep the chart version and all other values.
   look:
   - 'Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy'
   - 'Driver/{operator_ns}.cephfs.csi.ceph.com spec.snapshotPolicy'
@@ -708,7 +732,7 @@ messages:
   if: ['Driver/rook-ceph.rbd.csi.ceph.com no spec.snapshotPolicy', 'Object spec.volumeSnapshotClassName has block']
   lasts: true
   means: 'the Driver rook-ceph.rbd.csi.ceph.com has no snapshotPolicy, so it runs without its snapshot sidecar and no block volume gets a snapshot'
-  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after a few minutes can be deleted and recreated.'
+  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after a few minutes can be deleted and recreated. Keep the chart version and all other values.'
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy']
   run:
   - {disrupts: 'helm upgrade ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} --version <installed version> --reuse-values --set drivers.rbd.snapshotPolicy=volumeSnapshot', if: 'with Helm'}
@@ -720,7 +744,7 @@ messages:
   if: ['Driver/rook-ceph.rbd.csi.ceph.com spec.snapshotPolicy = none', 'Object spec.volumeSnapshotClassName has block']
   lasts: true
   means: 'the Driver rook-ceph.rbd.csi.ceph.com has no snapshotPolicy, so it runs without its snapshot sidecar and no block volume gets a snapshot'
-  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after a few minutes can be deleted and recreated.'
+  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Snapshots that still have no status after a few minutes can be deleted and recreated. Keep the chart version and all other values.'
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy']
   run:
   - {disrupts: 'helm upgrade ceph-csi-drivers ceph-csi-operator/ceph-csi-drivers -n {operator_ns} --version <installed version> --reuse-values --set drivers.rbd.snapshotPolicy=volumeSnapshot', if: 'with Helm'}

@@ -66,7 +66,7 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: scrubbing found replicas that differ, which do not count as clean, and Rook allows no drain here until all PGs are clean
-  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain automatically. If errors come back on one OSD, replace its disk.'
+  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain automatically. If errors come back on one OSD, replace its disk. Pull or wipe no disk until its OSD is out and "ceph osd safe-to-destroy" agrees.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}
@@ -95,11 +95,11 @@ messages:
 - id: rook-failed-get-topology-location-label-osd-deployment
   says: 'failed to get the topology location label "{label}" in OSD deployment "{deployment}"'
   means: pools spread their replicas by a failure domain type that the OSD {deployment} has no label for, so Rook manages no disruption budgets
-  cure: Give the nodes the topology label that failureDomain of the pools requires (for example topology.kubernetes.io/zone), then restart the operator; or set failureDomain back to host.
+  cure: Give the nodes the topology label that failureDomain of the pools requires (for example topology.kubernetes.io/zone), then restart the operator; or set failureDomain back to host. Both can move much data, and with host a pool no longer survives the loss of a zone or rack.
   run:
   - {changes: 'kubectl label node <node> <topology label>=<value>', if: 'for each node with OSDs that lacks its topology label'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
-  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"failureDomain":"host"}}''', if: 'instead, for each CephBlockPool that asks for it'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"failureDomain":"host"}}''', if: 'instead, for each CephBlockPool that asks for it', hazard: lower-redundancy}
   seen: 'failed to get the topology location label "topology-location-zone" in OSD deployment "rook-ceph-osd-0"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-mon-not-found-quorum-after-timeout-pod
@@ -147,10 +147,10 @@ messages:
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
   means: OSDs are down that hold the only replica of some data, so the cluster never becomes clean without them
-  cure: Bring exactly these OSDs back. Then set replicated.size of the pools with one replica to 3, or every drain stops their volumes.
+  cure: Bring exactly these OSDs back. Then set replicated.size of the pools with one replica to 3, or every drain stops their volumes. That needs three failure domains and room for two more replicas, and I/O can pause until the second replica exists.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'when they are back, for each CephBlockPool with a single replica'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'when they are back, for each CephBlockPool with a single replica, if three failure domains have room for it'}
   seen: 'OSD(s) [3 4] are down and PGs are not clean. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+undersized+degraded Count:48}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/disruption/clusterdisruption/osd.go
 - id: rook-osd-down-pgs-not-clean-osds-others-too
@@ -175,7 +175,7 @@ messages:
 - id: rook-osds-up-but-pgs-not-clean-previous
   says: 'OSDs are up but PGs are not clean from previous drain event'
   means: the drained node is back, but Ceph is still bringing its data up to date, and until then no other node may be drained
-  cure: 'Wait for active+clean; then the next drain succeeds. If it never happens, check which placement groups are stuck: a state like "scrubbing" or "remapped" that counts as unclean can be allowed in spec.disruptionManagement.pgHealthyRegex.'
+  cure: 'Wait for active+clean; then the next drain succeeds. If it never happens, check which placement groups are stuck: a state like "scrubbing" or "remapped" that counts as unclean can be allowed in spec.disruptionManagement.pgHealthyRegex. Never allow degraded, undersized, recovering or backfilling: the next drain could then stop I/O.'
   look: ['CephCluster spec.disruptionManagement.pgHealthyRegex']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":"<expression>"}}}''', if: 'only if a harmless state keeps the placement groups unclean'}
@@ -216,7 +216,7 @@ messages:
   if: ['Ceph health.checks.PG_DAMAGED.summary.message has inconsistent']
   lasts: true
   means: scrubbing found replicas that differ, which do not count as clean, and Rook allows no further drain until all PGs are clean
-  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain automatically. If errors come back on one OSD, replace its disk.'
+  cure: 'Before any repair, check the disk with the bad replica, and replace it if it is failing. Let Ceph repair the inconsistent PGs that ceph health detail names: ceph pg repair ID. Rook then allows the drain automatically. If errors come back on one OSD, replace its disk. Pull or wipe no disk until its OSD is out and "ceph osd safe-to-destroy" agrees.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'for each inconsistent PG, once no failing disk holds it'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'to see which replica is wrong'}

@@ -91,7 +91,10 @@ messages:
   says: 'Error EACCES: access'
   if: ['CephCluster spec.external.enable = true']
   means: the operator uses a restricted user of the external Ceph cluster, which may not create or change anything there
-  cure: Empty cephBlockPools, cephFileSystems and cephObjectStores in the chart values, as in values-external.yaml. Create pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs).
+  cure: Create pools on the Ceph side, and use the StorageClasses of the import script (ceph-rbd, cephfs).
+  risky:
+    loses: Helm deletes the objects that leave the values, and with an admin key Rook then deletes their pools
+    advice: Only in the Helm release of the external cluster, and only with a restricted user, empty cephBlockPools, cephFileSystems and cephObjectStores in the values, as in values-external.yaml.
   seen: 'failed to create pool "ceph-blockpool".: failed to create replicated crush rule "ceph-blockpool": failed to create crush rule ceph-blockpool. Error EACCES: access denied: exit status 13'
   source: 'https://github.com/rook/rook/issues/13088'
 - id: rook-error-eacces-access-denied
@@ -108,7 +111,7 @@ messages:
   in: [rook-ceph-operator, cephblockpool, cephfilesystem, cephobjectstore]
   weak: true
   means: Ceph refused a command, because the user of the operator may not run it, as is the case for the restricted user of an external cluster
-  cure: 'External cluster: create pools, filesystems and users on the Ceph side, or import the admin key instead of client.healthchecker. Local cluster: the admin key changed; put the one that the monitors know into the Secret rook-ceph-mon.'
+  cure: 'External cluster: create pools, filesystems and users on the Ceph side. Do not just import the admin key: Rook would then change or delete the pools there that objects here name. Local cluster: the admin key changed; put the one that the monitors know into the Secret rook-ceph-mon.'
   risky:
     loses: if the operator has or gets an admin key, deleting such an object also deletes the pool, filesystem or user of that name in Ceph
     advice: Only for an external cluster that keeps its restricted user, delete the objects here that never became ready.
@@ -205,8 +208,8 @@ messages:
   cure: 'Open ports 3300 and 6789 from the pods to the mons of the provider. If all mons moved, correct the addresses in ConfigMap rook-ceph-mon-endpoints to those of "ceph mon dump". "Permission denied": put the right key into ceph-secret of the Secret rook-ceph-mon, which the import script does not overwrite.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if all mons moved'}
-  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if permission is denied, with the right key'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if this CephCluster is the external one, and all mons moved'}
+  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if this CephCluster is the external one, and permission is denied, with the right key'}
   seen: 'failed to check mon health. failed to get external mon quorum status: mon quorum status failed: exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-failed-list-watchers-cephfs-subvolumename
@@ -275,10 +278,10 @@ messages:
   says: 'is higher than the external cluster version'
   releases: 'rook <1.20.5'
   means: the Ceph image of this external CephCluster is newer than what the provider runs; or, if the line names the same version twice, this Rook version mistakes another build of it for a newer one
-  cure: Set spec.cephVersion.image to the exact image that the provider runs. For the same version in different builds Rook 1.20.5 or later is enough. Volumes that are mounted are not affected.
+  cure: Set spec.cephVersion.image of the external CephCluster, never of a local one, to the exact image that the provider runs. For the same version in different builds Rook 1.20.5 or later is enough.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'with the image that the provider runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'only if this CephCluster is the external one, with the image that the provider runs'}
   seen: 'local cluster ceph version "19.2.3-0 squid" is higher than the external cluster version "19.2.3-0 squid", this must never happen'
   source: https://github.com/rook/rook/commit/058cdc234
 - id: rook-ignore-external-mon-ids-cluster-spec-running
@@ -296,7 +299,7 @@ messages:
   says: 'invalid create : external mode enabled cannot have mon,dashboard,monitoring,network'
   releases: 'rook <1.13'
   means: the CephCluster is external, and has settings that only a local cluster can have; Rook up to 1.12 rejects it then
-  cure: 'Leave only spec.external, crashCollector, healthCheck and cephVersion in it, as cluster-external.yaml has them.'
+  cure: Leave only spec.external, crashCollector, healthCheck and cephVersion in it, as cluster-external.yaml has them. If it has mons and OSDs of its own, remove nothing, and set spec.external.enable to false.
   seen: 'admission webhook "cephcluster-wh-rook-ceph-admission-controller-rook-ceph.rook.io" denied the request: invalid create : external mode enabled cannot have mon,dashboard,monitoring,network,disruptionManagement,storage fields in CR'
   source: https://github.com/rook/rook/blob/v1.12.11/pkg/apis/ceph.rook.io/v1/cluster.go
 - id: rook-invalid-user-health-checker-key
@@ -304,7 +307,7 @@ messages:
   means: the key ceph-secret in the Secret rook-ceph-mon is not the plain key of {user}
   cure: 'On the Ceph side read the key with "ceph auth get-key {user}" and put it, nothing else, into ceph-secret of the Secret rook-ceph-mon. Then restart the operator.'
   run:
-  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with what ceph auth get-key {user} prints on the Ceph side'}
+  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if this CephCluster is the external one, with what ceph auth get-key {user} prints on the Ceph side'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to configure external ceph cluster: invalid user health checker key for user "client.healthchecker"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster_external.go
@@ -340,7 +343,7 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   weak: true
   means: the monitors of the external cluster do not answer the operator, or reject the user that was imported
-  cure: Test ports 3300 and 6789 of the addresses in the ConfigMap rook-ceph-mon-endpoints from the nodes of Kubernetes. If the ports are open, run create-external-cluster-resources.py on the Ceph cluster again, and reimport its output.
+  cure: Test ports 3300 and 6789 of the addresses in the ConfigMap rook-ceph-mon-endpoints from the nodes of Kubernetes. If the ports are open, run create-external-cluster-resources.py on the Ceph cluster again, and reimport its output. Keep all flags of the first run.
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {reads: 'nc -zv -w 5 <address> 3300', on: 'a node of Kubernetes', if: 'for each of these addresses'}
@@ -354,7 +357,7 @@ messages:
   cure: Set spec.cephVersion.image of the external CephCluster to the version that the provider runs, or upgrade the provider first.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with the version that the provider runs'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'only if this CephCluster is the external one, with the version that the provider runs'}
   seen: 'local cluster ceph version "19.2.1-0 squid" is higher than the external cluster version "18.2.4-0 reef", this must never happen'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
 - id: rook-no-external-ip-found-exported-service
@@ -488,7 +491,7 @@ messages:
   says: '"rgw-admin-ops-user" not found'
   lasts: true
   means: 'the object store is external, and the Secret rgw-admin-ops-user with the keys of the user that manages it was never imported'
-  cure: Run create-external-cluster-resources.py on the external Ceph cluster again, now with --rgw-endpoint, and import its output with import-external-cluster.sh. That creates the Secret, and the operator then continues automatically.
+  cure: Run create-external-cluster-resources.py on the external Ceph cluster again, now with --rgw-endpoint, and import its output with import-external-cluster.sh. That creates the Secret, and the operator then continues automatically. Keep all flags of the first run.
   run:
   - {changes: 'python3 create-external-cluster-resources.py <former flags> --rgw-endpoint <address>:<port> --format bash', on: 'external-ceph', if: 'with the flags of the first time'}
   seen: 'failed to check for object buckets. failed to get admin ops API context: failed to create or retrieve rgw admin ops user: Secret "rgw-admin-ops-user" not found'

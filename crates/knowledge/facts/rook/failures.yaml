@@ -54,7 +54,7 @@ failures:
   says: ['does not meet the minimum version']
   name: version
   means: this Ceph is too old for this Rook version
-  cure: set an image of a version that this Rook supports
+  cure: set an image of a version that this Rook supports, not older than the one that runs, and at most two major versions newer
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: the version does not meet the minimum version "19.2.0-0 squid"'
@@ -75,7 +75,7 @@ failures:
   name: image
   weak: true
   means: the version of the new image could not be read
-  cure: 'get the job rook-ceph-detect-version to finish: set spec.cephVersion.image to a Ceph image that can be pulled, correct spec.placement.mon if its pod is Pending, or fix the pod network of its node'
+  cure: 'get the job rook-ceph-detect-version to finish: set spec.cephVersion.image to a Ceph image that can be pulled and is not older than any daemon runs, loosen spec.placement.mon if its pod is Pending, or fix the pod network of its node'
   seen: 'failed the ceph version check: ceph version job returned failure with retcode 127. stdout: . stderr: ceph: command not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-upgrade-quorum
@@ -109,7 +109,7 @@ failures:
   step: operator-start
   says: ['is forbidden']
   means: it lacks a permission
-  cure: 'apply the common resources (RBAC) of the operator''s own version'
+  cure: apply the common resources (RBAC) of the operator's own version, with your namespaces in them
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   lacks: [OperatorMay]
@@ -128,7 +128,7 @@ failures:
   says: ['panic:', 'fatal error:', '[signal SIG']
   weak: true
   means: it panics
-  cure: 'look for the first lines of the panic among Rook''s issues, and use the newest patch release'
+  cure: look for the first lines of the panic among Rook's issues, and use the newest patch release of the same minor version
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'with the newest patch release of {rook}, after its crds.yaml and common.yaml'}
   lacks: []
@@ -178,9 +178,9 @@ failures:
   step: gateway-certificate
   says: ['is valid for']
   means: its certificate lacks the name that the operator calls, so no users or buckets are created
-  cure: 'add the Service''s name to the certificate, or set spec.hosting.advertiseEndpoint'
+  cure: add the Service's name to the certificate, or set spec.hosting.advertiseEndpoint together with all names that clients use in spec.hosting.dnsNames, as other names then fail
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"dnsName":"<host>","port":443,"useTls":true}}}}''', if: 'from Rook 1.15 on, with a name that the certificate has, if securePort is 443'}
+  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"dnsName":"<host>","port":443,"useTls":true}}}}''', if: 'from Rook 1.15 on, with a name that the certificate has, if securePort is 443 and clients use no other name that spec.hosting.dnsNames lacks'}
   serves: true
   seen: 'Get "https://rook-ceph-rgw-my-store.rook-ceph.svc:443/admin/user": x509: certificate is valid for s3.example.org, not rook-ceph-rgw-my-store.rook-ceph.svc'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/object-storage.md
@@ -228,9 +228,9 @@ failures:
   says: ['failed to discover network CIDRs']
   weak: true
   means: 'the storage networks could not be read: a NAD, its selector or the canary job'
-  cure: correct spec.network.selectors of the CephCluster, or name the networks in spec.network.addressRanges
+  cure: correct spec.network.selectors of the CephCluster, or name the networks in spec.network.addressRanges, but keep a running cluster on the networks that its daemons use now
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'without moving a running cluster to other networks', hazard: stop-io}
   seen: failed to discover network CIDRs for multus, please correct any possible errors in the CephCluster spec.network.selectors
   source: https://github.com/rook/rook/commit/0a538bfc3
 - id: rook-reconcile-must-end-trailing-newline
@@ -254,7 +254,7 @@ failures:
   says: ['ceph version job']
   weak: true
   means: 'the job that queries the image for its version did not finish: image, scheduling or network'
-  cure: set an image that the nodes can pull in spec.cephVersion.image, and a placement that the job can meet
+  cure: set an image that the nodes can pull, and that is not older than any daemon runs, in spec.cephVersion.image, and loosen spec.placement.mon if the job is Pending
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'failed to reconcile CephCluster "rook-ceph/rook-ceph". failed the ceph version check: failed to complete ceph version job: context canceled'
@@ -282,7 +282,7 @@ failures:
   step: reconcile
   says: ['is forbidden']
   means: 'the operator''s service account lacks a permission, often after an upgrade'
-  cure: 'apply the common resources (RBAC) of the operator''s own version'
+  cure: apply the common resources (RBAC) of the operator's own version, with your namespaces in them
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. configmaps "rook-ceph-detect-version" is forbidden: User "system:serviceaccount:storage:rook-ceph-cmd-reporter" cannot get resource "configmaps" in API group "" in the namespace "storage"'
@@ -306,7 +306,7 @@ failures:
   says: ['failed to schedule']
   weak: true
   means: there is no node for a pod
-  cure: add a node, or loosen spec.placement of the CephCluster
+  cure: 'add a node, or loosen spec.placement of the CephCluster for that daemon only: with a wider placement for OSDs Rook can take the empty disks of more nodes'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to loosen spec.placement'}
   seen: 'failed to schedule monitor: failed to schedule canary pod(s)'

@@ -58,9 +58,9 @@ faults:
   if: ['PodDisruptionBudget/rook-ceph-osd spec has minAvailable']
   explains: [OPR002]
   means: the operator crashes whenever an OSD stops or starts, as a PodDisruptionBudget that you created is called rook-ceph-osd and has minAvailable, where Rook expects maxUnavailable
-  cure: Recreate your PodDisruptionBudget under another name, or with maxUnavailable in place of minAvailable. No version up to 1.20.6 fixes it.
+  cure: Set maxUnavailable to 1 in place of minAvailable, or create your PodDisruptionBudget under another name and then delete this one. No version up to 1.20.6 fixes it.
   run:
-  - {changes: 'kubectl -n {ns} patch poddisruptionbudget rook-ceph-osd --type merge -p ''{"spec":{"minAvailable":null,"maxUnavailable":<number>}}''', if: 'with the number of OSDs that may be away at once', hazard: lower-redundancy}
+  - {changes: 'kubectl -n {ns} patch poddisruptionbudget rook-ceph-osd --type merge -p ''{"spec":{"minAvailable":null,"maxUnavailable":<number>}}''', if: 'with 1, unless every pool keeps serving with more OSDs away', hazard: lower-redundancy}
   source: https://github.com/rook/rook/issues/16251
 - id: osd-without-data-blocks-drain
   releases: 'rook >=1.13.0, rook <1.13.4'
@@ -91,7 +91,7 @@ faults:
   if: ['CephCluster spec.disruptionManagement.pgHealthCheckTimeout > 0', 'CephCluster spec.disruptionManagement.managePodBudgets', 'Ceph no health.checks.OSD_DOWN', 'ConfigMap/rook-ceph-pdbstatemap data.draining-failure-domain']
   explains: [NODE011]
   means: the next node cannot be drained until all placement groups are active+clean, as Rook no longer reads pgHealthCheckTimeout
-  cure: Wait for the placement groups; do not force the drain. Remove spec.disruptionManagement.pgHealthCheckTimeout from the CephCluster, as it does nothing since Rook 1.16.6. If a state of placement groups is harmless to you, add it to pgHealthyRegex there.
+  cure: 'Wait for the placement groups; do not force the drain. Remove spec.disruptionManagement.pgHealthCheckTimeout from the CephCluster, as it does nothing since Rook 1.16.6. If a state of placement groups is harmless to you, add it to pgHealthyRegex there. Never allow degraded, undersized, recovering or backfilling: the next drain could then stop I/O.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthCheckTimeout":null}}}'''}
   source: https://github.com/rook/rook/commit/fa77b4db20f887e048001d2834fc6ceefbcc392b
@@ -175,7 +175,7 @@ faults:
   if: ['StorageClass/rook-ceph-block parameters.dataPool has -metadata']
   explains: [CSI010]
   means: no volume of the StorageClass rook-ceph-block can be created, as the chart of Rook 1.14.0 and 1.14.1 mixed up its pool and dataPool
-  cure: Delete the StorageClass, as its parameters cannot be changed, and let the chart rook-ceph-cluster 1.14.2 or later recreate it. Existing volumes are not affected by that.
+  cure: Delete the StorageClass, as its parameters cannot be changed, and let the chart rook-ceph-cluster 1.14.2 or later recreate it. Existing volumes are not affected by that. Keep your values and the running Ceph image in that upgrade.
   run:
   - {reads: 'kubectl get storageclass rook-ceph-block -o yaml > rook-ceph-block.yaml'}
   - {changes: 'kubectl delete storageclass rook-ceph-block', if: 'just before the chart is upgraded'}

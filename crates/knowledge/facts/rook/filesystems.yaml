@@ -3,7 +3,7 @@ messages:
   says: 'activeCount in body should be greater than or equal to 1'
   lasts: true
   means: 'spec.metadataServer.activeCount of the CephFilesystem is 0, and a filesystem needs at least one MDS'
-  cure: Set spec.metadataServer.activeCount to 1.
+  cure: Set spec.metadataServer.activeCount to 1, or for an existing filesystem to its present number of active MDS.
   seen: 'CephFilesystem.ceph.rook.io "myfs" is invalid: spec.metadataServer.activeCount: Invalid value: 0: spec.metadataServer.activeCount in body should be greater than or equal to 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-activecount-body-should-less-than-equal-10
@@ -25,7 +25,7 @@ messages:
   releases: 'rook <1.16.7'
   lasts: true
   means: Ceph gave an MDS an ID that is larger than this Rook version can read, so the operator cannot read the status of the cluster
-  cure: 'Upgrade Rook to 1.16.7 or later. Until then restart the MDS pods one at a time: they get new IDs, which may be small enough.'
+  cure: 'Upgrade Rook to 1.16.7 or later. Until then restart the MDS pods one at a time: they get new IDs, which may be small enough. After each wait until "ceph fs status" shows all ranks active and a standby.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.7', if: 'on Rook 1.16, without Helm'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-mds-<name>', if: 'until the upgrade, for one MDS after the other'}
@@ -108,9 +108,9 @@ messages:
   if: ['PodDisruptionBudget/rook-ceph-mds-{fs} status.expectedPods = 1']
   releases: 'rook <1.19.7'
   means: the filesystem {fs} had several MDS before and now has one, and this Rook version leaves the old budget, which forbids stopping it
-  cure: Delete the PodDisruptionBudget rook-ceph-mds-{fs}; the drain then continues, and the MDS starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
+  cure: 'Check that another node can run the MDS: the filesystem pauses until it is active there. Then delete the PodDisruptionBudget rook-ceph-mds-{fs}, and the drain continues. Rook 1.19.7 and 1.20.1 delete it automatically.'
   run:
-  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}', hazard: lower-redundancy}
+  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}', hazard: lower-redundancy, if: 'if another node can run the MDS, and the filesystem may pause meanwhile'}
   seen: 'error when evicting pods/"rook-ceph-mds-myfs-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/commit/3396198e9
 - id: rook-error-when-evicting-pods-rook-filesystem-several-before
@@ -118,9 +118,9 @@ messages:
   if: ['PodDisruptionBudget/rook-ceph-mds-{fs} status.expectedPods = 1']
   releases: 'rook >=1.20.0, rook <1.20.1'
   means: the filesystem {fs} had several MDS before and now has one, and this Rook version leaves the old budget, which forbids stopping it
-  cure: Delete the PodDisruptionBudget rook-ceph-mds-{fs}; the drain then continues, and the MDS starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
+  cure: 'Check that another node can run the MDS: the filesystem pauses until it is active there. Then delete the PodDisruptionBudget rook-ceph-mds-{fs}, and the drain continues. Rook 1.19.7 and 1.20.1 delete it automatically.'
   run:
-  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}', hazard: lower-redundancy}
+  - {changes: 'kubectl -n {ns} delete pdb rook-ceph-mds-{fs}', hazard: lower-redundancy, if: 'if another node can run the MDS, and the filesystem may pause meanwhile'}
   seen: 'error when evicting pods/"rook-ceph-mds-myfs-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
   source: https://github.com/rook/rook/commit/3396198e9
 - id: rook-failed-create-subvolume-group-filesystem
@@ -135,7 +135,7 @@ messages:
   says: 'failed to create subvolume group "{group}" in filesystem "{fs}"'
   if: ['Ceph no mgrmap.available']
   means: no manager is active, and the groups of {fs} are created by a manager module
-  cure: Get a mgr to run. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The group is then created automatically.
+  cure: Get a mgr to run. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The group is then created automatically. Never set an image older than the Ceph version that runs.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create or update ceph filesystem subvolume group "csi": failed to create subvolume group "csi" in filesystem "myfs". : exit status 110'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go
@@ -236,7 +236,7 @@ messages:
   - 'insufficient standby MDS daemons available'
   - 'MDS_INSUFFICIENT_STANDBY'
   means: 'a filesystem wants a standby MDS and has none: its pod does not run, or activeStandby is false and Rook before 1.19.5 lets Ceph wait for one anyway'
-  cure: 'If the second MDS is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise its memory limit. If activeStandby: false is intended, upgrade Rook to 1.19.5 or later, or set standby_count_wanted of the filesystem to 0. The files stay accessible throughout.'
+  cure: 'If the second MDS is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise its memory limit. Such a change also restarts the active MDS, which pauses the filesystem. If activeStandby: false is intended, upgrade Rook to 1.19.5 or later, or set standby_count_wanted of the filesystem to 0.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.activeStandby']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} standby_count_wanted 0', if: 'if no spare MDS is wanted'}
@@ -289,7 +289,7 @@ messages:
   if: ['Object spec.containers.*.livenessProbe.exec.command.* = timeout']
   releases: 'rook >=1.15.0, rook <1.15.4'
   means: the probe queries the mons, and this Rook version kills a healthy MDS when they answer too slowly, such as while the node of a mon is down
-  cure: 'Upgrade Rook to 1.14.12, 1.15.4 or later. Until then set spec.metadataServer.livenessProbe.disabled of the CephFilesystem to true before you drain a node.'
+  cure: Upgrade Rook to 1.15.4 or later. Until then set spec.metadataServer.livenessProbe.disabled of the CephFilesystem to true before you drain a node.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.4', if: 'on Rook 1.15, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"livenessProbe":{"disabled":true}}}}''', if: 'until the upgrade, before a node is drained'}
@@ -301,7 +301,7 @@ messages:
   cure: 'Leave it alone while its log shows progress, and do not restart it: that starts it over. If it is killed in this state, raise spec.metadataServer.resources of the CephFilesystem; if it stalls, look for inactive PGs of the metadata pool. The operator then continues with the next MDS.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<size>"}}}}}''', if: 'if it is killed in this state'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<size>"}}}}}''', if: 'if it is killed in this state, with more than the present limit'}
   seen: 'failed to check if rook-ceph-mds-media-a was ok to continue: max retries exceeded, last err: mds media-a is up:replay, bad state'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/status.go
 - id: rook-max-retries-exceeded-last-mds-not-found
@@ -327,9 +327,9 @@ messages:
 - id: rook-metadataserver-activecount-must-least-1
   says: 'MetadataServer.ActiveCount must be at least 1'
   means: spec.metadataServer.activeCount of the CephFilesystem is 0 or missing
-  cure: Set spec.metadataServer.activeCount to 1.
+  cure: Set spec.metadataServer.activeCount to 1, or for an existing filesystem to its present number of active MDS.
   run:
-  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeCount":1}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeCount":1}}}''', if: 'unless the filesystem has several active MDS now'}
   seen: 'invalid object filesystem "myfs" arguments: MetadataServer.ActiveCount must be at least 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-not-found
@@ -434,8 +434,8 @@ messages:
   cure: Check with "ceph fs status" which rank is missing and why its pod fails. If it is killed for lack of memory, raise the memory limit in the Deployment rook-ceph-mds-* itself, as well as spec.metadataServer.resources of the CephFilesystem.
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<size>"}}}}}''', if: 'if the MDS is killed for lack of memory'}
-  - {disrupts: 'kubectl -n {ns} set resources deployment -l app=rook-ceph-mds,rook_file_system={filesystem} -c mds --limits=memory=<size>', if: 'and'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<size>"}}}}}''', if: 'if the MDS is killed for lack of memory, with more than the present limit'}
+  - {disrupts: 'kubectl -n {ns} set resources deployment -l app=rook-ceph-mds,rook_file_system={filesystem} -c mds --limits=memory=<size>', if: 'and, if all MDS of this filesystem may restart at once', hazard: stop-io}
   seen: 'retrying after 15s, last error: deployment rook-ceph-mds-cephfs-a cannot be stopped. . Error EBUSY: one or more filesystems is currently degraded: exit status 16'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MDSMonitor.cc
 - id: rook-only-one-pinning-type-should-set
@@ -508,9 +508,9 @@ messages:
   says: 'timeout waiting for no standbys'
   lasts: true
   means: the operator waits until Ceph has no standby MDS at all before it upgrades this filesystem, and standbys of other filesystems remain
-  cure: 'Scale the Deployments of the standby MDS of the other filesystems to 0 until this one is upgraded, then back to 1 (the operator does that, too). Rook 1.15 and later count only the standbys of the filesystem itself.'
+  cure: 'Scale the Deployments of the standby MDS of the other filesystems to 0 until this one is upgraded, then back to 1 (the operator does that, too). Rook 1.15 and later count only the standbys of the filesystem itself. Take their names from "ceph fs status", and stop no active MDS: those filesystems have no failover meanwhile.'
   run:
-  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mds-<name> --replicas=0', if: 'for each standby MDS of the other filesystems'}
+  - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mds-<name> --replicas=0', if: 'for each MDS of the other filesystems that ceph fs status shows as standby', hazard: lower-redundancy}
   - {changes: 'kubectl -n {ns} scale deployment rook-ceph-mds-<name> --replicas=1', if: 'when this filesystem is upgraded'}
   seen: 'failed to create filesystem "media": failed to stop mdses: timeout waiting for no standbys: timed out waiting for the condition'
   source: https://github.com/rook/rook/issues/14945
@@ -558,7 +558,7 @@ messages:
   means: 'the first data pool of the CephFilesystem is erasure coded, and Ceph wants a replicated one there for its small entries'
   cure: For a filesystem that Ceph does not have yet, put a replicated pool first in spec.dataPools and the erasure coded one second, as deploy/examples/filesystem-ec.yaml does, and name the second in the StorageClass (pool).
   run:
-  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type json -p ''[{"op":"add","path":"/spec/dataPools/0","value":{"name":"default","replicated":{"size":3}}}]''', if: 'with OSDs on three hosts or more'}
+  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type json -p ''[{"op":"add","path":"/spec/dataPools/0","value":{"name":"default","replicated":{"size":3}}}]''', if: 'only if Ceph does not have this filesystem yet, with OSDs on three hosts or more'}
   seen: 'Error EINVAL: pool ''myfs-data0'' (id ''11'') is an erasure-coded pool. Use of an EC pool for the default data pool is discouraged; see the online CephFS documentation for more information. Use --force to override.'
   source: https://github.com/rook/rook/issues/8210
 - id: rook-user-should-make-sure-ceph-fs-max

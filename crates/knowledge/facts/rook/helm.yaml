@@ -2,7 +2,7 @@ messages:
 - id: rook-conflicts-rook-using
   says: 'conflicts with "rook" using'
   means: Helm 4 and the operator both claim the same fields of an object, so Helm refuses to write them
-  cure: Run the upgrade again with --force-conflicts, or set the named fields in the chart values to what the object has now. In Flux or Argo CD turn on forcing of conflicts for this release.
+  cure: Set the named fields in the chart values to what the object has now. If the conflict remains, run the upgrade with --force-conflicts (in Flux or Argo CD turn on forcing of conflicts), which overwrites these fields with the chart values.
   seen: 'conflict occurred while applying object rook-ceph/rook-ceph ceph.rook.io/v1, Kind=CephCluster: Apply failed with 4 conflicts: conflicts with "rook" using ceph.rook.io/v1'
   source: https://github.com/rook/rook/issues/17439
 - id: rook-mapping-key-tolerations-already-defined
@@ -17,7 +17,7 @@ messages:
   releases: 'kubernetes >=1.25'
   lasts: true
   means: 'the last Helm release, or a manifest, has a {kind} in the version policy/v1beta1, which Kubernetes 1.25 removed'
-  cure: 'Helm: run the plugin mapkubeapis on the release, then the upgrade again. Manifests: use those of a Rook version that supports this Kubernetes version. In future upgrade Rook before Kubernetes.'
+  cure: 'Helm: run the plugin mapkubeapis on the release, then the upgrade again. Manifests: use those of a Rook version that supports this Kubernetes version. In future upgrade Rook before Kubernetes. On an existing cluster keep your settings, and go one minor version of Rook at a time.'
   run:
   - {changes: 'helm plugin install https://github.com/helm/helm-mapkubeapis', if: 'with Helm, if the plugin is missing'}
   - {changes: 'helm mapkubeapis <release> -n <namespace>', if: 'with Helm, for the release that fails (usually rook-ceph)'}

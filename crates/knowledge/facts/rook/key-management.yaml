@@ -162,7 +162,7 @@ messages:
   says: 'invalid discovered protocol version {version} expected'
   lasts: true
   means: the KMIP server speaks only protocol {version}, and Rook needs 1.4
-  cure: Switch on KMIP 1.4 in the server, or use one that supports it.
+  cure: Switch on KMIP 1.4 in the server, or use one that supports it. Change the server only if it holds no keys of OSDs.
   seen: 'failed to discover: invalid discovered protocol version 1.2 expected 1.4'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-invalid-x509-key-pair
@@ -243,11 +243,11 @@ messages:
 - id: rook-secrets-engine-mount-path-not-found
   says: 'secrets engine with mount path "{path}" not found'
   means: Vault has no secrets engine at {path}, the path that VAULT_BACKEND_PATH names
-  cure: Enable a kv engine there ("vault secrets enable -path={path} kv"), or correct VAULT_BACKEND_PATH in spec.security.kms.connectionDetails. Do not change the path once encrypted OSDs exist, since their keys are under it.
+  cure: If encrypted OSDs exist, find the engine with their keys ("vault secrets list") or restore it, and make VAULT_BACKEND_PATH in spec.security.kms.connectionDetails name it. Only if none exists, enable a kv engine ("vault secrets enable -path={path} kv") or choose another path.
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH']
   run:
-  - {changes: 'vault secrets enable -path={path} kv', if: 'if the path is right, logged in to Vault'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND_PATH":"<path>"}}}}}''', if: 'instead, only if no encrypted OSD exists yet'}
+  - {changes: 'vault secrets enable -path={path} kv', if: 'if the path is right and no encrypted OSD exists yet, logged in to Vault'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND_PATH":"<path>"}}}}}''', if: 'instead, with the path that holds the keys of existing OSDs, if there are any'}
   seen: 'failed to get backend version: secrets engine with mount path "rook/" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault_api.go
 - id: rook-tokensecretname-must-not-set-when-vault-auth
@@ -280,7 +280,7 @@ messages:
 - id: rook-validate-kms-provider-connection-details-not-supported
   says: 'failed to validate kms provider connection details (provider "{provider}" not supported)'
   means: KMS_PROVIDER in spec.security.kms.connectionDetails is {provider}, which Rook does not support
-  cure: Set KMS_PROVIDER to vault, ibmkeyprotect, kmip or azure-kv, in lowercase.
+  cure: Set KMS_PROVIDER to vault, ibmkeyprotect, kmip or azure-kv, in lowercase. If encrypted OSDs exist, it must be the one that holds their keys.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"KMS_PROVIDER":"<provider>"}}}}}''', if: 'with vault, ibmkeyprotect, kmip or azure-kv'}
   seen: 'failed to validate kms connection details: failed to validate kms provider connection details (provider "hashicorp" not supported)'
@@ -298,7 +298,7 @@ messages:
 - id: rook-validate-vault-kv-version-only-v2-supported
   says: 'failed to validate vault kv version, only v2 is supported'
   means: spec.security.kms of the CephObjectStore requests version 1 of the kv engine, which the gateway cannot use
-  cure: Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails and give the store a version 2 engine in Vault.
+  cure: 'Set VAULT_BACKEND to v2 in spec.security.kms.connectionDetails and give the store a version 2 engine in Vault. Create a new engine for it: do not upgrade or disable one that holds keys of OSDs or other clients.'
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"v2"}}}}}''', if: 'when Vault has an engine of version 2 for the store'}
   seen: 'failed to validate vault kv version, only v2 is supported'

@@ -5,7 +5,7 @@ messages:
   if: ['NetworkPolicy/rook-ceph-mgr spec.egress']
   lasts: true
   means: the NetworkPolicy rook-ceph-mgr limits what the mgr may reach, and that leaves out the Kubernetes API server
-  cure: Remove egress from the NetworkPolicy rook-ceph-mgr, as the example of Rook 1.20.2 and later does.
+  cure: Remove both egress and the entry Egress of policyTypes from the NetworkPolicy rook-ceph-mgr, as the example of Rook 1.20.2 and later does. If that entry stays, the mgr reaches nothing.
   run:
   - {changes: 'kubectl -n {ns} edit networkpolicy rook-ceph-mgr', if: 'to take out both egress and the entry Egress of policyTypes', hazard: loosen-security}
   seen: 'Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-mon-endpoints": dial tcp 10.96.0.1:443: i/o timeout'
@@ -53,7 +53,7 @@ messages:
   releases: 'rook <1.10.11'
   lasts: true
   means: 'the command "ceph orch" changes the CephCluster through the mgr, and the Role of the mgr does not allow it in the manifests of Rook before 1.10.11'
-  cure: 'Add the verb patch for ceph.rook.io to the Role rook-ceph-mgr in the namespace {ns}, or apply common.yaml of Rook 1.10.11 or later. Changing the CephCluster itself with kubectl works at any time.'
+  cure: Add the verb patch for ceph.rook.io to the Role rook-ceph-mgr in the namespace {ns}; Rook 1.10.11 and later have it. Changing the CephCluster itself with kubectl works at any time.
   run:
   - {changes: 'kubectl -n {ns} patch role rook-ceph-mgr --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["ceph.rook.io"],"resources":["cephclusters"],"verbs":["patch"]}}]''', hazard: loosen-security}
   seen: 'cephclusters.ceph.rook.io "rook-ceph" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-mgr" cannot patch resource "cephclusters" in API group "ceph.rook.io"'
@@ -64,9 +64,9 @@ messages:
   releases: 'rook <1.19.4'
   lasts: true
   means: the manifest common-second-cluster.yaml of these Rook versions omits the Role rook-ceph-mgr, so the mgr of a second cluster has no permissions
-  cure: Apply common-second-cluster.yaml of Rook 1.19.4 or later with the namespaces of this cluster filled in. In the first cluster apply common.yaml of the running Rook version.
+  cure: For a second cluster create the Role rook-ceph-mgr as common-second-cluster.yaml of Rook 1.19.4 has it. In the first cluster apply common.yaml of the running Rook version. Fill in your namespaces in either file.
   run:
-  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/v1.19.4/deploy/examples/common-second-cluster.yaml | sed -e ''s/[a-z-]* # namespace:operator/{operator_ns}/'' -e ''s/[a-z-]* # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for a second cluster', hazard: loosen-security}
+  - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/v1.19.4/deploy/examples/common-second-cluster.yaml | sed -e ''s/[a-z-]* # namespace:operator/{operator_ns}/'' -e ''s/[a-z-]* # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'on Rook 1.19, without Helm, for a second cluster', hazard: loosen-security}
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'pods "rook-ceph-mgr-a-1" is forbidden: User "system:serviceaccount:rook-ceph-secondary:rook-ceph-mgr" cannot get resource "pods" in API group "" in the namespace "rook-ceph-secondary"'
   source: https://github.com/rook/rook/issues/17323
@@ -146,7 +146,7 @@ messages:
   says: 'failed to enable mgr module "{module}"{...}exit status 2'
   lasts: true
   means: the module {module} is not in this Ceph version, or the manager cannot load it
-  cure: Check the list of modules. If {module} is not there, remove it from spec.mgr.modules of the CephCluster. If it is there and cannot be loaded, use an official image quay.io/ceph/ceph, which has what it needs.
+  cure: Check the list of modules. If {module} is not there, remove it from spec.mgr.modules of the CephCluster. If it is there and cannot be loaded, use an official image quay.io/ceph/ceph, which has what it needs. Never set an image older than the Ceph version that runs.
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the list of modules lacks {module}'}
@@ -159,7 +159,7 @@ messages:
   - 'failed to create a self signed cert for the ceph'
   if: ['Ceph no mgrmap.available']
   means: 'no mgr is active, so the dashboard cannot be set up'
-  cure: Bring a mgr up first. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then continues automatically.
+  cure: Bring a mgr up first. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then continues automatically. Never set an image older than the Ceph version that runs.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen:
   - 'failed modules: "dashboard". failed to initialize dashboard: failed to set login credentials for the ceph dashboard: failed to set login creds on mgr'
@@ -182,7 +182,7 @@ messages:
   says: 'failed to set set-require-min-compat-client to "{release}"'
   lasts: true
   means: 'the balancer mode needs clients of Ceph {release} or later, and older ones are connected'
-  cure: Check which versions the clients have; usually they are old kernels that mount volumes. Update those nodes, or set balancerMode of the module balancer in spec.mgr.modules to upmap.
+  cure: Check which versions the clients have; usually they are old kernels that mount volumes. Update those nodes, or set balancerMode of the module balancer in spec.mgr.modules to upmap. Drain and update one node at a time, and wait for active+clean PGs in between.
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'unless the old clients are updated, to set balancerMode to upmap'}
@@ -193,7 +193,7 @@ messages:
   says: 'failed to start ceph mgr'
   weak: true
   means: the mgr did not come up, and no OSD is created until it does
-  cure: Get the mgr rook-ceph-mgr-a ready. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then continues.
+  cure: Get the mgr rook-ceph-mgr-a ready. If its pod is Pending, free a node or loosen spec.placement.mgr of the CephCluster; if OOMKilled, raise spec.resources.mgr.limits.memory; if the image is not pulled, correct spec.cephVersion.image. The operator then continues. Never set an image older than the Ceph version that runs.
   look: ['Pods {ns} app=rook-ceph-mgr']
   seen: 'failed to create cluster: failed to start ceph mgr: failed to enable mgr services'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
@@ -213,7 +213,7 @@ messages:
   releases: 'ceph >=20.2.2, ceph <20.2.5'
   lasts: true
   means: the mgr module rook of Ceph 20.2.2 to 20.2.4 crashes repeatedly
-  cure: 'Upgrade Rook to 1.20.6 or 1.19.10, which turn this module off, or set name: rook with enabled: false in spec.mgr.modules of the CephCluster. Then archive the reports, which clears the warning.'
+  cure: 'Set name: rook with enabled: false in spec.mgr.modules of the CephCluster; Rook does so itself since 1.19.10 and 1.20.6. Then archive the reports, which clears the warning.'
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}

@@ -237,7 +237,7 @@ messages:
   releases: 'rook >=1.17.0, rook <1.17.5'
   lasts: true
   means: Ceph returned no mirroring status for a moment, such as while OSDs restart, and this Rook version crashes on that
-  cure: 'Upgrade Rook to 1.16.8, 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read.'
+  cure: 'Upgrade Rook to 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.5', if: 'on Rook 1.17, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"statusCheck":{"mirror":{"disabled":true}}}}''', if: 'until the upgrade, for each mirrored pool'}
@@ -324,12 +324,15 @@ messages:
   says: 'snapshot schedule retention {...}already exists{...}No schedule found for {path}'
   lasts: true
   means: 'spec.mirroring.snapshotRetention of the CephFilesystem names the path {path}, which has no snapshot schedule'
-  cure: 'Give both lists, snapshotSchedules and snapshotRetention, the same path.'
+  cure: 'Check which scheduled snapshots are still needed: once the retention works, Ceph deletes all that it does not keep.'
+  risky:
+    loses: Ceph deletes the snapshots that no retention keeps any more, so copy what is needed first
+    advice: Then give both lists, snapshotSchedules and snapshotRetention, the same path.
   look:
   - 'CephFilesystem/{filesystem} spec.mirroring.snapshotRetention'
   - 'CephFilesystem/{filesystem} spec.mirroring.snapshotSchedules'
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
+  - {destroys: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if no snapshot is needed that the retention does not keep'}
   seen: 'snapshot schedule retention 24h already exists for filesystem "media" on path "/volumes". . Error ENOENT: No schedule found for /volumes'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem_mirror.go
 - id: rook-snapshot-schedule-retention-already-exists-present
@@ -350,10 +353,13 @@ messages:
   says: 'snapshot schedule retention {...}already exists{...}Retention spec {...}is invalid'
   lasts: true
   means: Ceph does not understand the duration in spec.mirroring.snapshotRetention of the CephFilesystem, so no old snapshot is ever deleted; the message "already exists" is misleading
-  cure: 'Write the duration as a number directly followed by its unit, such as 24h or 7d, without a space. Compare the result with "ceph fs snap-schedule status".'
+  cure: 'Check which scheduled snapshots are still needed: once the retention works, Ceph deletes all that it does not keep.'
+  risky:
+    loses: Ceph deletes the snapshots that no retention keeps any more, so copy what is needed first
+    advice: Then write the duration as a number directly followed by its unit, such as 24h or 7d, without a space. Compare the result with "ceph fs snap-schedule status".
   look: ['CephFilesystem/{filesystem} spec.mirroring.snapshotRetention']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
+  - {destroys: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if no snapshot is needed that the retention does not keep'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snap-schedule status / --fs {filesystem}'}
   seen: 'snapshot schedule retention h 24 already exists for filesystem "media" on path "/". . Error ENOENT: Retention spec h 24 is invalid'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem_mirror.go
@@ -361,10 +367,10 @@ messages:
   says: 'Source and destination cluster fsid and file-system name can''t be the same'
   lasts: true
   means: the bootstrap token of the mirror is that of this same filesystem, not that of the second cluster
-  cure: 'Put the token of the CephFilesystem in the second cluster into the Secret of spec.mirroring.peers. Each cluster gets the token of the other.'
+  cure: Only on the cluster with the current data, put the token of the CephFilesystem in the second cluster into the Secret of spec.mirroring.peers. CephFS mirrors in one direction, and overwrites the mirrored directories of the target.
   look: ['CephFilesystem/{filesystem} spec.mirroring.peers.secretNames']
   run:
-  - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'with the token of the second cluster'}
+  - {changes: 'kubectl -n {ns} patch secret <peer secret> --type merge -p ''{"stringData":{"token":"<token>"}}''', if: 'if this cluster is the source, with the token of the second cluster'}
   seen: 'Error EINVAL: ''Source and destination cluster fsid and file-system name can''t be the same'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/mirroring/fs/snapshot_mirror.py
 - id: rook-spec-mirroring-mode-unsupported-value

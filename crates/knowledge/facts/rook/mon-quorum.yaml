@@ -104,9 +104,9 @@ messages:
 - id: rook-mon-not-found-quorum-health-timeout-0
   says: 'mon "{mon}" NOT found in quorum and health timeout is 0, mon will never fail over'
   means: the timeout for lost mons is set to 0, which turns off their replacement
-  cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s, and remove ROOK_MON_OUT_TIMEOUT from the operator if it is set to 0 there; then restart the operator.
+  cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s, and remove ROOK_MON_OUT_TIMEOUT from the operator if it is set to 0 there; then restart the operator. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_MON_OUT_TIMEOUT-', if: 'if ROOK_MON_OUT_TIMEOUT is 0 in the Deployment of the operator'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
@@ -162,9 +162,9 @@ messages:
   in: [rook-ceph-operator]
   lasts: true
   means: the timeout for lost mons is 0 in the CephCluster, which turns off their replacement
-  cure: 'Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself.'
+  cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'W | op-mon: monitor failover is disabled'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
@@ -172,9 +172,9 @@ messages:
   says: 'NOT found in quorum and health timeout is 0, mon will never fail over'
   if: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 0s']
   means: the timeout for lost mons is 0 in the CephCluster, which turns off their replacement
-  cure: 'Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself.'
+  cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
   source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go'
@@ -182,9 +182,9 @@ messages:
   says: 'NOT found in quorum and health timeout is 0, mon will never fail'
   if: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 0']
   means: the timeout for lost mons is 0 in the CephCluster, which turns off their replacement
-  cure: 'Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself.'
+  cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
   source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go'

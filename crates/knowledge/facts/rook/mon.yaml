@@ -50,7 +50,7 @@ messages:
   overrides: [kubernetes-not-valid-range-ips]
   lasts: true
   means: the mons were created in a Kubernetes cluster with a different Service IP range, and mon.{mon} wants its old address back
-  cure: Give Kubernetes the old range (--service-cluster-ip-range), which is the simplest while the new Kubernetes cluster runs nothing else.
+  cure: 'Only if the new Kubernetes cluster runs nothing else, give it the old range (--service-cluster-ip-range). Do not change the range of a cluster in use: its Services, including DNS, would have to be recreated.'
   risky:
     loses: a mistake in the monmap can make the mons unusable, so keep copies of the mon directories first
     advice: 'Otherwise the monmap must get new addresses: with the operator stopped, follow the guide for adopting an existing Ceph cluster in a new Kubernetes cluster.'
@@ -104,12 +104,12 @@ messages:
 - id: rook-configuring-pool-size-1-disabled-default
   says: 'configuring pool size as 1 is disabled by default'
   means: the pool is set to keep a single replica, which Ceph forbids unless it is told that this is intended
-  cure: Set replicated.size of the pool to 3.
+  cure: Set replicated.size of the pool to 3. That needs three failure domains with room for its data.
   risky:
     loses: with one replica the loss of any OSD loses data
     advice: Only for a test cluster set replicated.requireSafeReplicaSize to false instead.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, if three failure domains have room for its data'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'Error EPERM: configuring pool size as 1 is disabled by default.'
@@ -118,12 +118,12 @@ messages:
   says: 'deployment rook-ceph-osd-{id} cannot be stopped{...}exit status 16'
   lasts: true
   means: 'Ceph does not let osd.{id} stop for its update: data would be unavailable, since a pool keeps a single replica there (size 1), or other replicas are missing'
-  cure: Give a pool with a single replica a second one on another OSD; if replicas are missing, wait for the recovery. The update then continues automatically.
+  cure: Give a pool with a single replica a second one on another OSD; if replicas are missing, wait for the recovery. The update then continues automatically. Check first that a second failure domain has room for the pool.
   risky:
     interrupts: Rook then restarts all daemons without asking Ceph, so any pool that lacks replicas stops meanwhile
     advice: Only if the single replica is the sole cause and all PGs are active+clean, you can set spec.skipUpgradeChecks of the CephCluster to true until the upgrade is finished.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":2}}}''', if: 'for a CephBlockPool with a single replica'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":2}}}''', if: 'for a CephBlockPool with a single replica, if a second failure domain has room for it'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'instead, only if all PGs are active+clean and the pool may stand still meanwhile'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd ok-to-stop {id}'}
@@ -145,7 +145,7 @@ messages:
   says: 'failed to assign pods to mons: failed to schedule mons'
   weak: true
   means: 'there are not enough nodes for the mons: each needs one of its own with no taint that blocks it'
-  cure: 'Add a node, or tolerate the taint of a free one in spec.placement.mon of the CephCluster. For a test set spec.mon.count: 1 or spec.mon.allowMultiplePerNode: true.'
+  cure: 'Add a node, or tolerate the taint of a free one in spec.placement.mon of the CephCluster. Only for a new test cluster set spec.mon.count: 1 or spec.mon.allowMultiplePerNode: true.'
   look: ['Pods {ns} mon_canary=true', 'CephCluster spec.mon.count']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to tolerate a taint in spec.placement.mon'}
@@ -228,7 +228,7 @@ messages:
   - 'failed to schedule canary pod(s)'
   - 'canary pod scheduling failed retries'
   means: no node accepts the canary pod of a new mon within 150 seconds, because of taints, node selectors, anti-affinity, lack of memory or an unbound volume
-  cure: Add the missing toleration or node label in spec.placement.mon of the CephCluster, lower spec.resources.mon, or provide one more free node; the event FailedScheduling of the pod rook-ceph-mon-*-canary says which. The operator retries automatically.
+  cure: Add the missing toleration or node label in spec.placement.mon of the CephCluster, lower spec.resources.mon, or provide one more free node; the event FailedScheduling of the pod rook-ceph-mon-*-canary says which. The operator retries automatically. The running mons get the change too, so lower only requests, never limits, and exclude none of their nodes.
   look: ['Pods {ns} mon_canary=true', 'CephCluster spec.placement.mon']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.placement.mon or spec.resources.mon'}
@@ -243,7 +243,7 @@ messages:
   if: ['CephCluster spec.mon.zones.*.name']
   lasts: true
   means: 'spec.mon.zones binds each monitor to a zone, and one zone has no free node for it'
-  cure: 'Compare the label in spec.mon.failureDomainLabel of the nodes with the names in spec.mon.zones, and correct whichever is wrong. Each zone needs a node that spec.placement.mon allows.'
+  cure: 'Compare the label in spec.mon.failureDomainLabel of the nodes with the names in spec.mon.zones, and correct whichever is wrong. Each zone needs a node that spec.placement.mon allows. Do not change a zone label that a node already has: PVs, pods and OSDs may depend on it.'
   look: ['Pods {ns} mon_canary=true', 'CephCluster spec.mon.zones.*.name']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone>', if: 'if a node lacks its zone'}
@@ -273,7 +273,7 @@ messages:
   says: 'ignoring invalid monitor {mon}'
   lasts: true
   means: 'the entry {mon} in the list of mons is not written as name=address:port, and Rook leaves it out'
-  cure: 'Correct the key data in the ConfigMap rook-ceph-mon-endpoints: a=10.96.1.2:6789,b=10.96.1.3:6789 with a comma between two mons and no spaces or line breaks.'
+  cure: 'Correct the key data in the ConfigMap rook-ceph-mon-endpoints: a=10.96.1.2:6789,b=10.96.1.3:6789 with a comma between two mons and no spaces or line breaks. List every mon, with the address that it has now.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
@@ -331,7 +331,7 @@ messages:
   weak: true
   lasts: true
   means: the mon is too busy to answer its probe; this happens where containerd sets no limit for open files (LimitNOFILE=infinity), and each Ceph command then takes minutes
-  cure: On each node write LimitNOFILE=1048576 into /etc/systemd/system/containerd.service.d/override.conf, run "systemctl daemon-reload" and "systemctl restart containerd", then restart the mons one at a time. If the limit is right already, check whether the disk or the CPU of this node is overloaded.
+  cure: If the limit of containerd is infinity, add LimitNOFILE=1048576 to /etc/systemd/system/containerd.service.d/override.conf, run "systemctl daemon-reload" and "systemctl restart containerd", then restart the mon of that node. Do one node at a time, and wait for full quorum in between. If the limit is right already, check whether the disk or the CPU of this node is overloaded.
   run:
   - {changes: 'mkdir -p /etc/systemd/system/containerd.service.d && printf ''\n[Service]\nLimitNOFILE=1048576\n'' >> /etc/systemd/system/containerd.service.d/override.conf', on: '{node}', if: 'if the limit is infinity'}
   - {disrupts: 'systemctl daemon-reload && systemctl restart containerd', on: '{node}', if: 'after that'}
@@ -363,7 +363,7 @@ messages:
 - id: rook-not-expected-create-new-cluster-info-did
   says: 'not expected to create new cluster info and did not find existing secret'
   means: the Secret rook-ceph-mon is missing in the namespace of the CephCluster, and without it nothing can talk to the mons
-  cure: 'New cluster: wait, the Secret comes with the first mon. Existing cluster: put the Secret back from a backup, or build it again from the keyring files below dataDirHostPath as the disaster recovery guide says, before the operator starts fresh mons.'
+  cure: 'New cluster: wait, the Secret comes with the first mon. Existing cluster: put the Secret back from a backup, or build it again from the keyring files below dataDirHostPath as the disaster recovery guide says, before the operator starts fresh mons. Scale the operator to 0 until then.'
   seen: 'failed to populate cluster info: not expected to create new cluster info and did not find existing secret'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
 - id: rook-place-new-mon-node-schedule-mons

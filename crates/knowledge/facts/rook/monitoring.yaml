@@ -14,7 +14,7 @@ messages:
   says: 'cannot {verb} resource "servicemonitors" in API group "monitoring.coreos.com"'
   lasts: true
   means: monitoring is on in the CephCluster, but the operator was installed without permission to manage ServiceMonitors
-  cure: 'Helm: set monitoring.enabled to true in the values of the chart rook-ceph, the one of the operator, and upgrade it. Manifests: apply deploy/examples/monitoring/rbac.yaml of the running Rook version. Or set spec.monitoring.enabled of the CephCluster to false. The operator then continues automatically.'
+  cure: 'Helm: set monitoring.enabled to true in the values of the chart rook-ceph, the one of the operator, and upgrade it. Manifests: apply deploy/examples/monitoring/rbac.yaml of the running Rook version. Or set spec.monitoring.enabled of the CephCluster to false. The operator then continues automatically. Keep the chart version and all other values.'
   run:
   - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version {rook} --reuse-values --set monitoring.enabled=true', if: 'with Helm', hazard: loosen-security}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/monitoring/rbac.yaml', if: 'without Helm, if operator and cluster lie in the namespace rook-ceph', hazard: loosen-security}

@@ -2,7 +2,7 @@ messages:
 - id: rook-address-range-can-only-specified-multus
   says: 'address range can only be specified for multus if there is a'
   means: spec.network.addressRanges names a range for a network that spec.network.selectors does not select
-  cure: Add the matching entry (public or cluster) to spec.network.selectors, or remove that range.
+  cure: Remove that range. Add the matching entry (public or cluster) to spec.network.selectors only for a new cluster, or if the daemons use that network already.
   look: ['CephCluster spec.network.selectors', 'CephCluster spec.network.addressRanges']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -12,7 +12,7 @@ messages:
   says: 'addressRanges.{net} in body should match'
   lasts: true
   means: the range of the Ceph network is not a network in CIDR notation
-  cure: Write each entry under spec.network.addressRanges as network and prefix length, for example 10.20.0.0/16, and not as a single address.
+  cure: Write each entry under spec.network.addressRanges as network and prefix length, for example 10.20.0.0/16, and not as a single address. On a running cluster the ranges must contain the addresses that all daemons have now.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.network.addressRanges.public[0]: Invalid value: "10.20.0.0": spec.network.addressRanges.public[0] in body should match ''^[0-9a-fA-F:.]{2,}\/[0-9]{1,3}$'''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: rook-applymultus-ca-not-mix-short-json-form
@@ -34,7 +34,7 @@ messages:
   means: 'spec.network.provider is multus, but spec.network.selectors is empty'
   cure: Set spec.network.selectors.public, and cluster if wanted, to the namespace/name of a NetworkAttachmentDefinition; on a running cluster to the former one. Only a new cluster may use the pod network instead, with the provider "".
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"public":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"public":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition, on a running cluster the former one'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"provider":""}}}''', if: 'instead, for a new cluster on the pod network'}
   seen:
   - 'failed to perform validation before cluster creation: both network selector values for public and cluster selector cannot be empty for multus provider'
@@ -46,7 +46,7 @@ messages:
   says: 'rook-ceph-system" cannot {verb} resource "network-attachment-definitions"'
   lasts: true
   means: 'the operator may read NetworkAttachmentDefinitions only in its own namespace or not at all, so the Multus networks of the CephCluster are hidden from it'
-  cure: Apply common.yaml of the running Rook version, or upgrade its chart; since Rook 1.5.9 the permission applies to all namespaces. Or put the NetworkAttachmentDefinitions into the namespace of the CephCluster.
+  cure: Apply common.yaml of the running Rook version with your namespaces in it, or upgrade its chart with the same version and values; since Rook 1.5.9 the permission applies to all namespaces. For a new cluster you can create the NetworkAttachmentDefinitions in the namespace of the CephCluster instead.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'network-attachment-definitions.k8s.cni.cncf.io "public-net" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get resource "network-attachment-definitions" in API group "k8s.cni.cncf.io" in the namespace "default"'
@@ -106,15 +106,15 @@ messages:
   says: 'failed to create exported service "{service}"'
   lasts: true
   means: 'spec.network.multiClusterService is on, and this Kubernetes cluster has nothing that exports Services to other clusters'
-  cure: Install an implementation of the Multi-Cluster Services API, such as Submariner with Globalnet; or set spec.network.multiClusterService.enabled of the CephCluster to false if no other cluster needs to reach this Ceph.
+  cure: Install an implementation of the Multi-Cluster Services API, such as Submariner with Globalnet; or set spec.network.multiClusterService.enabled of the CephCluster to false if no other cluster needs to reach this Ceph. Do not switch it off if a mon or OSD already has an exported address.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster shall reach this Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'only if no mon or OSD has an exported address yet, and no other cluster must reach this Ceph'}
   seen: 'failed to export service "rook-ceph-mon-a": failed to create exported service "rook-ceph-mon-a": the server could not find the requested resource (post serviceexports.multicluster.x-k8s.io)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/service.go
 - id: rook-failed-discover-network-cidrs-multus
   says: 'failed to discover network CIDRs for multus'
   means: the test pods that should tell Rook the address ranges of the Multus networks failed
-  cure: 'Correct spec.network.selectors: each must name an existing NetworkAttachmentDefinition as namespace/name. Or skip the test by writing the ranges into spec.network.addressRanges.public and .cluster of the CephCluster.'
+  cure: 'Correct spec.network.selectors: each must name an existing NetworkAttachmentDefinition as namespace/name. Or skip the test by writing the ranges into spec.network.addressRanges.public and .cluster of the CephCluster. A running cluster must keep the networks and ranges that its daemons use now.'
   look: ['Pods {ns} app=rook-ceph-network-canary', 'CephCluster spec.network.selectors']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.selectors, or to write spec.network.addressRanges'}
@@ -126,7 +126,7 @@ messages:
   releases: 'rook >=1.12.4, rook <1.12.8'
   lasts: true
   means: the job that looks up the ranges of the Multus networks ignores spec.placement.all in this Rook version, so it finds no node or one without these networks
-  cure: Copy spec.placement.all of the CephCluster to spec.placement.osd, or write the ranges to spec.network.addressRanges; the job is then not needed. Rook 1.12.8 and later honor both.
+  cure: Copy spec.placement.all of the CephCluster to spec.placement.osd, or write the ranges to spec.network.addressRanges; the job is then not needed. Rook 1.12.8 and later honor both. A running cluster must keep the networks and ranges that its daemons use now.
   look: ['CephCluster spec.placement.all']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -148,7 +148,7 @@ messages:
   says: 'failed to parse mon addr "{address}"'
   lasts: true
   means: 'the address {address} of a monitor has no port, or is an IPv6 address without brackets'
-  cure: 'Write the entry data of the ConfigMap rook-ceph-mon-endpoints like a=10.0.0.1:6789 or a=[fd00::1]:6789. For an external cluster, import its connection data once more.'
+  cure: Write the entry data of the ConfigMap rook-ceph-mon-endpoints like a=10.0.0.1:6789 or a=[fd00::1]:6789. For an external cluster, import its connection data once more. List every mon, with the address that it has now.
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
@@ -158,10 +158,10 @@ messages:
   says: 'failed to parse "{net}" network selector "{selector}"'
   lasts: true
   means: '{selector} under spec.network.selectors of the CephCluster does not name a NetworkAttachmentDefinition'
-  cure: Write NAMESPACE/NAME of the NetworkAttachmentDefinition, for example rook-ceph/public-net, in lowercase and without spaces.
+  cure: Write NAMESPACE/NAME of the NetworkAttachmentDefinition, for example rook-ceph/public-net, in lowercase and without spaces. A running cluster must keep the networks and ranges that its daemons use now.
   look: ['CephCluster spec.network.selectors']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"{net}":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"{net}":"<namespace>/<name>"}}}}''', if: 'with the NetworkAttachmentDefinition, on a running cluster the one that its daemons use'}
   seen: 'ceph public network selector provided for multus is invalid: failed to parse "public" network selector "rook-ceph/public_net": parsePodNetworkObjectText'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: rook-failed-place-new-mon-node-host-networking-monitor
@@ -180,9 +180,9 @@ messages:
   unless: 'Trying again'
   lasts: true
   means: 'spec.network.multiClusterService is on, and the exported name {host} of a mon is not known to the cluster DNS'
-  cure: 'Fix the service that joins the clusters (Submariner with Lighthouse, or another one for ServiceExports): its DNS must answer for clusterset.local in this cluster. Or set multiClusterService.enabled to false if no other cluster uses these mons.'
+  cure: 'Fix the service that joins the clusters (Submariner with Lighthouse, or another one for ServiceExports): its DNS must answer for clusterset.local in this cluster. Or set multiClusterService.enabled to false if no other cluster uses these mons. Do not switch it off if a mon or OSD already has an exported address.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'if no other cluster uses these mons'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"multiClusterService":{"enabled":false}}}}''', if: 'only if no mon or OSD has an exported address yet, and no other cluster must reach this Ceph'}
   seen: 'failed to export service "rook-ceph-mon-a": failed to resolve DNS for "c1.rook-ceph-mon-a.rook-ceph.svc.clusterset.local". no such host'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/service.go
 - id: rook-failed-resolve-dns-rook-ceph
@@ -221,9 +221,9 @@ messages:
   says: 'Host network is not allowed to be used'
   lasts: true
   means: the SecurityContextConstraints that Rook has on OpenShift forbid the host network, which the CephCluster requests
-  cure: 'Set allowHostNetwork and allowHostPorts to true in the SecurityContextConstraints rook-ceph, which the Helm chart writes with useOperatorHostNetwork: true. The pods then appear automatically.'
+  cure: 'Set allowHostNetwork and allowHostPorts to true in the SecurityContextConstraints rook-ceph, which the Helm chart writes with useOperatorHostNetwork: true. The pods then appear automatically. If the cluster ran on the pod network until now, roll that change of the CephCluster back instead.'
   run:
-  - {changes: 'kubectl patch securitycontextconstraints rook-ceph --type merge -p ''{"allowHostNetwork":true,"allowHostPorts":true}''', hazard: loosen-security}
+  - {changes: 'kubectl patch securitycontextconstraints rook-ceph --type merge -p ''{"allowHostNetwork":true,"allowHostPorts":true}''', hazard: loosen-security, if: 'if the cluster is new, or its daemons are on the host network already'}
   seen: 'pods "rook-ceph-mgr-a-" is forbidden: unable to validate against any security context constraint: [provider "rook-ceph": .spec.securityContext.hostNetwork: Invalid value: true: Host network is not allowed to be used]'
   source: https://github.com/rook/rook/issues/15981
 - id: rook-invalid-update-network-provider-change
@@ -249,7 +249,7 @@ messages:
   in: [rook-ceph-operator]
   lasts: true
   means: the operator is set to listen on {address}, and another program on its host network has that port
-  cure: Set ROOK_OPERATOR_METRICS_BIND_ADDRESS in the ConfigMap rook-ceph-operator-config to "0" (no metrics) or to another port, then restart the operator. Or remove hostNetwork from its Deployment.
+  cure: Set ROOK_OPERATOR_METRICS_BIND_ADDRESS in the ConfigMap rook-ceph-operator-config to "0" (no metrics) or to another port, then restart the operator.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_OPERATOR_METRICS_BIND_ADDRESS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OPERATOR_METRICS_BIND_ADDRESS":"0"}}''', if: 'to do without metrics of the operator'}
@@ -280,10 +280,10 @@ messages:
 - id: rook-network-canary-job-did-not-return-status
   says: 'network canary job did not return network status'
   means: Multus put no network status on the test pod, so the additional network was not attached
-  cure: 'Make sure that Multus runs on all nodes and that its configuration is the first file in /etc/cni/net.d. Or write the ranges into spec.network.addressRanges of the CephCluster.'
+  cure: 'Make sure that Multus runs on all nodes and that its configuration is the first file in /etc/cni/net.d. Or write the ranges into spec.network.addressRanges of the CephCluster. On a running cluster keep the ranges that the daemons use, and skip the test only if new pods get this network: Rook may then restart daemons.'
   look: ['CephCluster spec.network.selectors']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to leave the test out by spec.network.addressRanges'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if new pods get this network, to leave the test out by spec.network.addressRanges'}
   - {reads: 'ls /etc/cni/net.d', on: 'that node', if: 'on the node of the test pod, where Multus must come first'}
   seen: 'ceph "public" network canary job did not return network status'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
@@ -328,7 +328,7 @@ messages:
 - id: rook-network-ranges-invalid
   says: 'network ranges are invalid:'
   means: an entry of spec.network.addressRanges is not a network in CIDR form
-  cure: Write each range as network and prefix length, like 192.168.20.0/24, in spec.network.addressRanges.
+  cure: Write each range as network and prefix length, like 192.168.20.0/24, in spec.network.addressRanges. On a running cluster the ranges must contain the addresses that all daemons have now.
   look: ['CephCluster spec.network.addressRanges']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -344,17 +344,17 @@ messages:
 - id: rook-results-configmap-rook-ceph-network-canary-timed
   says: 'results ConfigMap rook-ceph-network-{net}-canary. timed out waiting for results ConfigMap'
   means: the test pod for the {net} network did not run, usually because Multus cannot attach the network or no node accepts the pod
-  cure: Correct the NetworkAttachmentDefinition (master interface, IPAM) if the pod rook-ceph-network-{net}-canary hangs in ContainerCreating, or placement and taints if it is Pending. Or write the ranges into spec.network.addressRanges of the CephCluster, which skips the test.
+  cure: 'Correct the NetworkAttachmentDefinition (master interface, IPAM) if the pod rook-ceph-network-{net}-canary hangs in ContainerCreating, or placement and taints if it is Pending. Or write the ranges into spec.network.addressRanges of the CephCluster, which skips the test. On a running cluster keep the ranges that the daemons use, and skip the test only if new pods get this network: Rook may then restart daemons.'
   look: ['Pods {ns} app=rook-ceph-network-canary', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to leave the test out by spec.network.addressRanges'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if new pods get this network, to leave the test out by spec.network.addressRanges'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the network cannot be attached'}
   seen: 'failed to complete ceph "cluster" network canary job: failed to run CmdReporter rook-ceph-network-cluster-canary successfully. failed waiting for results ConfigMap rook-ceph-network-cluster-canary. timed out waiting for results ConfigMap'
   source: https://github.com/rook/rook/issues/13138
 - id: rook-selections-not-supported
   says: 'selections, which is not supported'
   means: a value in spec.network.selectors names several networks, but Ceph takes one per selector
-  cure: Leave one NetworkAttachmentDefinition in spec.network.selectors.public and one in .cluster.
+  cure: Leave one NetworkAttachmentDefinition in spec.network.selectors.public and one in .cluster. A running cluster must keep the networks and ranges that its daemons use now.
   look: ['CephCluster spec.network.selectors']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -388,10 +388,10 @@ messages:
   - 'specified network attachment definition "{definition}" in namespace "{...}" for selector "{selector}" does not exist'
   lasts: true
   means: 'spec.network.selectors of the CephCluster names for {selector} a NetworkAttachmentDefinition that does not exist'
-  cure: Create the NetworkAttachmentDefinition, or correct its name in spec.network.selectors. Write namespace/name if it is outside the namespace of the CephCluster.
+  cure: Create the NetworkAttachmentDefinition, or correct its name in spec.network.selectors. Write namespace/name if it is outside the namespace of the CephCluster. A running cluster must keep the networks and ranges that its daemons use now.
   look: ['CephCluster spec.network.selectors']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"{selector}":"<namespace>/<name>"}}}}''', if: 'if the name is wrong'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"selectors":{"{selector}":"<namespace>/<name>"}}}}''', if: 'if the name is wrong, on a running cluster with the network that its daemons use'}
   seen:
   - 'specified network attachment definition for selector "public" does not exist: network-attachment-definitions.k8s.cni.cncf.io "ceph-public" not found'
   - 'specified network attachment definition "ceph-public" in namespace "rook-ceph" for selector "public" does not exist: network-attachment-definitions.k8s.cni.cncf.io "ceph-public" not found'

@@ -13,7 +13,7 @@ messages:
   releases: 'rook <1.12.1'
   lasts: true
   means: it wants to fence a node that is tainted as out of service, and this version expects every PersistentVolume to be a CSI volume, which NFS and local volumes are not
-  cure: Upgrade Rook to 1.12.1 or later. Until then remove the taint node.kubernetes.io/out-of-service from the node once its pods run elsewhere, or set ROOK_WATCH_FOR_NODE_FAILURE to false; the operator then runs at once. Volumes and data are not affected.
+  cure: 'Keep the lost node powered off: Rook does not fence it, so it could still write to its volumes. Upgrade Rook to 1.12.1 or later. Until then remove the taint node.kubernetes.io/out-of-service from the node once its pods run elsewhere, or set ROOK_WATCH_FOR_NODE_FAILURE to false; the operator then runs at once.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}''', if: 'until the upgrade, if Rook need not fence lost nodes'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.1', if: 'on Rook 1.12, without Helm'}
@@ -46,7 +46,7 @@ messages:
   says: Failed to PR_SET_IO_FLUSHER with EPERM
   lasts: true
   means: the NFS server of this Ceph image requests a permission that its pod does not have
-  cure: Upgrade Rook to 1.16.7 or later, which tells the server to continue without it. Until then use a Ceph image with NFS-Ganesha 5, or allow_set_io_flusher_fail = true in the NFS_CORE_PARAM block of its configuration.
+  cure: Upgrade Rook to 1.16.7 or later, which tells the server to continue without it. Until then set allow_set_io_flusher_fail = true in the NFS_CORE_PARAM block of its configuration.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.7', if: 'on Rook 1.16 before 1.16.7, without Helm'}
   seen: ganesha.nfsd-1[main] main :NFS STARTUP :FATAL :Failed to PR_SET_IO_FLUSHER with EPERM. Take a look at config option allow_set_io_flusher_fail to see if you should allow it
@@ -66,7 +66,7 @@ messages:
   says: '"ganesha-rados-grace": executable file not found'
   lasts: true
   means: the Ceph image in use holds no NFS server
-  cure: Use an official image quay.io/ceph/ceph for the architecture of the node, or set spec.server.image of the CephNFS to an image with nfs-ganesha.
+  cure: Use an official image quay.io/ceph/ceph for the architecture of the node, or set spec.server.image of the CephNFS to an image with nfs-ganesha. Never set an image older than the Ceph version that runs.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"server":{"image":"<image>"}}}''', if: 'with an image that has nfs-ganesha'}
@@ -111,9 +111,9 @@ messages:
   says: 'at least one active server required'
   lasts: true
   means: 'spec.server.active of the CephNFS is 0 or missing'
-  cure: 'Set spec.server.active of the CephNFS to 1 or more.'
+  cure: 'Set spec.server.active of the CephNFS to 1 or more. If servers run already, use their number: a lower one removes some.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"server":{"active":1}}}''', if: 'with the name of the CephNFS'}
+  - {changes: 'kubectl -n {ns} patch cephnfs <name> --type merge -p ''{"spec":{"server":{"active":1}}}''', if: 'with the name of the CephNFS, unless several of its servers run now'}
   seen: 'invalid ceph nfs "my-nfs" arguments: at least one active server required'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/nfs/nfs.go
 - id: rook-nvme-gateway-image-not-specified-cr
@@ -137,7 +137,7 @@ messages:
   means: the registry requires authentication, and the ServiceAccount rook-ceph-default, with which Rook runs this pod, names no pull secret
   cure: Add the pull secret to imagePullSecrets of the ServiceAccount rook-ceph-default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must be in the same namespace. Then delete the waiting pods.
   run:
-  - {changes: 'kubectl -n {ns} patch serviceaccount rook-ceph-default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the other accounts of Rook'}
+  - {changes: 'kubectl -n {ns} patch serviceaccount rook-ceph-default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the other accounts of Rook that have no imagePullSecrets yet'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen:
   - 'Failed to pull image "registry.example.com/ceph:v19": pull access denied, repository does not exist or may require authorization'
@@ -156,7 +156,7 @@ messages:
   means: the registry requires authentication, and the ServiceAccount default, with which Rook runs this pod, names no pull secret
   cure: Add the pull secret to imagePullSecrets of the ServiceAccount default and of all others that begin with rook-; with Helm set imagePullSecrets in the values of both charts. The Secret must be in the same namespace. Then delete the waiting pods.
   run:
-  - {changes: 'kubectl -n {ns} patch serviceaccount default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the accounts of Rook'}
+  - {changes: 'kubectl -n {ns} patch serviceaccount default --type json -p ''[{"op":"add","path":"/imagePullSecrets","value":[{"name":"<secret>"}]}]''', if: 'with the pull secret, and likewise for the other accounts of Rook that have no imagePullSecrets yet'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen:
   - 'Failed to pull image "registry.example.com/ceph:v19": pull access denied, repository does not exist or may require authorization'
@@ -248,7 +248,7 @@ messages:
   releases: 'rook >=1.16.0, rook <1.16.4'
   lasts: true
   means: this NFS-Ganesha does not accept single-quoted values, and this Rook version writes its settings that way, so the server does not keep its state in the cluster
-  cure: Upgrade Rook to 1.15.9, 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically.
+  cure: Upgrade Rook to 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.4', if: 'on Rook 1.16, without Helm'}
   seen: 'ganesha.nfsd-2[main] config_errs_to_log :CONFIG :WARN :Config File (/etc/ganesha/ganesha.conf:13): Unknown token (''rados_cluster'')'
