@@ -29,7 +29,7 @@ messages:
   releases: 'rook <1.16.0'
   lasts: true
   means: the csi-addons sidecar is newer than this Rook version expects, and its ServiceAccount may only create CSIAddonsNode objects, not {verb} them
-  cure: Upgrade Rook to 1.16 or later, whose roles allow it. Volumes work meanwhile.
+  cure: Upgrade Rook, one minor version at a time, to 1.16 or later, whose roles allow it. Volumes work meanwhile.
   risky:
     interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
     advice: Until then remove the sidecar from ROOK_CSIADDONS_IMAGE in the ConfigMap rook-ceph-operator-config (csi.csiAddons.tag in the chart rook-ceph), so that Rook uses the one it ships with. The node plugins restart.
@@ -41,7 +41,7 @@ messages:
 - id: csi-does-not-support-networkfence
   says: 'does not support NetworkFence'
   means: the leader CSI-Addons container does not offer fencing
-  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, turn on CSI-Addons for the RBD Driver (deployCsiAddons: true), in the version that matches your ceph-csi.'
+  cure: 'First check that no waiting NetworkFence names a node that is in use: it takes effect as soon as this works. If no volume is mounted with ceph-fuse or rbd-nbd, turn on CSI-Addons for the RBD Driver (deployCsiAddons: true), in the version that matches your ceph-csi.'
   risky:
     interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
     advice: Where such volumes are mounted, make the change while their pods are stopped.
@@ -137,7 +137,7 @@ messages:
   releases: 'csi-addons >=0.4.0, csi-addons <0.9.0'
   lasts: true
   means: the version number of this Kubernetes cluster contains non-digits ({minor}), as with many cloud providers, and CSI-Addons before 0.9 cannot parse it, so no space is reclaimed
-  cure: Use the csi-addons containers of version 0.9 or later (Rook 1.15 has them). Volumes still work.
+  cure: 'Use the csi-addons containers of version 0.9 or later (Rook 1.15 has them). Volumes still work. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSIADDONS_IMAGE']
   seen: 'failed to convert Kubernetes minor version "27+" to int: strconv.Atoi: parsing "27+": invalid syntax'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/7cd6bd1d
@@ -156,7 +156,7 @@ messages:
   releases: 'csi-addons <0.11.0'
   lasts: true
   means: the pods of {driver} have dots in their names, as the CSI operator names them, and this CSI-Addons version then cannot find them
-  cure: Upgrade the CSI-Addons controller and the csi-addons containers to 0.11 or later (Rook 1.16 has such containers).
+  cure: 'Upgrade the CSI-Addons controller and the csi-addons containers to 0.11 or later (Rook 1.16 has such containers). A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['Deployment/csi-addons-system/csi-addons-controller-manager spec.template.spec.containers.*.image']
   seen: 'failed to find the namespace where driver "rook-ceph.rbd.csi.ceph.com" is running'
   source: https://github.com/csi-addons/kubernetes-csi-addons/commit/4371d896
@@ -242,7 +242,7 @@ messages:
 - id: csi-missing-authorization-token
   says: 'missing authorization token'
   means: 'the csi-addons container expects a token from its controller, which sends none: only one of them runs with --enable-auth'
-  cure: Run the csi-addons controller and the csi-addons containers of the drivers at matching versions, with the same value of --enable-auth; both have it on by default.
+  cure: 'Run the csi-addons controller and the csi-addons containers of the drivers at matching versions, with the same value of --enable-auth; both have it on by default. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   seen: 'rpc error: code = Unauthenticated desc = missing authorization token'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/kubernetes/token/grpc.go
 - id: csi-multi-node-space-reclaim-not-supported
@@ -259,7 +259,7 @@ messages:
   says: 'no connections for driver: {driver}'
   lasts: true
   means: 'the CSI-Addons controller has no connection to a csi-addons container of {driver}'
-  cure: 'If no volume is mounted with ceph-fuse or rbd-nbd, set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"). If the containers run, the CSIAddonsNodes must say Connected; if not, let the controller reach port 9070 of the CSI pods.'
+  cure: 'First check that no waiting NetworkFence names a node that is in use: it takes effect as soon as this works. If no volume is mounted with ceph-fuse or rbd-nbd, set deployCsiAddons: true in the Driver resource (Rook 1.19 and earlier: CSI_ENABLE_CSIADDONS: "true"). If the containers run, the CSIAddonsNodes must say Connected; if not, let the controller reach port 9070 of the CSI pods.'
   risky:
     interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
     advice: Where such volumes are mounted, make the change while their pods are stopped.
@@ -273,7 +273,7 @@ messages:
   says: 'no leader found for driver "{driver}"'
   lasts: true
   means: 'no csi-addons container in the controller pods of this driver has become leader: they are not running, or run a different version than the CSI-Addons controller'
-  cure: Check whether the controller pods of the driver have a csi-addons container and what it logs. Then give the CSI-Addons controller and these containers the same version.
+  cure: 'Check whether the controller pods of the driver have a csi-addons container and what it logs. Then give the CSI-Addons controller and these containers the same version. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['Pods {operator_ns} app={driver}-ctrlplugin']
   seen: 'no leader found for driver "rook-ceph.rbd.csi.ceph.com": leases.coordination.k8s.io "rook-ceph-rbd-csi-ceph-com-csi-addons" not found'
   source: https://github.com/csi-addons/kubernetes-csi-addons/issues/547
@@ -395,7 +395,7 @@ messages:
   in: ['csi-addons']
   lasts: true
   means: the CSI-Addons controller was installed with its webhooks, whose certificate cert-manager must issue, and that has not been done
-  cure: 'Install cert-manager and apply install-all-in-one.yaml of CSI-Addons again. Or use crds.yaml, rbac.yaml and setup-controller.yaml of the release instead, which need no certificate.'
+  cure: Install cert-manager if the cluster has none, and apply install-all-in-one.yaml of the installed CSI-Addons release again. Or use crds.yaml, rbac.yaml and setup-controller.yaml of that release instead, which need no certificate.
   seen: 'MountVolume.SetUp failed for volume "cert" : secret "webhook-server-cert" not found'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.7.0/deploy/controller/install-all-in-one.yaml
 - id: csi-spec-parameters-invalid-value-cannot-changed

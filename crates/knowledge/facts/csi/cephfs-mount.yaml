@@ -3,7 +3,7 @@ messages:
   says: 'already_fuse_mounted: statx({path}) failed with error (22) Invalid argument'
   lasts: true
   means: 'ceph-fuse from Ceph 17.2.5 on needs a kernel of 4.11 or later, and that of this node is older, as on CentOS 7'
-  cure: 'Upgrade the kernel of the node, or run pods with CephFS volumes on newer nodes. If the node has kernel 4.17 or later in another boot entry, boot that: CephFS then needs no ceph-fuse at all.'
+  cure: 'Upgrade the kernel of the node, or run pods with CephFS volumes on newer nodes. If the node has kernel 4.17 or later in another boot entry, boot that: CephFS then needs no ceph-fuse at all. Drain the node before you boot another kernel.'
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'ceph-fuse[30081]: fuse failed to start 2022-11-02T10:57:57.083+0000 7f7a845053c0 -1 fuse_ll: already_fuse_mounted: statx(/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount) failed with error (22) Invalid argument'
   source: https://github.com/rook/rook/issues/11329
@@ -47,7 +47,7 @@ messages:
   cure: Check in "ceph status" whether an MDS is active; if so, open ports 3300, 6789 and 6800-7568 from this node to the storage nodes.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if an MDS is active and firewalld closes the ports', hazard: loosen-security}
+  - {changes: 'firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph', on: 'each host of Ceph, if it is on the host network', if: 'if an MDS is active and firewalld closes the ports', hazard: loosen-security}
   seen: 'ceph-fuse[1234]: ceph mount failed with (110) Connection timed out'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_fuse.cc
 - id: csi-cephfs-csi-ceph-not-found-list-registered
@@ -152,7 +152,7 @@ messages:
     advice: 'To avoid it in future, use the kernel client, if all nodes have it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true"). The node plugins restart.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which kills other ceph-fuse mounts)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19, if all nodes have the kernel client and no pod uses ceph-fuse (the node plugins restart)'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: 'error while creating mount source path ''/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount'': mkdir /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: file exists'
   source: 'https://github.com/ceph/ceph-csi/pull/2634'
@@ -173,7 +173,7 @@ messages:
 - id: csi-module-ceph-not-found-directory
   says: 'Module ceph not found in directory'
   means: the kernel of the node has no ceph module, so CephFS cannot be mounted by the kernel
-  cure: Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod, unless ceph-fuse is in use on that node. On NixOS and in k3d the modules are elsewhere, and the plugin needs their directory.
+  cure: Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu), or another kernel; then restart the node plugin pod, unless ceph-fuse is in use on that node. On NixOS and in k3d the modules are elsewhere, and the plugin needs their directory. Drain the node before you boot another kernel.
   risky:
     interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
     advice: 'Mount that directory into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix). Or, until the module is there, set cephFsClientType of the CephFS Driver to autodetect (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "false"). Both restart all CephFS node plugins.'
@@ -208,11 +208,11 @@ messages:
   overrides: [csi-mount-error-no-mds, csi-mount-error-110-connection-timed-out]
   lasts: true
   means: 'this CephFS mount goes to port 3300 of the monitors, where only the newer protocol msgr2 is spoken, but it lacks the option ms_mode that turns it on'
-  cure: 'Set the kernel mount option ms_mode=prefer-crc (with encryption ms_mode=secure) in spec.csi.cephfs.kernelMountOptions of the CephCluster; since Rook 1.20 also as kernelMountOptions of the CephFS Driver or in the chart ceph-csi-drivers. Restart rook-ceph-operator, so that every ClientProfile gets it. The kernel of the nodes must be 5.11 or newer.'
+  cure: 'Set the kernel mount option ms_mode=prefer-crc (with encryption ms_mode=secure) in spec.csi.cephfs.kernelMountOptions of the CephCluster; since Rook 1.20 also as kernelMountOptions of the CephFS Driver or in the chart ceph-csi-drivers. Restart rook-ceph-operator, so that every ClientProfile gets it. The kernel of the nodes must be 5.11 or newer. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption, if no other options are set there'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption, if all nodes have kernel 5.11 and no other options are set there'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption, if all nodes have kernel 5.11 and no other options are set there'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
   seen:
   - 'mount args: [-t ceph csi-cephfs-node@1b2c.myfs=/volumes/csi/csi-vol-1/2 /var/lib/kubelet/globalmount -o mon_addr=192.0.2.5:3300/192.0.2.6:3300,secretfile=/tmp/csi/keys/keyfile-4,_netdev] stderr: mount error: no mds (Metadata Server) is up'
@@ -255,7 +255,7 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: 'the ClientProfile for this volume lacks the mount options that spec.csi.cephfs.kernelMountOptions of the CephCluster asks for ({value}): Rook 1.20 does not write them into existing profiles'
-  cure: 'Set ms_mode in the ClientProfile of the filesystem and of its subvolume groups: spec.cephFs.kernelMountOptions, for example ms_mode: prefer-crc. With the chart ceph-csi-drivers set kernelMountOptions in its values too. The mount is retried automatically.'
+  cure: 'Set ms_mode in the ClientProfile of the filesystem and of its subvolume groups: spec.cephFs.kernelMountOptions, for example ms_mode: prefer-crc. With the chart ceph-csi-drivers set kernelMountOptions in its values too. The mount is retried automatically. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.clusterID']
   run:
   - {changes: 'kubectl -n {operator_ns} patch clientprofiles.csi.ceph.io <name> --type merge -p ''{"spec":{"cephFs":{"kernelMountOptions":{"ms_mode":"<mode>"}}}}''', if: 'for the ClientProfile of this clusterID, with the mode in {value}'}
@@ -306,7 +306,7 @@ messages:
   cure: 'Open ports 3300, 6789 and 6800-7568 from this node to monitors, MDS and OSDs, and check whether they are running. If the message has port 3300 without ms_mode, set spec.csi.cephfs.kernelMountOptions: ms_mode=prefer-crc.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephCluster spec.csi.cephfs.kernelMountOptions']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
+  - {changes: 'firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'if the message has port 3300 without ms_mode, and no other options are set'}
   seen: 'mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/11521
@@ -316,7 +316,7 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   lasts: true
   means: 'the external Ceph cluster rejects the CephFS user of the node plugin: its key or its caps were changed there'
-  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. The mount is retried automatically.
+  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. The mount is retried automatically. Run the script with the flags of the first import.
   run:
   - {changes: 'python3 create-external-cluster-resources.py --rbd-data-pool-name <pool> --cephfs-filesystem-name <filesystem> --namespace {ns} --format bash', on: 'external-ceph', if: 'with the flags of the first import'}
   - {changes: '. import-external-cluster.sh', if: 'here, after pasting what that prints'}
@@ -340,7 +340,7 @@ messages:
   cure: 'Bring the rook-ceph-mds pods back to Ready, so that "ceph fs status" shows an active MDS. If it does, open the ports 6800-7568 from this node to the MDS.'
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload', on: 'each host of an MDS, if it is on the host network', if: 'if an MDS is active and firewalld closes its ports', hazard: loosen-security}
+  - {changes: 'firewall-cmd --add-service=ceph && firewall-cmd --permanent --add-service=ceph', on: 'each host of an MDS, if it is on the host network', if: 'if an MDS is active and firewalld closes its ports', hazard: loosen-security}
   seen: 'mount error 5 = Input/output error'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/troubleshooting.rst
 - id: csi-mount-error-no-mds
@@ -355,7 +355,7 @@ messages:
 - id: csi-no-ceph-mounters-found-system
   says: 'no ceph mounters found on system'
   means: the node has neither the ceph kernel module nor ceph-fuse
-  cure: Install a kernel with the ceph module on the node and restart the CephFS node plugin pod.
+  cure: Install a kernel with the ceph module on the node and restart the CephFS node plugin pod. Drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'when the node has the module'}
@@ -397,7 +397,7 @@ messages:
     advice: 'To avoid it in future, use the kernel client, if all nodes have it: cephFsClientType kernel (Rook 1.19 and earlier: CSI_FORCE_CEPHFS_KERNEL_CLIENT "true"). The node plugins restart.'
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pod>', if: 'for each pod on {node} that uses the volume'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19 (the node plugins restart, which kills other ceph-fuse mounts)'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_FORCE_CEPHFS_KERNEL_CLIENT":"true"}}''', if: 'to avoid it, up to Rook 1.19, if all nodes have the kernel client and no pod uses ceph-fuse (the node plugins restart)'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com --type merge -p ''{"spec":{"cephFsClientType":"kernel"}}''', if: 'the same from Rook 1.20', hazard: stop-io}
   seen: 'stat /var/lib/kubelet/pods/1111/volumes/kubernetes.io~csi/pvc-1/mount: transport endpoint is not connected'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/docs/ceph-mount-corruption.md

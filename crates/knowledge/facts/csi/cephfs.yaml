@@ -31,7 +31,7 @@ messages:
   weak: true
   lasts: true
   means: the kubelet does not change the ownership of CephFS volumes to the pod's group (fsGroup), since Rook 1.20 no longer sets fsGroupPolicy for their driver
-  cure: 'Set spec.fsGroupPolicy: File in the CephFS Driver (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy), then start the pod again. If the operator cannot change the CSIDriver object, delete that object, which it recreates.'
+  cure: 'Let the group of the pod write to the directory, with chgrp and chmod from a pod that runs as root. Or, if no CephFS volume is shared by pods with different groups, set spec.fsGroupPolicy: File in the CephFS Driver (chart ceph-csi-drivers: drivers.cephfs.fsGroupPolicy) and start the pod again: the files of every CephFS volume then get the fsGroup of the pod that mounts it. If the operator cannot change the CSIDriver object, delete that object, which it recreates.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io rook-ceph.cephfs.csi.ceph.com --type merge -p ''{"spec":{"fsGroupPolicy":"File"}}''', if: 'if the path lies on CephFS (all its volumes then get the fsGroup of their pods when mounted)', hazard: irreversible}
   - {changes: 'kubectl delete csidriver rook-ceph.cephfs.csi.ceph.com', if: 'if the CSIDriver does not follow'}
@@ -179,7 +179,7 @@ messages:
   says: 'No such file or directory: "error in open /volumes/'
   lasts: true
   means: CephFS has no directory for the subvolume group that the CSI driver is told to use, often because a path was written where its name belongs
-  cure: 'Write only the name of the subvolume group, such as csi, into the configuration of the driver (subvolumeGroup), not /volumes/csi. With Rook create the CephFilesystemSubVolumeGroup and use its status.info.clusterID in the StorageClass.'
+  cure: 'Write only the name of the subvolume group, such as csi, into the configuration of the driver (subvolumeGroup), not /volumes/csi. With Rook create the CephFilesystemSubVolumeGroup and use its status.info.clusterID in the StorageClass. Do not change the group of a clusterID that has volumes: they are no longer found.'
   look: ['StorageClass/{storageclass} parameters.clusterID']
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without Rook, to correct subvolumeGroup'}
@@ -210,7 +210,7 @@ messages:
 - id: csi-rados-ret-1-operation-not-permitted
   says: 'desc = rados: ret=-1, Operation not permitted'
   means: the CSI user may log in, but has no caps to write to these pools
-  cure: Make the caps of the CSI user cover the pools, by name or by their tag. Then restart the controller plugin, whose connections keep the old caps.
+  cure: Make the caps of the CSI user cover the pools, by name or by their tag. Then restart the controller plugin, whose connections keep the old caps. Repeat the caps that the user has, as "ceph auth caps" replaces all, and never change those of client.admin.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <metadata pool> cephfs metadata {filesystem}', if: 'for CephFS'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool application set <data pool> cephfs data {filesystem}', if: 'and for each of its data pools'}
@@ -222,7 +222,7 @@ messages:
   says: 'rados: ret=-18, Invalid cross-device link'
   lasts: true
   means: the subvolume group has a quota, and CephFS does not move a deleted subvolume across a quota boundary
-  cure: 'Remove the quota from the subvolume group: remove spec.quota of the CephFilesystemSubVolumeGroup if it is set, then run "ceph fs subvolumegroup resize <file system> <group> inf". The deletion is retried automatically.'
+  cure: 'Remove the quota from the subvolume group: remove spec.quota of the CephFilesystemSubVolumeGroup if it is set, then run "ceph fs subvolumegroup resize <file system> <group> inf". The deletion is retried automatically. Note the quota first, and set it again afterwards.'
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":null}}''', if: 'if its resource sets the quota'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs subvolumegroup resize {filesystem} <group> inf', if: 'then, in any case'}
@@ -238,8 +238,8 @@ messages:
     advice: You can also free space by deleting PVCs that nobody needs.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for the quota of a pool'}
-  - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'for the quota of a subvolume group'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for the quota of a pool, with a size above the present one'}
+  - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'for the quota of a subvolume group, with a size above the present one'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-122, Disk quota exceeded'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
 - id: csi-subvolume-group-does-not-exist
@@ -266,7 +266,7 @@ messages:
   releases: 'ceph-csi >=3.10.0'
   lasts: true
   means: since 3.10 ceph-csi no longer creates the subvolume group {group} itself, and this filesystem does not have it
-  cure: Create the group once on the Ceph cluster with the command below; waiting PVCs are then retried. If another group should be used, name it in cephFS.subvolumeGroup of config.json in the ConfigMap ceph-csi-config.
+  cure: 'Create the group once on the Ceph cluster with the command below; waiting PVCs are then retried. If another group should be used, name it in cephFS.subvolumeGroup of config.json in the ConfigMap ceph-csi-config. Do not change the group of a clusterID that has volumes: they are no longer found.'
   look: ['StorageClass/{storageclass} parameters.fsName']
   run:
   - {changes: 'ceph fs subvolumegroup create {filesystem} {group}', on: 'a host of Ceph'}
@@ -301,10 +301,10 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.15.0'
   lasts: true
   means: ceph-csi 3.7 to 3.14 has no csi-attacher for CephFS, and the CSIDriver object of an older version still requires one
-  cure: 'Delete the CSIDriver cephfs.csi.ceph.com and reinstall the chart or the manifest csidriver.yaml of the running version, which creates it with attachRequired: false. Then delete the waiting pods. Mounted volumes are not touched.'
+  cure: 'Delete the CSIDriver cephfs.csi.ceph.com and immediately apply csidriver.yaml of the running version, which has attachRequired: false. With Helm run helm upgrade with the installed version and values instead; do not uninstall the chart, which stops the node plugins. Then delete the waiting pods.'
   run:
   - {reads: 'kubectl get csidriver cephfs.csi.ceph.com -o yaml > cephfs.csi.ceph.com.yaml'}
-  - {changes: 'kubectl delete csidriver cephfs.csi.ceph.com', if: 'right before it is reinstalled'}
+  - {changes: 'kubectl delete csidriver cephfs.csi.ceph.com', if: 'right before it is applied again'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/ceph/ceph-csi/<release>/deploy/cephfs/kubernetes/csidriver.yaml', if: 'without Helm, in the running version'}
   - {disrupts: 'kubectl -n {claim_ns} delete pod <waiting pods>', if: 'then'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : timed out waiting for external-attacher of cephfs.csi.ceph.com CSI driver to attach volume 0001-0024-1'

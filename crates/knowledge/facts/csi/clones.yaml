@@ -77,7 +77,7 @@ messages:
   says: 'dataSourceRef namespace specified but the CrossNamespaceVolumeDataSource feature is disabled'
   lasts: true
   means: the PVC clones from another namespace, and this feature is switched off in the provisioner
-  cure: Create the clone in the namespace of its source. Or switch on the feature gate CrossNamespaceVolumeDataSource in kube-apiserver, kube-controller-manager and the csi-provisioner container, and create a ReferenceGrant.
+  cure: Create the clone in the namespace of its source. Or switch on the feature gate CrossNamespaceVolumeDataSource in kube-apiserver, kube-controller-manager and the csi-provisioner container, and create a ReferenceGrant. Change one control plane node at a time.
   seen: 'dataSourceRef namespace specified but the CrossNamespaceVolumeDataSource feature is disabled'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'
 - id: csi-does-not-belong-right-apigroup-expected
@@ -92,7 +92,7 @@ messages:
   says: 'does not support required features'
   in: [csi-, rook-ceph.]
   means: the kernel of the node is older than some ceph-csi features require (deep-flatten and others)
-  cure: Install kernel 5.4 or later on the node if images with more than the layering feature are used; otherwise leave it.
+  cure: Install kernel 5.4 or later on the node if images with more than the layering feature are used; otherwise leave it. Drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'kernel 4.1.0-25.el7.x86_64 does not support required features'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/util.go
@@ -206,10 +206,10 @@ messages:
 - id: csi-rbd-map-failed-95-operation-not-supported
   says: 'rbd: map failed: (95) Operation not supported'
   means: the kernel of the node is too old for the features of this RBD image, such as object-map, fast-diff and deep-flatten
-  cure: 'Install kernel 5.4 or later on the node; 3.10 of CentOS 7 supports few features. Or set imageFeatures: layering in the StorageClass for new volumes, and disable the other features on old images with "rbd feature disable".'
+  cure: 'Drain the node and install kernel 5.4 or later; 3.10 of CentOS 7 supports few features. Or set imageFeatures: layering in the StorageClass for new volumes, and disable the other features on old images with "rbd feature disable", but not on images that are mirrored or in use.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that is neither mirrored nor in use', hazard: irreversible}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'for new volumes, with only layering in imageFeatures'}
   seen: 'rbd: sysfs write failed rbd: map failed: (95) Operation not supported'
@@ -235,6 +235,6 @@ messages:
 - id: csi-snapshot-pending-clones
   says: 'snapshot {id} has pending clones'
   means: a volume is still being created from the snapshot, so it cannot be deleted
-  cure: Wait until the PVCs created from this snapshot are bound; the deletion then goes through. If such a PVC was abandoned, delete it.
+  cure: Wait until the PVCs created from this snapshot are bound; the deletion then goes through. If such a PVC was abandoned, delete it. Delete only a PVC that is Pending and was never bound.
   seen: 'rpc error: code = FailedPrecondition desc = snapshot 0001-0009-rook-ceph-0000000000000001-1111 has pending clones'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/controllerserver.go

@@ -24,7 +24,7 @@ messages:
   cure: 'Open ports 3300 and 6789 (monitors) and 6800-7568 (OSDs, MDS, mgr) of the Ceph nodes for the addresses of the Kubernetes nodes. If monitors of the external cluster were moved, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite, and restart the operator.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph', if: 'if firewalld closes them', hazard: loosen-security}
+  - {changes: 'firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph', on: 'each host of Ceph', if: 'if firewalld closes them', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if monitors were moved'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
@@ -35,7 +35,7 @@ messages:
   cure: Open ports 3300, 6789 and 6800-7568 between CSI pods and storage nodes; from the CSI pod curl to port 3300 of a monitor must answer "ceph v2". If the monitors have no quorum, bring them back first.
   look: ['Pods {ns} app=rook-ceph-mon', 'ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
+  - {changes: 'firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - id: csi-context-deadline-exceeded

@@ -18,7 +18,7 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   lasts: true
   means: 'the key in the CSI secret is not the one that Ceph has for this user'
-  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. Then delete the CSI pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  cure: Run create-external-cluster-resources.py on the external cluster again and import its output, which rewrites the CSI secrets. Then delete the CSI pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts. Run the script with the flags of the first import.
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
     advice: Then delete its node plugin pod, and uncordon the node.
@@ -65,7 +65,7 @@ messages:
   says: 'connecting failed: rados: ret=-22, Invalid argument'
   lasts: true
   means: 'this version of ceph-csi cannot read the key of its Ceph user: the key has the newer type aes256k, or was not copied in full'
-  cure: For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use. A secret of your own needs exactly what "ceph auth get-key" prints.
+  cure: For keys of type aes256k use ceph-csi 3.17.1 or later (Rook 1.20.7) and kernel 7.0 on all nodes. Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use. A secret of your own needs exactly what "ceph auth get-key" prints. Change kernels on one drained node at a time, and wait until Ceph is healthy in between.
   risky:
     interrupts: a rotation deletes the keys of mounted volumes, unless keepPriorKeyCountMax covers every generation that is still in use (at least 1)
     advice: 'To go back to aes, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration, a keyGeneration that is one higher, and that keepPriorKeyCountMax.'
@@ -79,7 +79,7 @@ messages:
   says: 'connecting failed: rados: ret=-1, Operation not permitted'
   if: ['CephCluster no spec']
   means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or insufficient caps'
-  cure: Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them, and give the user the caps that ceph-csi documents. Then restart the pods of the driver. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  cure: Write userID (without the prefix client.) and userKey into the Secret that the StorageClass names, as "ceph auth get" prints them, and give the user the caps that ceph-csi documents. Then restart the pods of the driver. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts. Repeat the caps that the user has, as "ceph auth caps" replaces all, and never change those of client.admin.
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
     advice: Then delete its node plugin pod, and uncordon the node.
@@ -95,7 +95,7 @@ messages:
 - id: csi-connecting-rados-ret-1-operation-not-permitted
   says: 'connecting failed: rados: ret=-1, Operation not permitted'
   means: 'Ceph refuses the user named in the CSI secret: wrong name, wrong key or insufficient caps'
-  cure: Write the user without the prefix client. (admin, not client.admin), with the key from "ceph auth get", not encoded twice. Give it the caps that ceph-csi documents. Rook's own secrets are rook-csi-rbd-provisioner and rook-csi-cephfs-provisioner; name them in the StorageClass.
+  cure: Write the user without the prefix client. (admin, not client.admin), with the key from "ceph auth get", not encoded twice. Give it the caps that ceph-csi documents. Rook's own secrets are rook-csi-rbd-provisioner and rook-csi-cephfs-provisioner; name them in the StorageClass. Repeat the caps that the user has, as "ceph auth caps" replaces all, and never change those of client.admin.
   look: ['StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/provisioner-secret-name']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the key and the caps of the user'}
@@ -126,7 +126,7 @@ messages:
 - id: csi-error-getting-secret-namespace-secrets
   says: 'error getting secret {secret} in namespace {where}: secrets'
   means: 'the StorageClass names secret {secret} in namespace {where}, which does not exist'
-  cure: 'Recreate the StorageClass with the name and namespace of a Secret that exists: Rook keeps rook-csi-rbd-provisioner, rook-csi-rbd-node and their CephFS counterparts in the namespace of the CephCluster. An existing PersistentVolume keeps the wrong name, so for these create the Secret {secret} as a copy of the right one. If Rook''s own are missing, the CephCluster is not ready yet.'
+  cure: 'Recreate the StorageClass with the name and namespace of a Secret that exists: Rook keeps rook-csi-rbd-provisioner, rook-csi-rbd-node and their CephFS counterparts in the namespace of the CephCluster. An existing PersistentVolume keeps the wrong name, so for these create the Secret {secret} as a copy of the right one. If Rook''s own are missing, the CephCluster is not ready yet. Pending deletions then go on, so first set the reclaim policy of Released volumes to Retain if their data is needed.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the right name and namespace in the file'}
@@ -146,7 +146,7 @@ messages:
 - id: csi-failed-blocklist-client
   says: 'failed to blocklist client'
   means: a dead client still owns the exclusive lock of the image, and this Ceph user is not allowed to blocklist it
-  cure: Give the user of the node plugin mon "profile rbd"; plain "allow r" is not enough.
+  cure: Give the user of the node plugin mon "profile rbd"; plain "allow r" is not enough. Repeat the caps that the user has, as "ceph auth caps" replaces all, and never change those of client.admin.
   risky:
     loses: the owner of a lock loses its unwritten data if it is still alive, so make sure that it is dead
     advice: Until the user has these caps, remove the old lock with "rbd lock rm".
@@ -321,7 +321,7 @@ messages:
   says: 'provided secret is empty'
   weak: true
   means: the StorageClass or volume names no secret for this step, or the secret has no data
-  cure: Add the missing pair csi.storage.k8s.io/...-secret-name and -secret-namespace (provisioner, controller-expand, node-stage) to the StorageClass by recreating it. Existing volumes keep what their PersistentVolume says in spec.csi.
+  cure: Add the missing pair csi.storage.k8s.io/...-secret-name and -secret-namespace (provisioner, controller-expand, node-stage) to the StorageClass by recreating it. Existing volumes keep what their PersistentVolume says in spec.csi. Pending deletions then go on, so first set the reclaim policy of Released volumes to Retain if their data is needed.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the missing pair of secret-name and secret-namespace in the file'}
@@ -331,7 +331,7 @@ messages:
   says: 'rbd: failed to add secret ''{user}'' to kernel'
   lasts: true
   means: the kernel of this node does not support the key type of {user}, which is usually the newer aes256k
-  cure: Upgrade the nodes to Linux 7.0 or a kernel with the backport (Talos 1.14). Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use.
+  cure: Upgrade the nodes to Linux 7.0 or a kernel with the backport (Talos 1.14). Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use. Change kernels on one drained node at a time, and wait until Ceph is healthy in between.
   risky:
     interrupts: a rotation deletes the keys of mounted volumes, unless keepPriorKeyCountMax covers every generation that is still in use (at least 1)
     advice: 'To go back to aes, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration, a keyGeneration that is one higher, and that keepPriorKeyCountMax.'
@@ -343,7 +343,7 @@ messages:
 - id: csi-rbd-map-failed-13-permission-denied
   says: 'rbd: map failed: (13) Permission denied'
   means: the Ceph user of the node plugin lacks caps, often the cap needed to blocklist the dead owner of an exclusive lock
-  cure: Give the user mon "profile rbd" and osd "profile rbd". Rook's own user client.csi-rbd-node has them. If the kernel log says "failed to blocklist client", only images with the feature exclusive-lock are affected.
+  cure: Give the user mon "profile rbd" and osd "profile rbd". Rook's own user client.csi-rbd-node has them. If the kernel log says "failed to blocklist client", only images with the feature exclusive-lock are affected. Repeat the caps that the user has, as "ceph auth caps" replaces all, and never change those of client.admin.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user of the node plugin'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''allow rw'' osd ''profile rbd''', if: 'if it lacks them, repeating the other caps that it has'}
@@ -353,10 +353,10 @@ messages:
   says: 'rejected us (non-allowable root ''{path}'')'
   lasts: true
   means: 'the Ceph user may not mount {path}: its MDS caps are limited to another directory'
-  cure: Give the user in the message mds "allow rw path=/volumes/csi", or "allow rw", with "ceph auth caps", which replaces all caps at once. Rook's own user client.csi-cephfs-node has them.
+  cure: Add mds "allow rw path=/volumes/csi", or "allow rw", to the caps of the user in the message. Repeat the caps and paths that it has, as "ceph auth caps" replaces all. Rook's own user client.csi-cephfs-node has them.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*''', if: 'repeating the other caps that it has'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''allow r'' mgr ''allow rw'' mds ''allow rw path=/volumes/csi'' osd ''allow rw tag cephfs *=*''', if: 'repeating the other caps and paths that it has'}
   seen: 'client.6071113 mds.0 rejected us (non-allowable root ''/volumes/csi/csi-vol-1'')'
   source: 'https://github.com/rook/rook/issues/4494'
 - id: csi-resolved-not-valid-namespace-name

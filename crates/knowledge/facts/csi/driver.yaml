@@ -3,22 +3,22 @@ messages:
   says: 'because of unknown namespace for the cache'
   lasts: true
   means: the operator of the CSI drivers does not watch the namespace in which this object is
-  cure: 'Set the variable WATCH_NAMESPACE of the Deployment ceph-csi-controller-manager to the namespace of the Driver resources. With the chart rook-ceph it is ceph-csi-operator.controllerManager.manager.env.watchNamespace.'
+  cure: Add the namespace of the Driver resources to the variable WATCH_NAMESPACE of the Deployment ceph-csi-controller-manager, after a comma. With the chart rook-ceph it is ceph-csi-operator.controllerManager.manager.env.watchNamespace.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE=<namespace>', if: 'without Helm, with the namespace of the Driver resources'}
+  - {disrupts: 'kubectl -n {operator_ns} set env deployment/ceph-csi-controller-manager -c manager WATCH_NAMESPACE=<namespace>', if: 'without Helm, with the namespace of the Driver resources and those that it lists now'}
   seen: '"error": "unable to get: rook-ceph-system/rook-ceph-system.rbd.csi.ceph.com because of unknown namespace for the cache"'
   source: https://github.com/rook/rook/issues/17091
 - id: csi-bind-address-already-use
   says: 'bind: address already in use'
   in: [csi-, rook-ceph., ceph-csi]
   means: another process on the node is using the port of this CSI container, often a second CSI pod on the host network
-  cure: 'Give the drivers different ports: metricsPort in spec.liveness of each Driver, or turn liveness off. For port 9070 set controllerPlugin.hostNetwork: false, or in Rook 1.19 and earlier another CSIADDONS_PORT. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  cure: 'Give the drivers different ports: metricsPort in spec.liveness of each Driver, or turn liveness off. For port 9070 set controllerPlugin.hostNetwork: false, or in Rook 1.19 and earlier another CSIADDONS_PORT. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins. Keep the host network if pods cannot reach Ceph without it.'
   risky:
     interrupts: changing or removing node plugins hangs the ceph-fuse and rbd-nbd mounts that they serve, so stop the pods that use those first
     advice: Remove the old csi-* DaemonSets if both layouts run.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_LIVENESS":"false"}}''', if: 'for a port of liveness, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"liveness":null}}''', if: 'for a port of liveness, from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"liveness":null}}''', if: 'for a port of liveness, from Rook 1.20, unless ceph-fuse or rbd-nbd is in use', hazard: stop-io}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSIADDONS_PORT":"<port>"}}''', if: 'for port 9070, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"controllerPlugin":{"hostNetwork":false}}}''', if: 'for port 9070, from Rook 1.20, if pods reach Ceph without the host network', hazard: stop-io}
   - {reads: 'ss -ltnp', on: '{node}'}
@@ -37,7 +37,7 @@ messages:
   says: 'code = Unavailable desc = error reading from server: EOF'
   weak: true
   means: 'the driver container exited while handling this request: it crashed or hit its memory limit'
-  cure: If the driver container in the same pod was OOMKilled, raise its memory limit; after a panic upgrade ceph-csi with Rook. The request is retried automatically.
+  cure: 'If the driver container in the same pod was OOMKilled, raise its memory limit; after a panic upgrade ceph-csi with Rook. The request is retried automatically. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look:
   - 'Pods {operator_ns} app={operator_ns}.rbd.csi.ceph.com-ctrlplugin'
   - 'Pods {operator_ns} app={operator_ns}.cephfs.csi.ceph.com-ctrlplugin'
@@ -61,7 +61,7 @@ messages:
   releases: 'rook >=1.16'
   lasts: true
   means: the Ceph daemons are reached through a Multus network, to which this node itself has no route
-  cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface.'
+  cure: 'Give every node an address on the public network of Multus, or a route to the addresses of its pods: volumes are mounted by the node, not by a pod. With macvlan the node needs a macvlan interface of its own, since it does not reach pods through the master interface. Give the nodes free addresses outside the range that the pods get.'
   look: ['CephCluster spec.network.selectors.public', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {reads: 'ip route get <public address of an osd>', on: '{node}', if: 'to see whether the node has a way there'}
@@ -101,10 +101,10 @@ messages:
   says: 'driver name length should be less than 63 chars'
   lasts: true
   means: 'the name of the CSI driver is too long: it begins with the namespace of the operator'
-  cure: 'Give the driver a shorter prefix before you create volumes, which keep its name: CSI_DRIVER_NAME_PREFIX in ConfigMap rook-ceph-operator-config, from Rook 1.20 the name of the Driver. Write the new name as provisioner into the StorageClasses.'
+  cure: 'Only if no driver of this operator has volumes, which keep its name, set a shorter prefix for all of them: CSI_DRIVER_NAME_PREFIX in ConfigMap rook-ceph-operator-config. From Rook 1.20 shorten the name of this Driver alone. Write the new name as provisioner into the StorageClasses.'
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_DRIVER_NAME_PREFIX']
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'up to Rook 1.19, before any volume is created'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_DRIVER_NAME_PREFIX":"<prefix>"}}''', if: 'up to Rook 1.19, if no driver of this operator has a volume'}
   seen: 'driver name length should be less than 63 chars'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/util.go'
 - id: csi-failed-read-config-file-rados-ret-22
@@ -122,7 +122,7 @@ messages:
   says: 'fuse: unknown option(s): `-o nonempty'
   lasts: true
   means: ceph-csi passes ceph-fuse an option that it no longer supports as of Ceph 19.2.2
-  cure: 'Update ceph-csi to 3.15 or later (Rook 1.18 ships it). Until then set mounter: kernel in the StorageClass for new volumes, if the nodes have kernel 4.17 or later.'
+  cure: 'Update ceph-csi to 3.15 or later (Rook 1.18 ships it). Until then set mounter: kernel in the StorageClass for new volumes, if the nodes have kernel 4.17 or later. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.mounter']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -135,7 +135,7 @@ messages:
   - 'Lost connection to CSI driver, exiting'
   weak: true
   means: the driver container in the same pod exited or stopped answering
-  cure: 'Fix what terminates the container csi-rbdplugin or csi-cephfsplugin: after OOMKilled raise its memory limit. The sidecar restarts automatically.'
+  cure: 'Fix what terminates the container csi-rbdplugin or csi-cephfsplugin: after OOMKilled raise its memory limit. The sidecar restarts automatically. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   seen:
   - 'Lost connection to unix:///csi/csi-provisioner.sock.'
   - 'Lost connection to CSI driver, exiting'
@@ -164,7 +164,7 @@ messages:
   says: 'occurred while running modprobe args: [ceph]'
   lasts: true
   means: 'the CSI plugin cannot load the kernel module ceph on this node: the kernel lacks it, the node hides it (k3d, strict snaps), or it is built in, which ceph-csi before 3.10.2 does not see'
-  cure: Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every boot. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi.
+  cure: Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every boot. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi. Drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}
@@ -190,7 +190,7 @@ messages:
 - id: csi-panic-runtime-error
   says: 'desc = panic runtime error'
   means: the CSI driver hit an internal error while handling this request; it keeps running, and the request is retried
-  cure: 'Upgrade ceph-csi to the newest patch release. If that does not help, read what follows "panic occurred" in the log of the container csi-rbdplugin or csi-cephfsplugin: the first line with ceph-csi/internal names the location, for a bug report.'
+  cure: 'Upgrade ceph-csi to the newest patch release. If that does not help, read what follows "panic occurred" in the log of the container csi-rbdplugin or csi-cephfsplugin: the first line with ceph-csi/internal names the location, for a bug report. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = panic runtime error: invalid memory address or nil pointer dereference'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/csi-common/utils.go
@@ -218,7 +218,7 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: a request ({method}) hung for 10 minutes, usually because Ceph did not answer, and since ceph-csi 3.17 the driver then exits
-  cure: 'Get Ceph responding first: look for inactive placement groups, a missing MDS or a network fault. The driver then stays up on its own. If one volume hangs permanently and disrupts the others on its node, start the driver with --feature-gates=SlowGRPCRestart=false until it is fixed.'
+  cure: 'Get Ceph responding first: look for inactive placement groups, a missing MDS or a network fault. The driver then stays up on its own. If one volume hangs permanently and disrupts the others on its node, start the driver with --feature-gates=SlowGRPCRestart=false until it is fixed. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look: ['Pods {ns} app=rook-ceph-osd', 'Pods {ns} app=rook-ceph-mds']
   seen: 'Slow GRPC call /csi.v1.Node/NodeStageVolume (9m30s)'
   source: https://github.com/ceph/ceph-csi/pull/6286
@@ -237,7 +237,7 @@ messages:
   says: 'spec.template.spec.priorityClassName: Invalid value: "{class}"'
   lasts: true
   means: the settings name a priority class "{class}", which is not a valid name in Kubernetes
-  cure: 'Correct CSI_PLUGIN_PRIORITY_CLASSNAME and CSI_PROVISIONER_PRIORITY_CLASSNAME in ConfigMap rook-ceph-operator-config, or priorityClassNames of the CephCluster. A value such as <nil> comes from a template that was given no value: write "" or leave the key out.'
+  cure: 'Correct CSI_PLUGIN_PRIORITY_CLASSNAME and CSI_PROVISIONER_PRIORITY_CLASSNAME in ConfigMap rook-ceph-operator-config, or priorityClassNames of the CephCluster. A value such as <nil> comes from a template that was given no value: write "" or leave the key out. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   look:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_PRIORITY_CLASSNAME'
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_PRIORITY_CLASSNAME'
@@ -251,7 +251,7 @@ messages:
   says: 'spec.template.spec.tolerations[{number}].{field}: Invalid value'
   lasts: true
   means: 'a toleration in the settings is not in the format Kubernetes expects: its {field} is wrong'
-  cure: 'Write key and value separately, not as key=value, and quote true and numbers; with operator: Exists there is no value. The toleration is set in placement of the CephCluster, in CSI_PLUGIN_TOLERATIONS, CSI_PROVISIONER_TOLERATIONS or DISCOVER_TOLERATIONS, or from Rook 1.20 in the Driver.'
+  cure: 'Write key and value separately, not as key=value, and quote true and numbers; with operator: Exists there is no value. The toleration is set in placement of the CephCluster, in CSI_PLUGIN_TOLERATIONS, CSI_PROVISIONER_TOLERATIONS or DISCOVER_TOLERATIONS, or from Rook 1.20 in the Driver. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for the daemons of Ceph'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for the discovery, and for CSI up to Rook 1.19', hazard: stop-io}
@@ -274,7 +274,7 @@ messages:
   - 'bad peer addr/nonce, want {wanted}, got {got}'
   lasts: true
   means: 'the kernel client of this node finds a different daemon at address {wanted} than the one it expects: the address was given to another daemon, or something translates addresses along the path'
-  cure: 'Ignore isolated lines just after a daemon restarted. If they persist, this node gets no new cluster maps: open ports 3300 and 6789 from it to all monitors, and allow no NAT or load balancer between clients and Ceph. A mount from before a rebuild of the cluster is only cleared by rebooting the node.'
+  cure: 'Ignore isolated lines just after a daemon restarted. If they persist, this node gets no new cluster maps: open ports 3300 and 6789 from it to all monitors, and allow no NAT or load balancer between clients and Ceph. A mount from before a rebuild of the cluster is only cleared by rebooting the node. Drain the node before you reboot it.'
   seen:
   - 'libceph: wrong peer, want (1)10.244.3.17:6801/123456, got (1)10.244.3.17:6801/654321'
   - 'libceph: bad peer addr/nonce, want (2)10.244.3.17:6800/123456, got (2)10.244.3.17:6800/654321'

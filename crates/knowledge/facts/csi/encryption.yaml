@@ -12,7 +12,7 @@ messages:
 - id: csi-can-not-encrypt-rbdimage-already-file-system
   says: 'can not encrypt rbdImage {image} that already has file system: {fs}'
   means: the volume is marked as encrypted but its image already holds an unencrypted file system
-  cure: Do not format it. Create a new PVC from an encrypted StorageClass and copy the files, or clear encrypted in the static PersistentVolume if the image was never meant to be encrypted.
+  cure: 'Do not format it. Create a new PVC from an encrypted StorageClass and copy the files, or clear encrypted in the static PersistentVolume if the image was never meant to be encrypted. An existing PersistentVolume cannot be changed in place: set its reclaim policy to Retain before you replace it.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.encrypted']
   seen: 'can not encrypt rbdImage replicapool/image-1 that already has file system: ext4'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/nodeserver.go
@@ -66,7 +66,7 @@ messages:
 - id: csi-device-luks-still-use
   says: 'Device luks-{...}is still in use'
   means: 'the encrypted volume cannot be closed, since something on this node still has it mounted or open'
-  cure: Delete the pods on this node that use the volume. If none is left, "lsblk" and "grep luks /proc/*/mountinfo" on the node show the process that holds it; kill it, or drain and reboot the node.
+  cure: Delete the pods on this node that use the volume. If none is left, search /proc/*/mountinfo on the node for the full device name in the message, and restart the pod whose process holds it. If that is a system process, a CSI plugin or a Ceph daemon, drain and reboot the node instead.
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if nothing else frees it, before the reboot'}
@@ -77,7 +77,7 @@ messages:
   says: 'device-mapper: reload ioctl on {device} {...}failed: Invalid argument'
   lasts: true
   means: 'the volume is encrypted, and the kernel of this node was built without dm-crypt or without its cipher'
-  cure: 'Load the module dm_crypt on the node. If the kernel does not have it (CONFIG_DM_CRYPT, CONFIG_CRYPTO_XTS), install one that does, or use nodes of another kind for encrypted volumes.'
+  cure: Load the module dm_crypt on the node. If the kernel does not have it (CONFIG_DM_CRYPT, CONFIG_CRYPTO_XTS), install one that does, or use nodes of another kind for encrypted volumes. Drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe dm_crypt', on: '{node}'}
@@ -222,7 +222,7 @@ messages:
   if: ['CephCluster spec.network.connections.encryption.enabled']
   lasts: true
   means: the CephCluster requests encryption on the wire, and the kernel of this node does not support that option, usually because it is older than 5.11
-  cure: Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). Until then run the pod on a node that has such a kernel.
+  cure: Install kernel 5.11 or later on every node that mounts volumes (CentOS and RHEL from 8.4 on have it as well). Until then run the pod on a node that has such a kernel. Change kernels on one drained node at a time, and wait until Ceph is healthy in between.
   risky:
     interrupts: a change of spec.network.connections restarts the Ceph daemons and can cut off mounted volumes, and traffic then goes unencrypted, so plan a maintenance window
     advice: If no newer kernel is possible, set spec.network.connections.encryption.enabled of the CephCluster to false.
@@ -307,7 +307,7 @@ messages:
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_RESOURCE', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}''', if: 'from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}''', if: 'from Rook 1.20, if the limit is lower now, unless rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - id: csi-signal-killed-occurred-while-running-cryptsetup-args-ceph-csi-before-3-8-1

@@ -25,7 +25,7 @@ messages:
   says: 'cannot list resource "volumeattributesclasses"'
   weak: true
   means: the sidecar wants to read VolumeAttributesClasses, which its ClusterRole does not allow; csi-resizer still expands volumes, but csi-provisioner waits
-  cure: Upgrade the chart ceph-csi-drivers beyond 1.0.1, or apply csi-operator.yaml of the newest patch version of Rook. Or allow get, list and watch on volumeattributesclasses (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message.
+  cure: 'Allow get, list and watch on volumeattributesclasses (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message. Or upgrade the chart ceph-csi-drivers beyond 1.0.1, or Rook to the newest patch of its minor version, with its csi-operator.yaml. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade, to allow get, list and watch on volumeattributesclasses', hazard: loosen-security}
   seen: '"Failed to watch" err="failed to list *v1.VolumeAttributesClass: volumeattributesclasses.storage.k8s.io is forbidden: User \"system:serviceaccount:rook-ceph:ceph-csi-rbd-ctrlplugin-sa\" cannot list resource \"volumeattributesclasses\" in API group \"storage.k8s.io\" at the cluster scope"'

@@ -13,14 +13,14 @@ failures:
   step: addons-connection
   says: [Unauthenticated]
   means: the sidecar rejects the controller's token
-  cure: use one version for controller and sidecars, with authentication on both sides or on none
+  cure: 'use one version for controller and sidecars, with authentication on both sides or on none. A change to the sidecars restarts the node plugins: stop pods with ceph-fuse or rbd-nbd mounts first'
   seen: 'Connection failed: rpc error: code = Unauthenticated desc = invalid token. Retrying attempt 1/3.'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/csiaddons/csiaddonsnode_controller.go
 - id: csi-addons-connection-authentication-handshake-failed
   step: addons-connection
   says: ['authentication handshake failed']
   means: only one side of the connection speaks TLS
-  cure: use one version for controller and sidecars, with authentication on both sides or on none
+  cure: 'use one version for controller and sidecars, with authentication on both sides or on none. A change to the sidecars restarts the node plugins: stop pods with ceph-fuse or rbd-nbd mounts first'
   seen: 'ERROR Failed to establish connection with sidecar {"error": "rpc error: code = Unavailable desc = connection error: desc = transport: authentication handshake failed: tls: first record does not look like a TLS handshake"}'
   source: https://github.com/csi-addons/kubernetes-csi-addons/issues/750
 - id: csi-addons-connection-connection-refused
@@ -51,7 +51,7 @@ failures:
   says: ['not found in the list of registered CSI drivers', 'does not contain driver']
   name: not-registered
   means: the driver is not registered on the node
-  cure: if the node has no ceph-fuse or rbd-nbd mounts, restart the driver's node plugin there, which then registers again; if none runs there, let it tolerate the taints of the node
+  cure: 'if the node has no ceph-fuse or rbd-nbd mounts, restart the driver''s node plugin there, which then registers again; if none runs there, let it tolerate the taints of the node. A new toleration restarts the plugins of all nodes: stop pods with such mounts first'
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
     advice: Then delete its node plugin pod, and uncordon the node
@@ -63,7 +63,7 @@ failures:
   says: ['is forbidden: User']
   name: forbidden
   means: the driver's ServiceAccount lacks a permission
-  cure: 'apply the roles of the installed Rook version again: common.yaml and, from Rook 1.18 on, csi-operator.yaml; with Helm the chart of the operator and, from Rook 1.20 on, ceph-csi-drivers'
+  cure: 'apply the roles of the installed Rook version again: common.yaml and, from Rook 1.18 on, csi-operator.yaml; with Helm the chart of the operator and, from Rook 1.20 on, ceph-csi-drivers. Keep the namespace and the values of your installation'
   lacks: []
   seen: 'failed to mark as attached: volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-rbd-provisioner-sa" cannot patch resource "volumeattachments/status" in API group "storage.k8s.io" at the cluster scope'
   source: https://github.com/rook/rook/issues/6457
@@ -182,7 +182,7 @@ failures:
   says: ['lost+found']
   name: lost-and-found
   means: it needs an empty directory, and a new ext4 file system has lost+found at its root
-  cure: 'give the container a directory within the volume (subPath), so that it sees nothing else. Leave lost+found: the file system needs it'
+  cure: 'give the container a directory within the volume (subPath), so that it sees nothing else. Leave lost+found: the file system needs it. If the data is at the root now, stop the application and move it into that directory first, or the application starts empty'
   lacks: []
   seen: 'initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.'
   source: https://github.com/postgres/postgres/blob/0a737be03cf7708e8e27f9596be3406275ec3d49/src/bin/initdb/initdb.c
@@ -200,7 +200,7 @@ failures:
   says: ['invalid permissions']
   name: open-to-group
   means: it refuses files that its group may read, and the kubelet makes them accessible to the fsGroup of the pod at every mount
-  cure: set fsGroupChangePolicy to OnRootMismatch, so that files keep their mode, and set the mode of the data directory back once, with chmod 0700 in an init container. The directory has to be one within the volume, not its root
+  cure: set fsGroupChangePolicy to OnRootMismatch, so that files keep their mode, and set the mode of the data directory back once, with chmod 0700 in an init container. The directory has to be one within the volume, not its root. If the data is at the root now, stop the application and move it into that directory first, or the application starts empty
   lacks: []
   seen: 'FATAL:  data directory "/home/postgres/pgdata/pgroot/data" has invalid permissions'
   source: https://github.com/zalando/postgres-operator/issues/834
@@ -209,7 +209,7 @@ failures:
   says: ['wrong ownership', 'not owned by']
   name: other-owner
   means: the files belong to a different user from the one that it runs as
-  cure: let the pod run as the user who owns the files (runAsUser), as it did before. Or give the files to its current user once, with an init container that runs chown -R as root
+  cure: let the pod run as the user who owns the files (runAsUser), as it did before. Or give the files to its current user once, with an init container that runs chown -R as root. Do not change the owner on a volume that other workloads share
   lacks: []
   seen: 'FATAL:  data directory "/data" has wrong ownership'
   source: https://github.com/Painted-Fox/docker-postgresql/issues/32
@@ -263,7 +263,7 @@ failures:
   says: ['permission denied', 'read-only directory', 'operation not permitted', 'accessdenied', 'eacces', 'eperm', 'writable', 'writeable']
   name: denied
   means: 'its user may not write there: a new volume belongs to root, and the pod has no fsGroup'
-  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then makes the volume accessible to that group, and all processes of the pod belong to it'
+  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then makes the volume accessible to that group, and all processes of the pod belong to it. This changes the group of all files, so on a shared volume use the group that they have'
   lacks: []
   seen: 'mkdir /data/db: permission denied'
   source: https://github.com/golang/go/blob/go1.26.8/src/syscall/zerrors_linux_amd64.go
@@ -272,7 +272,7 @@ failures:
   says: ['unable to open database file']
   name: unopened
   means: 'its user may not write there: a new volume belongs to root, and the pod has no fsGroup'
-  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then makes the volume accessible to that group, and all processes of the pod belong to it'
+  cure: 'set fsGroup in the securityContext of the pod template: the kubelet then makes the volume accessible to that group, and all processes of the pod belong to it. This changes the group of all files, so on a shared volume use the group that they have'
   lacks: []
   seen: unable to open database file
   source: https://github.com/sqlite/sqlite/blob/0123bf7ed00246eda875892d038a243828efce34/src/main.c

@@ -4,7 +4,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_ATTACH_REQUIRED = false', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.cephfs.csi.ceph.com spec.attachRequired']
   explains: [CSI012]
   means: CephFS volumes are still attached to nodes although CSI_CEPHFS_ATTACH_REQUIRED is false, as Rook does not pass this setting to the CSI operator
-  cure: Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier revert such a change to the Driver.
+  cure: Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier revert such a change to the Driver. Do not skip a minor version.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
     advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
@@ -16,7 +16,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.rbd.csi.ceph.com spec.fsGroupPolicy = File']
   explains: [CSI021]
   means: the kubelet still changes the owner of all files in RBD volumes although CSI_RBD_FSGROUPPOLICY says otherwise, as Rook always passes File to the CSI operator
-  cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
+  cure: Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly. Do not skip a minor version.
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -25,7 +25,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.cephfs.csi.ceph.com spec.fsGroupPolicy = File']
   explains: [CSI021]
   means: the kubelet still changes the owner of all files in CephFS volumes although CSI_CEPHFS_FSGROUPPOLICY says otherwise, as Rook always passes File to the CSI operator
-  cure: 'Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly.'
+  cure: Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly. Do not skip a minor version.
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -34,7 +34,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name']
   explains: [CSI010]
   means: PVCs cannot be created from sources in other namespaces although CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE is true, as Rook does not pass this setting to the CSI operator
-  cure: Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then create the copy in the namespace of its source.
+  cure: Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then create the copy in the namespace of its source. Do not skip a minor version.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
     advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
@@ -70,14 +70,14 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin no spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution']
   explains: [CSI003]
   means: 'the CSI node plugins run on all nodes although CSI_PLUGIN_NODE_AFFINITY names some, as ceph-csi-operator before 0.5.0 leaves the affinity out of their DaemonSets'
-  cure: Upgrade Rook to 1.19.1 or later, which ships ceph-csi-operator 0.5.0.
+  cure: 'First make CSI_PLUGIN_NODE_AFFINITY cover every node that mounts volumes: the others lose their plugins. Then upgrade Rook, one minor version at a time, to 1.19.1 or later, which ships ceph-csi-operator 0.5.0.'
   source: https://github.com/ceph/ceph-csi-operator/commit/d2971b53e656a3465ea50312ca08928e7fb76f2f
 - id: csi-rbd-plugin-volumes-ignored
   releases: 'rook >=1.16.0, rook <1.18.3'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_VOLUME', 'Driver/{operator_ns}.rbd.csi.ceph.com spec', 'Driver/{operator_ns}.rbd.csi.ceph.com no spec.nodePlugin.volumes']
   explains: [CSI003, CSI011]
   means: the RBD node plugin lacks the volumes of CSI_RBD_PLUGIN_VOLUME, as Rook before 1.18.3 does not pass them to the CSI operator
-  cure: Upgrade Rook to 1.18.3 or later.
+  cure: Upgrade Rook to 1.18.3 or later. Do not skip a minor version.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
     advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
@@ -90,7 +90,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_VOLUME', 'Driver/{operator_ns}.cephfs.csi.ceph.com spec', 'Driver/{operator_ns}.cephfs.csi.ceph.com no spec.nodePlugin.volumes']
   explains: [CSI003, CSI011]
   means: the CephFS node plugin lacks the volumes of CSI_CEPHFS_PLUGIN_VOLUME, as Rook before 1.18.3 does not pass them to the CSI operator
-  cure: Upgrade Rook to 1.18.3 or later.
+  cure: Upgrade Rook to 1.18.3 or later. Do not skip a minor version.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
     advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
@@ -103,7 +103,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_ENFORCE_HOST_NETWORK = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin no spec.template.spec.hostNetwork']
   explains: [CSI002, CSI010]
   means: the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook before 1.18.2 does not pass it to the CSI operator
-  cure: Upgrade Rook to 1.18.2 or later.
+  cure: Upgrade Rook to 1.18.2 or later. Do not skip a minor version.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
     advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
@@ -128,7 +128,7 @@ faults:
   if: ['CephCluster spec.network.connections.requireMsgr2', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'CephConnection/{ns} spec.monitors.* has :6789']
   explains: [CSI010, CSI011, CSI020]
   means: the CSI drivers contact the monitors on port 6789, which requireMsgr2 has disabled, as Rook before 1.18.5 writes the old port into the CephConnection
-  cure: Upgrade Rook to 1.18.5 or later.
+  cure: Upgrade Rook to 1.18.5 or later. Do not skip a minor version.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
     advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
@@ -141,7 +141,7 @@ faults:
   if: ['CephCluster spec.csi.cephfs.kernelMountOptions has recover_session=', 'CephCluster spec.csi.cephfs.kernelMountOptions has ms_mode=', 'ClientProfile/{ns} spec.cephFs.kernelMountOptions.* has ,']
   explains: [CSI011]
   means: 'CephFS is mounted with garbled options, as Rook before 1.18.9 cuts kernelMountOptions of the CephCluster off at the second equals sign'
-  cure: 'Upgrade Rook to 1.18.9 or later. Until then leave only one option with an equals sign in spec.csi.cephfs.kernelMountOptions of the CephCluster, and keep ms_mode if the network is encrypted.'
+  cure: Upgrade Rook to 1.18.9 or later. Until then leave only one option with an equals sign in spec.csi.cephfs.kernelMountOptions of the CephCluster, and keep ms_mode if the network is encrypted. Do not skip a minor version.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=<mode>"}}}}''', if: 'until then, to keep only ms_mode'}
@@ -151,7 +151,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_ENCRYPTION = true', 'ConfigMap/rook-ceph-csi-kms-config data.* has .svc', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin spec.template.spec.hostNetwork', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin spec.template.spec.dnsPolicy = ClusterFirst']
   explains: [CSI010]
   means: the CSI provisioner cannot resolve the Service of the KMS, as it runs on the host network with the DNS of the node, so no encrypted volume can be created
-  cure: Specify the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there.
+  cure: Specify the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there. Do not skip a minor version.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to give an address that the nodes can resolve'}
   - {reads: 'kubectl rookdoctor diagnose'}
@@ -161,7 +161,7 @@ faults:
   if: ['StorageClass/rook-cephfs parameters.mounter = fuse', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name']
   explains: [CSI024]
   means: 'CephFS volumes that ceph-fuse mounts stay broken after a restart of the node plugin, as ceph-csi-operator before 0.3.0 gives it no place to remember them'
-  cure: 'Upgrade Rook to 1.18 or later. Until then restart the pods that use such volumes after each restart of the node plugin, or use a StorageClass with the kernel client.'
+  cure: 'Upgrade Rook to 1.18 or later. Until then restart the pods that use such volumes after each restart of the node plugin, or use a StorageClass with the kernel client. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pods>', if: 'after each restart of the node plugin, for the pods that use such volumes'}
   source: https://github.com/ceph/ceph-csi-operator/commit/c9625fd140e42c7839ecd83ecdda978d69947fcb

@@ -3,7 +3,7 @@ messages:
   says: 'because of unsupported optional features ('
   lasts: true
   means: the file system of this volume was created with features that the kernel of this node is too old for
-  cure: Let the pod run on a node with a newer kernel, or upgrade the kernel of this one. The data is intact; do not format the volume.
+  cure: Let the pod run on a node with a newer kernel, or upgrade the kernel of this one. The data is intact; do not format the volume. Drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl cordon {node}', if: 'so that a new pod goes to another node'}
@@ -48,7 +48,7 @@ messages:
   says: 'Get a newer version of e2fsck'
   lasts: true
   means: the file system of this volume was created by a newer mkfs.ext4 than the CSI plugin of this node has, so it cannot be checked or grown here
-  cure: Upgrade the CSI plugins of all nodes to the newest version that wrote volumes here; do not go back to an older one. The data is intact.
+  cure: 'Upgrade the CSI plugins of all nodes to the newest version that wrote volumes here; do not go back to an older one. The data is intact. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   risky:
     loses: tune2fs rewrites metadata of the file system, so take a snapshot of the volume first
     advice: To stay with the older plugin, remove the feature that the line above names with tune2fs of the newer version while the volume is not mounted.
@@ -113,7 +113,7 @@ messages:
 - id: csi-wrong-fs-type-bad-option-superblock-dev
   says: 'wrong fs type, bad option, bad superblock on /dev/{device}'
   means: 'the kernel of this node cannot read the file system of the volume: it was created by newer XFS tools than the kernel supports, or it is damaged'
-  cure: Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise check the mount options, then take a snapshot and let e2fsck -n or xfs_repair -n report the damage. Never format the volume.
+  cure: Upgrade the kernel of this node, or run the pod on a newer one, if its kernel log (dmesg) says "Superblock has unknown ... features"; for new volumes ext4 helps too (csi.storage.k8s.io/fstype). Otherwise check the mount options, then take a snapshot and let e2fsck -n or xfs_repair -n report the damage. Never format the volume. Drain the node before you boot another kernel.
   risky:
     loses: a repair can discard damaged files, so run it only on an unmounted volume, and keep the snapshot until you have checked the data
     advice: If it is damaged, repair it with e2fsck or xfs_repair.

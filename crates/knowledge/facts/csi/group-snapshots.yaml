@@ -43,7 +43,7 @@ messages:
     loses: deleting a VolumeGroupSnapshot deletes all its snapshots, so restore those that you need into PVCs first
     advice: To install the new CRDs, delete the VolumeGroupSnapshots of an alpha version first.
   run:
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'if no VolumeGroupSnapshots of an alpha version exist, with v8.4.0 or later'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'if no VolumeGroupSnapshots of an alpha version exist, with v8.4.0 or later, and no older than the installed snapshot-controller'}
   seen: '"Failed to watch" err="failed to list *v1beta2.VolumeGroupSnapshotContent: the server could not find the requested resource (get volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io)" logger="UnhandledError"'
   source: https://github.com/rook/rook/issues/17043
 - id: csi-deletion-individual-volume-snapshot-not-allowed
@@ -156,10 +156,10 @@ messages:
   says: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature'
   weak: true
   means: 'the CRDs for group snapshots are missing or too old, so csi-snapshotter takes none'
-  cure: Nothing to do if you use no VolumeGroupSnapshots. Otherwise install the CRDs and the snapshot-controller of the running csi-snapshotter version, and restart the controller pods of the drivers.
+  cure: Nothing to do if you use no VolumeGroupSnapshots. Otherwise install the CRDs and the snapshot-controller of the running csi-snapshotter version, and restart the controller pods of the drivers. If the cluster has a snapshot-controller, upgrade that one the way it was installed, and never to an older version.
   run:
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'if you use group snapshots, in the version of csi-snapshotter'}
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'after that'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'if you use group snapshots, in the version of csi-snapshotter, unless the installed CRDs are newer'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'after that, if the cluster has no snapshot-controller'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'VolumeGroupSnapshot CRDs were not found; disabling the VolumeGroupSnapshot feature for this run. Install the VolumeGroupSnapshot CRDs to use this feature: context deadline exceeded'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/cmd/csi-snapshotter/main.go
@@ -174,6 +174,6 @@ messages:
   says: '"volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io" is invalid: {...}spec.conversion.strategy: Required value'
   lasts: true
   means: version 5.1.0 of the chart snapshot-controller writes a broken definition (CRD) of group snapshots
-  cure: 'Upgrade the chart snapshot-controller to a later version, or install the CRDs of external-snapshotter 8.6 yourself and set installCRDs: false.'
+  cure: 'Upgrade the chart snapshot-controller to a later version. Do not uninstall it or switch installCRDs off: Helm may then delete the CRDs, and all VolumeSnapshots with them.'
   seen: 'CustomResourceDefinition "volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io" is invalid: [spec.conversion.strategy: Required value, spec.conversion.webhookClientConfig: Forbidden: should not be set when strategy is not set to Webhook]'
   source: https://github.com/piraeusdatastore/helm-charts/pull/88

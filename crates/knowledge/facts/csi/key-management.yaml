@@ -69,7 +69,7 @@ messages:
   says: 'could not convert contents of "{id}" to'
   lasts: true
   means: the key {id} of the KMS ConfigMap does not hold valid JSON
-  cure: Put all KMS entries into one key config.json of the ConfigMap rook-ceph-csi-kms-config, as the documentation of Rook has it, or correct the JSON under {id}.
+  cure: 'Put all KMS entries into one key config.json of the ConfigMap rook-ceph-csi-kms-config, as the documentation of Rook has it, or correct the JSON under {id}. Keep every ID and its settings: existing volumes need them.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'could not convert contents of "vault-test" to s config section'

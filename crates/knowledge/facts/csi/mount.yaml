@@ -14,7 +14,7 @@ messages:
   says: 'blkid: error: /dev/{device}: Operation not permitted'
   lasts: true
   means: 'the node plugin lost its permission to read devices: crun before 1.19 removes it when the kubelet changes the resources of a running container'
-  cure: Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages ship their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is intact; do not format it. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  cure: Upgrade crun on all nodes to 1.19.1 or later; the CRI-O packages ship their own copy in /usr/libexec/crio. Until then restart the node plugin on this node. The volume is intact; do not format it. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts. Upgrade one drained node at a time, and wait until Ceph is healthy in between.
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
     advice: Then delete its node plugin pod, and uncordon the node.
@@ -30,7 +30,7 @@ messages:
   - 'write access unavailable, cannot proceed (try mounting with noload)'
   lasts: true
   means: the volume is a copy of a disk that was being written, and its file system must first replay its journal, which it cannot do read-only
-  cure: Create the PVC as ReadWriteOnce from the same snapshot, mount it once in a pod, stop the pod, and clone that PVC for reading. Or add the mount option noload (ext4) or norecovery (XFS), if the last writes can be left out.
+  cure: Create the PVC as ReadWriteOnce from the same snapshot, mount it once in a pod, stop the pod, and clone that PVC for reading. Or add the mount option noload (ext4) or norecovery (XFS), if the last writes can be left out. Remove that option before the volume is ever mounted writable.
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'if the last writes may be missing, to add noload (ext4) or norecovery (XFS) to mountOptions'}
   seen:
@@ -51,7 +51,7 @@ messages:
   says: 'User "system:serviceaccount:{sa_ns}:{account}" cannot patch resource "volumeattachments/status"'
   lasts: true
   means: csi-attacher is not allowed to record that a volume is attached, so the pods wait for it
-  cure: Apply common.yaml of the exact Rook version that is running, or upgrade its chart. For a standalone ceph-csi allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods continue automatically.
+  cure: Apply common.yaml of the exact Rook version that is running, or upgrade its chart. For a standalone ceph-csi allow patch on volumeattachments/status (storage.k8s.io) in the ClusterRole of the provisioner. The pods continue automatically. With Helm keep the installed version and your other values.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {changes: 'kubectl create clusterrole {account}-attach --verb patch --resource volumeattachments.storage.k8s.io/status && kubectl create clusterrolebinding {account}-attach --clusterrole {account}-attach --serviceaccount {sa_ns}:{account}', if: 'for a ceph-csi of its own, to allow patch on volumeattachments/status', hazard: loosen-security}
@@ -61,7 +61,7 @@ messages:
   says: 'ceph-csi/internal/rbd.RunVolumeHealer'
   lasts: true
   means: 'the RBD node plugin exits with an error in ceph-csi before 3.13: a volume that no CSI driver created is attached somewhere, and it does not expect that'
-  cure: 'Upgrade ceph-csi to 3.13 or later. Until then detach the volume without CSI source, or move its pod away, and the plugin starts.'
+  cure: Upgrade ceph-csi to 3.13 or later. Until then stop the pod that uses the volume without CSI source, or move it away, and the plugin starts. Do not detach the volume under a running pod.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
   source: https://github.com/ceph/ceph-csi/issues/4807
@@ -78,7 +78,7 @@ messages:
   says: 'ceph filesystem not supported by the system'
   lasts: true
   means: 'the kernel of this node has no module ceph, or it could not be loaded'
-  cure: Load it on the node with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf. If it is not found, install the package with the extra modules of the running kernel; after an update of the kernel reboot the node first. Then delete its node plugin pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  cure: Load it on the node with "modprobe ceph", and write ceph into /etc/modules-load.d/ceph.conf. If it is not found, install the package with the extra modules of the running kernel; after an update of the kernel reboot the node first. Then delete its node plugin pod. Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts. Drain the node before you reboot it.
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
     advice: Then delete its node plugin pod, and uncordon the node.
@@ -118,7 +118,7 @@ messages:
   says: 'Device or resource busy while opening /dev/rbd'
   lasts: true
   means: the kernel of this node forbids writing to a disk that is mounted (CONFIG_BLK_DEV_WRITE_MOUNTED=n), so the file system cannot grow
-  cure: Boot the node with the kernel parameter bdev_allow_write_mounted=1, or with a kernel that allows it. Until then the pod can run on another node, or with the image of ceph-csi 3.14. The data is intact; do not format anything.
+  cure: Drain the node, and boot it with the kernel parameter bdev_allow_write_mounted=1, or with a kernel that allows it. Until then the pod can run on another node. The data is intact; do not format anything.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl cordon {node}', if: 'until the node is booted so, to let a new pod go elsewhere'}
@@ -238,7 +238,7 @@ messages:
   says: 'globalmount: input/output error'
   lasts: true
   means: 'the disk of the volume failed on this node: Ceph was unreachable for too long, or has blocklisted the address of the node'
-  cure: Restore Ceph health and the network of this node first. Then delete all pods on this node that use the volume, so that it is unmapped and remapped; if that hangs, drain and reboot the node. The data in Ceph is intact.
+  cure: Restore Ceph health and the network of this node first. Then delete all pods on this node that use the volume, so that it is unmapped and remapped; if that hangs, drain and reboot the node.
   run:
   - {disrupts: 'kubectl -n {claim_ns} delete pod <pods>', if: 'when Ceph and the network are healthy, for all pods on {node} that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if that hangs, before the reboot'}
@@ -317,7 +317,7 @@ messages:
 - id: csi-mount-error-22-invalid-argument
   says: 'mount error 22 = Invalid argument'
   means: the kernel of the node does not support a mount option, often ms_mode (kernel 5.11) or a mistyped one
-  cure: Remove the wrong option from mountOptions of the StorageClass; existing volumes keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later.
+  cure: Remove the wrong option from mountOptions of the StorageClass; existing volumes keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later. Drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.mountOptions']
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'if an option is wrong, for this volume'}
@@ -339,7 +339,7 @@ messages:
   says: 'mountPath: Invalid value: "{path}": must be unique'
   lasts: true
   means: two volumes are to be mounted at {path} in one container, usually one from the settings and one that the operator adds itself
-  cure: 'Remove the mount at {path} from the settings, or give it another path: volumes of the Driver, in Rook 1.19 and earlier the keys CSI_*_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config.'
+  cure: 'Remove the mount at {path} from the settings, or give it another path: volumes of the Driver, in Rook 1.19 and earlier the keys CSI_*_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'from Rook 1.20', hazard: stop-io}
@@ -351,7 +351,7 @@ messages:
   releases: 'rook >=1.16'
   lasts: true
   means: Ceph runs in a Multus network, and this node has no route to it, so its first attempt to mount the volume hangs
-  cure: 'Newer versions of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods. The Rook docs explain how, and "rook multus validation run" tests it. Then drain and reboot the nodes whose mounts hang, one by one.'
+  cure: 'Newer versions of Rook mount from the host network: give every node an address on the public network of Multus, or a route to the addresses of its pods. The Rook docs explain how, and "rook multus validation run" tests it. Then drain and reboot the nodes whose mounts hang, one by one. Give the nodes free addresses outside the range that the pods get.'
   risky:
     interrupts: node plugins that run without the host network hang all mounted volumes when they restart, so unmount all volumes first
     advice: If CSI_ENABLE_HOST_NETWORK is "false", only then set it to "true".
@@ -390,7 +390,7 @@ messages:
   says: 'persistentvolume "{volume}" not found'
   lasts: true
   means: PersistentVolume {volume} was deleted, but a PVC or a VolumeAttachment still names it
-  cure: If a PVC names it, recreate the PersistentVolume from a backup with the same volumeHandle; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.
+  cure: If a PVC names it, recreate the PersistentVolume from a backup with the same volumeHandle, with the reclaim policy Retain, and without uid and resourceVersion in spec.claimRef; the image is still in Ceph if its reclaim policy was Retain. If only a VolumeAttachment names it and no pod uses it, delete that VolumeAttachment.
   run:
   - {disrupts: 'kubectl delete volumeattachment <name>', if: 'if only a VolumeAttachment names it and no pod uses it', hazard: unfence}
   seen: 'persistentvolume "pvc-1" not found'
@@ -403,15 +403,15 @@ messages:
   releases: 'ceph-csi >=3.8.0, ceph-csi <3.12.0'
   lasts: true
   means: a topology label of the node is empty, and this version of ceph-csi passes it on to the kernel, which rejects the mount
-  cure: Give the label a value or remove it from the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or disable read affinity (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15). Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts.
+  cure: 'Give the label a value or remove it from the node ("kubectl label node {node} <label>-"), then delete the CSI node plugin pod there. Or disable read affinity (spec.csi.readAffinity.enabled of the CephCluster). ceph-csi 3.12 and later leave empty labels out (Rook 1.15). Restart a node plugin only if the node has no ceph-fuse or rbd-nbd mounts. Disabling read affinity can restart them on all nodes. On a node with OSDs remove the empty label: Rook places OSDs in the CRUSH map by its value.'
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
     advice: Then delete its node plugin pod, and uncordon the node.
   run:
-  - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value'}
+  - {changes: 'kubectl label node {node} --overwrite <label>=<value>', if: 'to give the label a value, if the node has no OSDs'}
   - {changes: 'kubectl label node {node} <label>-', if: 'or to take it off'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin,csi-cephfsplugin,{operator_ns}.cephfs.csi.ceph.com-nodeplugin)''', if: 'then, unless ceph-fuse or rbd-nbd is in use'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}''', if: 'or instead'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}''', if: 'or instead, unless ceph-fuse or rbd-nbd is in use'}
   seen:
   - 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=zone:|region:eu]'
   - 'an error (exit status 22) occurred while running rbd args: [--id csi-rbd-node -m 192.0.2.1:6789 --keyfile=***stripped*** map replicapool/csi-vol-1 --device-type krbd --options noudev --options read_from_replica=localize,crush_location=region:eu|zone:]'
@@ -465,7 +465,7 @@ messages:
   says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}no space left on device'
   lasts: true
   means: 'the disk of this node that holds /var/lib/kubelet is full, so no volume can be mounted there'
-  cure: 'Free space on that disk: remove unused container images ("crictl rmi --prune") and old logs, or enlarge it. Volumes are then mounted automatically; nothing in Ceph is affected.'
+  cure: 'Free space on that disk: remove unused container images ("crictl rmi --prune") and old logs, or enlarge it. Volumes are then mounted automatically; nothing in Ceph is affected. Delete nothing below /var/lib/kubelet, where volumes are mounted, or in the data directories of Ceph below /var/lib/rook.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if the node can pull its images again'}
   - {reads: 'df -h /var/lib/kubelet', on: '{node}'}
@@ -475,7 +475,7 @@ messages:
   says: 'failed to stash JSON image metadata for image ({image}) at path ({path}): {...}read-only file system'
   lasts: true
   means: the disk of this node that holds /var/lib/kubelet has become read-only, usually after a disk error
-  cure: Check the kernel log of the node for errors of that disk, move its pods away (kubectl drain), and check its file system or replace the disk. Volumes in Ceph are not affected.
+  cure: Check the kernel log of the node for errors of that disk, move its pods away (kubectl drain), and check its file system or replace the disk. If it also holds dataDirHostPath, check first that the other monitors have quorum, and keep a copy of that directory.
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'before the disk is checked or replaced'}
   - {reads: 'dmesg -T | grep -i -e error -e remount', on: '{node}'}
@@ -516,7 +516,7 @@ messages:
 - id: csi-umount-target-busy
   says: 'umount: {path}: target is busy'
   means: a process on the node still has a file of this volume open, so the volume cannot be unmounted and its pod does not terminate
-  cure: 'Find the process with fuser or lsof on {node} and kill it: often a shell, a backup or a monitoring agent that sees the kubelet directories. Do not unmount with -l: the volume would then be used twice.'
+  cure: 'Find the process with fuser or lsof on {node} and stop it normally: often a shell, a backup or a monitoring agent that sees the kubelet directories. Do not use fuser -k, and leave the kubelet, the container runtime and CSI plugins running. Do not unmount with -l: the volume would then be used twice.'
   run:
   - {reads: 'fuser -vm {path}', on: '{node}'}
   seen: 'umount: /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com/0a1b/globalmount/0001-0009-rook-ceph: target is busy.'
@@ -571,14 +571,14 @@ messages:
   says: 'volume is still in use by node, according to Node status'
   weak: true
   means: 'the node that had the volume last still lists it as in use: its pod has not terminated there, or the unmount fails'
-  cure: 'Never force-delete a pod whose volume may still be mounted. A short delay is normal. If it persists, delete the pods of that node that are stuck in Terminating, and get its node plugin running.'
+  cure: Never force-delete a pod whose volume may still be mounted. A short delay is normal. If it persists, get the node plugin of that node running, so that its pods can terminate; if they stay, drain and reboot the node.
   seen: 'DetachVolume failed for volume "pvc-1" (UniqueName: "kubernetes.io/csi/rook-ceph.rbd.csi.ceph.com^0001") on node "node-1" : volume is still in use by node, according to Node status'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/operationexecutor/operation_generator.go
 - id: csi-volumemounts-name-not-found
   says: 'volumeMounts[{number}].name: Not found: "{volume}"'
   lasts: true
   means: a container mounts volume {volume}, but that volume is not defined
-  cure: 'Add {volume} to the volumes as well. For the CSI drivers CSI_RBD_PLUGIN_VOLUME belongs to CSI_RBD_PLUGIN_VOLUME_MOUNT (CephFS: CSI_CEPHFS_PLUGIN_VOLUME); from Rook 1.20 each entry of nodePlugin.volumes in the Driver needs volume and mount.'
+  cure: 'Add {volume} to the volumes as well. For the CSI drivers CSI_RBD_PLUGIN_VOLUME belongs to CSI_RBD_PLUGIN_VOLUME_MOUNT (CephFS: CSI_CEPHFS_PLUGIN_VOLUME); from Rook 1.20 each entry of nodePlugin.volumes in the Driver needs volume and mount. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'from Rook 1.20', hazard: stop-io}
@@ -588,7 +588,7 @@ messages:
   says: 'failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
   lasts: true
   means: 'the ceph-csi image and manifests are from different versions: the manifests mount a ceph.conf, which that image wants to write itself'
-  cure: Use the image and the manifests, or the chart, from the same ceph-csi version.
+  cure: 'Use the image and the manifests, or the chart, from the same ceph-csi version. Keep your own ConfigMaps: the stock csi-config-map.yaml empties the list of Ceph clusters.'
   look: ['Object spec.containers.*.image']
   seen: 'F0304 12:23:20.689566 1 cephcsi.go:217] failed to write ceph configuration file (open /etc/ceph/ceph.conf: read-only file system)'
   source: 'https://github.com/ceph/ceph-csi/issues/2918'

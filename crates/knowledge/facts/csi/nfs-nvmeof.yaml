@@ -39,7 +39,7 @@ messages:
   weak: true
   lasts: true
   means: the ClusterRole of the CephFS or NFS controller, as ceph-csi-operator 1.0.4 and older ship it, lacks the permission to watch snapshots
-  cure: Volumes are created anyway; only the log fills up. Add the verb watch for volumesnapshots to the ClusterRole that the message names, or upgrade the operator or the chart ceph-csi-drivers.
+  cure: 'Volumes are created anyway; only the log fills up. Add the verb watch for volumesnapshots to the ClusterRole that the message names, or upgrade the operator or the chart ceph-csi-drivers. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {changes: 'kubectl edit clusterrole ceph-csi-cephfs-ctrlplugin-cr', if: 'for CephFS, to add watch for volumesnapshots', hazard: loosen-security}
   - {changes: 'kubectl edit clusterrole ceph-csi-nfs-ctrlplugin-cr', if: 'for NFS', hazard: loosen-security}
@@ -161,7 +161,7 @@ messages:
   says: 'mount.nfs: Failed to resolve server {server}:'
   lasts: true
   means: the node mounts NFS itself and queries its own name servers, which do not resolve {server}
-  cure: Write the IP address of the server where the volume or StorageClass names {server}; for a Service of the cluster that is its ClusterIP. Names that end in svc.cluster.local resolve only in pods.
+  cure: 'Write the IP address of the server where the volume or StorageClass names {server}; for a Service of the cluster that is its ClusterIP. Names that end in svc.cluster.local resolve only in pods. An existing PersistentVolume cannot be changed in place: set its reclaim policy to Retain before you replace it.'
   look: ['StorageClass/{storageclass} parameters.server']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -240,7 +240,7 @@ messages:
 - id: csi-reason-given-server-no-such-file-directory
   says: 'failed, reason given by server: No such file or directory'
   means: the NFS server answers, but has no export of this path; with NFS version 4 the name of the export (pseudo path) counts, not the directory behind it
-  cure: List the exports and write the pseudo path into share of the volume. If the export was deleted, recreate it with the same path in CephFS; the files are still there.
+  cure: 'List the exports: share of the volume must be the pseudo path. If the export was deleted, recreate it with the same path in CephFS. An existing PersistentVolume cannot be changed in place: set its reclaim policy to Retain before you replace it.'
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.share']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export ls <cephnfs> --detailed', if: 'with the name of the CephNFS'}
@@ -282,7 +282,7 @@ messages:
   says: 'rpc.statd is not running but is required for remote locking'
   lasts: true
   means: the volume is mounted with NFS version 3, which needs a service that the node does not run
-  cure: 'Add nfsvers=4.1 to mountOptions of the StorageClass or PersistentVolume; the NFS server of Ceph speaks only version 4. For another server start rpc-statd on the nodes, or add nolock.'
+  cure: Add nfsvers=4.1 to mountOptions of the StorageClass or PersistentVolume; the NFS server of Ceph speaks only version 4. For another server start rpc-statd on the nodes, or add nolock. Use nolock only if a single node writes to the volume.
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:
   - {changes: 'kubectl edit pv {pv}', if: 'to add nfsvers=4.1 for this volume'}

@@ -28,7 +28,7 @@ messages:
   says: 'Either maxLogSize or periodicity must be set'
   lasts: true
   means: log.rotation of the Driver or OperatorConfig does not specify when log files are rotated
-  cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the rotation section.'
+  cure: 'Set periodicity: daily or maxLogSize: 500M there, or remove the rotation section. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"log":{"rotation":{"periodicity":"daily"}}}}''', if: 'in a Driver', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"log":{"rotation":{"periodicity":"daily"}}}}}''', if: 'in the OperatorConfig', hazard: stop-io}
@@ -75,7 +75,7 @@ messages:
 - id: csi-image-set-config-map
   says: 'image set config map'
   means: the ConfigMap with the CSI images, named by OperatorConfig or Driver, does not exist
-  cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph creates it too. Or remove imageSet from the OperatorConfig to use the default images.'
+  cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph creates it too. Or remove imageSet from the OperatorConfig to use the default images. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead', hazard: stop-io}
   seen: 'Unable to load operator config specified image set config map'
@@ -103,7 +103,7 @@ messages:
 - id: csi-no-matches-kind-version-csi-ceph
   says: 'no matches for kind "{kind}" in version "csi.ceph.io/'
   means: the definitions (CRDs) of the CSI operator are missing or older than Rook expects
-  cure: 'Apply csi-operator.yaml of your Rook version, or let the Helm chart rook-ceph install them (csi.installCsiOperator: true); then restart rook-ceph-operator.'
+  cure: 'Apply csi-operator.yaml of your Rook version, or let the Helm chart rook-ceph install them (csi.installCsiOperator: true); then restart rook-ceph-operator. With Helm keep the installed version and your other values.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRDs are there'}
@@ -146,14 +146,14 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: the chart ceph-csi-drivers writes an empty value for {container}, a sidecar whose resources are not set in the values, and the API server rejects the Driver
-  cure: 'Set every sidecar that you give no resources to {} in the values of the chart: addons, liveness, logRotator and omapGenerator. Running drivers are not affected.'
+  cure: 'Set every sidecar that you give no resources to {} in the values of the chart: addons, liveness, logRotator and omapGenerator. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   seen: 'Driver.csi.ceph.io "rook-ceph.rbd.csi.ceph.com" is invalid: spec.controllerPlugin.resources.addons: Invalid value: "null": must be of type object'
   source: https://github.com/rwlove/home-ops/pull/12299
 - id: csi-spec-template-volumes-name-duplicate-value
   says: 'spec.template.spec.volumes[{number}].name: Duplicate value: "{volume}"'
   lasts: true
   means: the settings add volume {volume}, but the operator mounts one of that name itself, and Kubernetes allows a name only once
-  cure: 'Upgrade Rook with its ceph-csi-operator: in later versions your volume replaces the built-in one, as NixOS needs for lib-modules. Or give your volume another name, if both should exist.'
+  cure: 'Upgrade Rook with its ceph-csi-operator: in later versions your volume replaces the built-in one, as NixOS needs for lib-modules. Or give your volume another name, if both should exist. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'to rename your volume, up to Rook 1.19', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io <csi driver>', if: 'to rename your volume, from Rook 1.20', hazard: stop-io}
@@ -177,6 +177,6 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: 'the first versions of the chart ceph-csi-drivers write some values with wrong indentation: resources under operatorConfig.driverSpecDefaults, and topology'
-  cure: Upgrade the chart ceph-csi-drivers to its newest version. Until then set the resources under drivers.rbd and drivers.cephfs instead of operatorConfig. Running drivers are not affected.
+  cure: 'Upgrade the chart ceph-csi-drivers to the newest version that fits your CSI operator. Until then set the resources under drivers.rbd and drivers.cephfs instead of operatorConfig. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   seen: 'Error: YAML parse error on ceph-csi-drivers/templates/operatorConfig.yaml: error converting YAML to JSON: yaml: line 40: did not find expected key'
   source: https://github.com/ceph/ceph-csi-operator/issues/497

@@ -13,7 +13,7 @@ messages:
   says: 'error looking up service account {where}/{account}: serviceaccount'
   refuted_by: ['ServiceAccount/{where}/{account} metadata.name']
   means: 'ServiceAccount {account}, which the pods need, does not exist in namespace {where}'
-  cure: For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook's values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your version or upgrade the chart rook-ceph or rook-ceph-cluster. The pods then start automatically.
+  cure: For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook's values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your version or upgrade the chart rook-ceph or rook-ceph-cluster. The pods then start automatically. With Helm keep the installed version and your other values.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same for ctrlplugin-sa and nodeplugin-sa'}
@@ -46,7 +46,7 @@ messages:
   if: ['CephCluster no spec', 'StorageClass/{class} provisioner has csi.ceph.com', 'StorageClass/{class} no parameters.csi\.storage\.k8s\.io/controller-publish-secret-name']
   lasts: true
   means: 'the charts of ceph-csi want to add a secret for attaching to the StorageClass {class} since 3.15.1, and a StorageClass cannot be changed'
-  cure: 'Delete the StorageClass {class} and upgrade the chart again, which recreates it; existing volumes and PVCs are not touched. Or set storageClass.create: false in the values and keep the old one.'
+  cure: Delete the StorageClass {class} and upgrade the chart again, which recreates it; existing volumes and PVCs are not touched.
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl delete storageclass {class}', if: 'right before the chart is upgraded again'}
@@ -69,7 +69,7 @@ messages:
   says: 'failed to write ceph configuration file (open /etc/ceph/ceph.conf: permission denied)'
   lasts: true
   means: 'OpenShift runs this CSI pod under a policy (SCC) that does not let it run as root'
-  cure: 'Apply the SecurityContextConstraints of your Rook version again (operator-openshift.yaml), with the ServiceAccounts of the CSI pods in users. Check which SCC the pod got: a broader one of your own with a higher priority may have taken its place. Then delete the pod.'
+  cure: 'Apply the SecurityContextConstraints of your Rook version again (operator-openshift.yaml), with the ServiceAccounts of the CSI pods in users. Check which SCC the pod got: a broader one of your own with a higher priority may have taken its place. Then delete the pod. Take only the SecurityContextConstraints from that file: the rest resets the operator and its settings.'
   look: ['Object metadata.annotations.openshift\.io/scc', 'Object spec.serviceAccountName']
   run:
   - {changes: 'kubectl edit scc rook-ceph-csi', if: 'to add the ServiceAccounts of the CSI pods to users', hazard: loosen-security}

@@ -3,7 +3,7 @@ messages:
   says: 'ConfigMap "{map}" in namespace "{where}" exists and cannot be imported into the current release'
   releases: 'rook >=1.20'
   means: ConfigMap {map} was created by the operator before the upgrade and does not belong to Helm
-  cure: Upgrade to the newest 1.19 release first, which marks these objects for Helm. Or, only for rook-csi-operator-image-set-configmap, save the ConfigMap, delete it, and run the Helm upgrade again, which recreates it.
+  cure: If the operator still runs 1.19, upgrade to the newest 1.19 release first, which marks these objects for Helm; never go back from 1.20. Or, only for rook-csi-operator-image-set-configmap, save the ConfigMap, delete it, and run the Helm upgrade again, which recreates it.
   run:
   - {reads: 'kubectl -n {where} get configmap {map} -o yaml > {map}.yaml'}
   - {changes: 'kubectl -n {where} delete configmap {map}', if: 'unless you go via the newest 1.19, right before the Helm upgrade is run again, and only for rook-csi-operator-image-set-configmap'}
@@ -85,7 +85,7 @@ messages:
   if: ['CephCluster spec.network.connections.requireMsgr2', 'StorageClass/{storageclass} no parameters.mapOptions']
   lasts: true
   means: requireMsgr2 is set, so the mons offer only msgr2, but the volume is mapped without ms_mode and the kernel looks for a msgr1 address
-  cure: Set rbd_default_map_options to ms_mode=prefer-crc. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries automatically. The kernel must be 5.11 or newer.
+  cure: Set rbd_default_map_options to ms_mode=prefer-crc, next to any options that it has. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries automatically. The kernel must be 5.11 or newer.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global rbd_default_map_options ms_mode=prefer-crc'}
   seen: 'rbd: failed to get mon address (possible ms_mode mismatch)'
@@ -96,7 +96,7 @@ messages:
   lasts: true
   overrides: [csi-ms-mode-unset-with-msgr2]
   means: encryption is on, so the mons offer only msgr2, but the volume is mapped without ms_mode and the kernel looks for a msgr1 address
-  cure: Set rbd_default_map_options to ms_mode=secure. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries automatically. The kernel must be 5.11 or newer.
+  cure: Set rbd_default_map_options to ms_mode=secure, next to any options that it has. Unlike a new StorageClass, that also applies to existing volumes, and the kubelet retries automatically. The kernel must be 5.11 or newer.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global rbd_default_map_options ms_mode=secure'}
   seen: 'rbd: failed to get mon address (possible ms_mode mismatch)'
@@ -120,7 +120,7 @@ messages:
 - id: csi-rbd-map-6-no-such-device-address
   says: 'rbd: map failed: (6) No such device or address'
   means: the kernel of the node does not support a feature of this RBD image
-  cure: 'Install kernel 5.4 or later on the node, or disable the image features that the kernel log names with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass.'
+  cure: 'Install kernel 5.4 or later on the node, or disable the image features that the kernel log names with "rbd feature disable". For new volumes set imageFeatures: layering in the StorageClass. Keep the features of a mirrored image, and drain the node before you boot another kernel.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
@@ -143,14 +143,14 @@ messages:
   cure: Open ports 3300, 6789 and 6800-7568 from this node to all monitor and OSD addresses; volumes can be created while only the OSDs are blocked. For an external cluster check that the nodes have a route to its public network. Look for OSDs that are down as well.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
+  - {changes: 'firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph', on: 'each host of Ceph, if it is on the host network', if: 'if firewalld closes them', hazard: loosen-security}
   seen: 'rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
   source: https://github.com/rook/rook/issues/12759
 - id: csi-rbd-map-failed-12-cannot-allocate-memory
   says: 'rbd: map failed: (12) Cannot allocate memory'
   weak: true
   means: the kernel of this node cannot use the key of the CSI user, which usually has the newer type aes256k
-  cure: Install kernel 7.0 or later on all nodes. Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use.
+  cure: Install kernel 7.0 or later on all nodes. Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use. Change kernels on one drained node at a time, and wait until Ceph is healthy in between.
   risky:
     interrupts: a rotation deletes the keys of mounted volumes, unless keepPriorKeyCountMax covers every generation that is still in use (at least 1)
     advice: 'To go back to aes, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration, a keyGeneration that is one higher, and that keepPriorKeyCountMax.'
@@ -163,7 +163,7 @@ messages:
   says: 'rbd: map failed: (22) Invalid argument'
   unless: 'failed to add secret'
   means: the kernel of the node does not understand a map option, usually ms_mode, which needs kernel 5.11
-  cure: 'Read the kernel log of the node: it names the option. For ms_mode install kernel 5.11 or later on the node.'
+  cure: 'Read the kernel log of the node: it names the option. For ms_mode install kernel 5.11 or later on the node. Drain the node before you boot another kernel.'
   risky:
     interrupts: a change of spec.network.connections restarts the Ceph daemons and can cut off mounted volumes, and traffic then goes unencrypted, so plan a maintenance window
     advice: If no newer kernel is possible, set spec.network.connections.requireMsgr2, encryption and compression of the CephCluster to false, so that clients use port 6789.
@@ -200,7 +200,7 @@ messages:
 - id: csi-rbd-map-failed-5-input-output-error
   says: 'rbd: map failed: (5) Input/output error'
   means: the kernel of the node cannot talk to this Ceph cluster, usually because it is too old or lacks a feature
-  cure: Install kernel 4.17 or later on the node. The kernel log of the node names the missing feature ("feature set mismatch").
+  cure: Install kernel 4.17 or later on the node. The kernel log of the node names the missing feature ("feature set mismatch"). Drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {reads: 'dmesg -T | grep -E ''libceph|rbd'' | tail -20', on: '{node}'}
@@ -209,10 +209,10 @@ messages:
 - id: csi-rbd-unmap-failed-16-device-resource-busy
   says: 'rbd: unmap failed: (16) Device or resource busy'
   means: 'something on the node still holds the device: a leftover mount, another container with host mounts, or LVM'
-  cure: Restart the container that holds the mount, often a monitoring agent that mounts / without HostToContainer; "grep rbd /proc/*/mountinfo" on the node shows it. If LVM grabbed the device, exclude /dev/rbd* in lvm.conf. A drain and reboot of the node also frees it.
+  cure: 'Restart the container that holds the mount, often a monitoring agent that mounts / without HostToContainer; "grep rbd /proc/*/mountinfo" on the node shows it. If LVM grabbed the device, exclude /dev/rbd* in lvm.conf. A drain and reboot of the node also frees it. Look only at the device of this volume: the search lists all others too.'
   run:
   - {reads: 'grep /dev/rbd /proc/*/mountinfo', on: '{node}'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod whose container keeps the mount'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod whose container keeps the mount of this very device'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets', if: 'if nothing else frees it, before the reboot'}
   seen: 'rbd: sysfs write failed rbd: unmap failed: (16) Device or resource busy'
   source: https://github.com/rook/rook/issues/7787
@@ -230,7 +230,7 @@ messages:
 - id: csi-unsupported-krbd-feature
   says: 'unsupported krbd Feature'
   means: the kernel of the node lacks a feature that the StorageClass requests in imageFeatures
-  cure: 'Install a newer kernel (5.4 or later has all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering, or with tryOtherMounters: "true" to fall back to rbd-nbd. For existing volumes, turn the feature off with "rbd feature disable".'
+  cure: 'Install a newer kernel (5.4 or later has all features of Rook''s examples), or recreate the StorageClass with imageFeatures: layering, or with tryOtherMounters: "true" to fall back to rbd-nbd. For existing volumes, turn the feature off with "rbd feature disable". Keep the features of a mirrored image, and drain the node before you boot another kernel.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}

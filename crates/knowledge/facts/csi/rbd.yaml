@@ -64,7 +64,7 @@ messages:
   says: 'error creating a temporary keyfile{...}/tmp/csi/keys/{file}: no such file'
   lasts: true
   means: the CSI pods lack the directory /tmp/csi/keys, since their manifests are older than the ceph-csi image
-  cure: 'Use the image that belongs to this version: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the version of the image, which have an emptyDir at /tmp/csi/keys.'
+  cure: 'Use the image that belongs to this version: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the version of the image, which have an emptyDir at /tmp/csi/keys. Keep your own ConfigMaps: the stock csi-config-map.yaml empties the list of Ceph clusters.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'with Rook'}
@@ -120,7 +120,7 @@ messages:
   releases: 'ceph-csi >=3.10.0'
   lasts: true
   means: 'the ceph-csi image is newer than what starts it: ceph-csi 3.10 dropped this flag, and Rook before 1.13 still passes it'
-  cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same version as the image.
+  cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same version as the image. Keep your own ConfigMaps: the stock csi-config-map.yaml empties the list of Ceph clusters.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''}
@@ -187,7 +187,7 @@ messages:
   says: 'image uses unsupported features: {features}'
   lasts: true
   means: the kernel of this node does not support some features of this RBD image (bits {features})
-  cure: 'Install kernel 5.4 or later on the node, or disable the features on the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. Keep journaling on an image that is mirrored by its journal. For new volumes set imageFeatures: layering in the StorageClass.'
+  cure: 'Install kernel 5.4 or later on the node, or disable the features on the image with "rbd feature disable": 0x38 stands for object-map, fast-diff and deep-flatten, 0x40 for journaling. Keep journaling on an image that is mirrored by its journal. For new volumes set imageFeatures: layering in the StorageClass. Drain the node before you boot another kernel.'
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> object-map fast-diff deep-flatten', if: 'if the kernel stays, for the bits 0x38', hazard: irreversible}
@@ -211,7 +211,7 @@ messages:
   if: ['Node status.nodeInfo.osImage has NixOS']
   lasts: true
   means: NixOS keeps its kernel modules in a different directory from the one that the CSI plugin sees
-  cure: Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically.
+  cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes', hazard: stop-io}
@@ -220,7 +220,7 @@ messages:
 - id: csi-module-rbd-not-found-directory
   says: 'Module rbd not found in directory'
   means: the kernel of the node has no rbd module
-  cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu and many ARM boards), or another kernel; then restart the node plugin pod. Without the module use only CephFS. On NixOS and in k3d the modules are elsewhere: mount their directory into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix).'
+  cure: 'Install the package with the extra modules of your kernel (linux-modules-extra on Ubuntu and many ARM boards), or another kernel; then restart the node plugin pod. Without the module use only CephFS. On NixOS and in k3d the modules are elsewhere: mount their directory into the plugin as volume lib-modules (NixOS: /run/current-system/kernel-modules/lib/modules, and /nix). Drain the node before you boot another kernel.'
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}
@@ -280,7 +280,7 @@ messages:
   unless: 'could not insert'
   lasts: true
   means: 'the CSI plugin cannot load the kernel module rbd: the kernel of the node has no module rbd, or one that the older modprobe of the plugin cannot read'
-  cure: 'Run "modprobe rbd" on the node itself. If that works, write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot, and delete the pod of the node plugin. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel (CONFIG_BLK_DEV_RBD): those of small boards and clouds often lack it. Until then use CephFS, which needs the module ceph.'
+  cure: 'Run "modprobe rbd" on the node itself. If that works, write rbd into /etc/modules-load.d/ceph.conf, so that it is loaded at every boot, and delete the pod of the node plugin. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel (CONFIG_BLK_DEV_RBD): those of small boards and clouds often lack it. Until then use CephFS, which needs the module ceph. Drain the node before you boot another kernel.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe rbd && echo rbd >> /etc/modules-load.d/ceph.conf', on: '{node}'}
@@ -302,7 +302,7 @@ messages:
 - id: csi-rbd-image-feature-set-mismatch
   says: 'RBD image feature set mismatch'
   means: the image has features that the kernel of the node does not support
-  cure: 'Install a newer kernel on the node, or turn off the features that the message lists with "rbd feature disable". For new volumes set imageFeatures of the StorageClass to layering, which every kernel supports.'
+  cure: Install a newer kernel on the node, or turn off the features that the message lists with "rbd feature disable". For new volumes set imageFeatures of the StorageClass to layering, which every kernel supports. Keep the features of a mirrored image, and drain the node before you boot another kernel.
   look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd feature disable {pool}/<rbd image> <features>', if: 'if the kernel stays, for each image that exists, but not journaling of a mirrored image', hazard: irreversible}
@@ -313,7 +313,7 @@ messages:
 - id: csi-rbd-image-still-being-used
   says: 'rbd image {image} is still being used'
   means: another node still has the image open, often one that crashed or lost its network
-  cure: Delete the old pod on the node that "rbd status" shows as watcher. If that node does not answer, make sure that it is powered off before the volume is used elsewhere.
+  cure: Delete the old pod on the node that "rbd status" shows as watcher. If that node does not answer, make sure that it is powered off before the volume is used elsewhere. Do not force-delete the pod.
   risky:
     loses: two nodes that write to one image destroy its file system, so never release the volume while the old node may still write
     advice: If that node is definitely dead, taint it with node.kubernetes.io/out-of-service or block its address with "ceph osd blocklist add". A blocklist entry expires after one hour unless you give a time in seconds.
@@ -366,12 +366,12 @@ messages:
   in: [csi-, rook-ceph., ceph-csi]
   lasts: true
   means: 'this sidecar does not recognize the feature gate {gate} that it is told to enable: its image belongs to a different version than the operator'
-  cure: Remove your custom images (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_SNAPSHOTTER_IMAGE and the like) from ConfigMap rook-ceph-operator-config or from rook-csi-operator-image-set-configmap, so that Rook uses the matching ones.
+  cure: Remove your custom images (ROOK_CSI_PROVISIONER_IMAGE, ROOK_CSI_SNAPSHOTTER_IMAGE and the like) from ConfigMap rook-ceph-operator-config or from rook-csi-operator-image-set-configmap, so that Rook uses the matching ones. Remove only the images of the controller sidecars, and only if the nodes reach registry.k8s.io; otherwise mirror the matching versions.
   look:
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
   - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_SNAPSHOTTER_IMAGE'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null,"ROOK_CSI_SNAPSHOTTER_IMAGE":null,"ROOK_CSI_RESIZER_IMAGE":null,"ROOK_CSI_ATTACHER_IMAGE":null}}''', if: 'up to Rook 1.19'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null,"ROOK_CSI_SNAPSHOTTER_IMAGE":null,"ROOK_CSI_RESIZER_IMAGE":null,"ROOK_CSI_ATTACHER_IMAGE":null}}''', if: 'up to Rook 1.19, if the nodes reach registry.k8s.io'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-csi-operator-image-set-configmap', if: 'from Rook 1.20', hazard: stop-io}
   seen: 'invalid argument "HonorPVReclaimPolicy=true" for "--feature-gates" flag: unrecognized feature gate: HonorPVReclaimPolicy'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/cmd/csi-provisioner/csi-provisioner.go'
