@@ -87,7 +87,7 @@ messages:
 - id: csi-driver-not-installed-node
   says: '{driver} CSI driver is not installed on the node'
   means: the node plugin of {driver} has not registered on these nodes, so the scheduler places no pod with its volumes on them
-  cure: 'Check whether a node plugin pod runs on each node that should run the pod. If none is there, its tolerations or node affinity keep it away: set them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY). Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  cure: 'Check whether a node plugin pod runs on each node that should run the pod. If none is there, its tolerations or node affinity keep it away: widen them under nodePlugin of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY), so that it also stays on the nodes where it runs. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
@@ -118,7 +118,7 @@ messages:
   says: 'Failed to pull image "gcr.io/k8s-staging-sig-storage/{sidecar}:'
   lasts: true
   means: the image of {sidecar} points to a test registry, where images are deleted after a few months, as in the charts of ceph-csi 3.8, 3.9 and 3.10.0
-  cure: 'Set the repository of this image to registry.k8s.io/sig-storage/{sidecar} in the values of the chart (provisioner.provisioner.image.repository or provisioner.resizer.image.repository), or upgrade the chart to 3.10.1 or later.'
+  cure: Set the repository of this image to registry.k8s.io/sig-storage/{sidecar} in the values of the chart (provisioner.provisioner.image.repository or provisioner.resizer.image.repository). Keep the installed chart version and its other values.
   run:
   - {disrupts: 'helm -n {object_ns} upgrade <release> <chart> --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.provisioner.image.repository=registry.k8s.io/sig-storage/csi-provisioner', if: 'for csi-provisioner, with the chart and the version that are installed'}
   - {disrupts: 'helm -n {object_ns} upgrade <release> <chart> --repo https://ceph.github.io/csi-charts --version <version> --reuse-values --set provisioner.resizer.image.repository=registry.k8s.io/sig-storage/csi-resizer', if: 'the same for csi-resizer'}
@@ -128,10 +128,10 @@ messages:
   says: 'file exists in socketPath {path} but it''s not a socket'
   lasts: true
   means: something else is where the node plugin wants its socket ({path})
-  cure: A directory there usually comes from a hostPath mount with the wrong path. Move it away on the node, and delete the node plugin pod there; mounted volumes stay mounted.
+  cure: 'A directory there usually comes from a hostPath mount with the wrong path. Move only that directory away on the node. Then delete the node plugin pod there, if the node has no ceph-fuse or rbd-nbd mounts: they would hang.'
   run:
   - {changes: 'mv <path> <new place>', on: '{node}', if: 'for the path on the node that the pod sees as {path}'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'after that'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'after that, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'file exists in socketPath /registration/rook-ceph.rbd.csi.ceph.com-reg.sock but it''s not a socket.: &{name:x}'
   source: https://github.com/kubernetes-csi/node-driver-registrar/blob/v2.17.0/pkg/util/util_unix.go
 - id: csi-found-list-registered-csi-drivers
@@ -166,7 +166,7 @@ messages:
   in: [csi-provisioner]
   weak: true
   means: csi-provisioner 3.6.0 to 3.6.2 drops its idle connection to the driver after half an hour (a bug), or the driver container in the same pod exited
-  cure: 'If the driver container has not restarted, use csi-provisioner v3.6.3 or later: set ROOK_CSI_PROVISIONER_IMAGE in ConfigMap rook-ceph-operator-config, or upgrade Rook to 1.13.3 or later. Otherwise fix what terminates csi-rbdplugin or csi-cephfsplugin.'
+  cure: 'If csi-provisioner is 3.6.0 to 3.6.2 and the driver container has not restarted, use v3.6.3: set ROOK_CSI_PROVISIONER_IMAGE in ConfigMap rook-ceph-operator-config. Otherwise fix what terminates csi-rbdplugin or csi-cephfsplugin.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}''', if: 'if csi-provisioner is 3.6.0 to 3.6.2 and the driver container has not restarted'}
@@ -186,7 +186,7 @@ messages:
 - id: csi-no-topology-key-found-csinode
   says: 'no topology key found on CSINode'
   means: topology is turned on for the driver, but its node plugin reports no zone for the node
-  cure: 'Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS) and delete the node plugin pod there. Or turn topology off and restart the controller pods. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
+  cure: 'Label the node with the keys in topology.domainLabels of the Driver (Rook 1.19 and earlier: CSI_TOPOLOGY_DOMAIN_LABELS) and delete the node plugin pod there. Or, if no StorageClass uses topology, turn it off and restart the controller pods. Check for ceph-fuse and rbd-nbd mounts before you restart or change node plugins.'
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
@@ -194,8 +194,8 @@ messages:
   run:
   - {changes: 'kubectl label node {node} <label>=<value>', if: 'for each of these labels'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod --field-selector spec.nodeName={node} -l ''app in (csi-rbdplugin,{operator_ns}.rbd.csi.ceph.com-nodeplugin)''', if: 'after that, unless rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or without topology, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
-  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or without topology, from Rook 1.20', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_TOPOLOGY":"false"}}''', if: 'or if no StorageClass uses topology, up to Rook 1.19, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"topology":null}}}''', if: 'or if no StorageClass uses topology, from Rook 1.20', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after topology was turned off'}
   seen: 'error generating accessibility requirements: no topology key found on CSINode worker-1'
   source: https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/topology.go

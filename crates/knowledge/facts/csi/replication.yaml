@@ -3,9 +3,9 @@ messages:
   says: 'is already part of volume group'
   lasts: true
   means: an RBD image can be in one group only, and this one is in another already, such as that of a group snapshot or a VolumeGroupReplication
-  cure: Check which VolumeGroupSnapshot or VolumeGroupReplication also selects the PVC, and change the labels of the PVC or one of the selectors, so that it matches only one.
+  cure: 'Check which VolumeGroupSnapshot or VolumeGroupReplication also selects the PVC, and change the selector of the new group, so that the PVC matches only one. Leave it in a group that already mirrors it: its copy at the other site depends on that.'
   run:
-  - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to remove the PVC from one of the groups', hazard: lower-redundancy}
+  - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to remove the PVC from the new group, if no group that mirrors it selects by that label', hazard: lower-redundancy}
   seen: 'image "replicapool/csi-vol-1" is already part of volume group "csi-vol-group-1"'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/rbd/group.go'
 - id: csi-awaiting-initial-resync-due-split-brain
@@ -62,9 +62,9 @@ messages:
   - 'deletion blocked by referencing ClientProfileReplication CRs'
   - 'cannot delete: ClientProfileReplication CRs still reference this profile'
   means: a ClientProfileReplication still names the ClientProfile
-  cure: Delete the ClientProfileReplication objects first; the ClientProfile then is removed automatically.
+  cure: 'Check first that no PersistentVolume or StorageClass has this ClientProfile as its clusterID: without it, their volumes cannot be mounted. Only then delete the ClientProfileReplication objects; the ClientProfile is then removed automatically.'
   run:
-  - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for each one that names this ClientProfile'}
+  - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for each one that names this ClientProfile, only if no volume uses the profile', hazard: stop-io}
   seen:
   - 'deletion blocked by referencing ClientProfileReplication CRs'
   - 'failed to reconcile ClientProfileReplication: cannot delete: ClientProfileReplication CRs still reference this profile: [dr]'
@@ -218,7 +218,7 @@ messages:
   says: 'invalid state: multiple Ready ClientProfileReplication CRs'
   lasts: true
   means: 'two ClientProfileReplications apply to the same ClientProfile, and the operator cannot tell which remote cluster is meant'
-  cure: 'Delete the one that names the wrong remote ClientProfile. Mirrored images and volumes are not touched.'
+  cure: Delete only the one that names the wrong remote ClientProfile.
   run:
   - {changes: 'kubectl -n {operator_ns} delete clientprofilereplications.csi.ceph.io <name>', if: 'for the one that names the wrong remote ClientProfile'}
   seen: 'ERROR invalid state: multiple Ready ClientProfileReplication CRs {"error": "multiple Ready ClientProfileReplication CRs found: [a b]"}'
@@ -265,7 +265,7 @@ messages:
   says: 'more than {count} PVCs match the given selector'
   lasts: true
   means: the selector of the VolumeGroupReplication matches more than {count} PVCs, which is the most that one group may have
-  cure: 'Make the selector narrower and use several groups. The limit is max-group-pvcs in ConfigMap csi-addons-config; 100 is what was tested with Ceph.'
+  cure: 'Use several groups: move the PVCs that are not mirrored yet to a new one. Leave the others in this group, as their copies at the other site depend on it. The limit is max-group-pvcs in ConfigMap csi-addons-config; 100 is what was tested with Ceph.'
   seen: 'more than 100 PVCs match the given selector'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/docs/csi-addons-config.md'
 - id: csi-not-resyncing-local-status-daemon-up-false

@@ -70,10 +70,10 @@ messages:
   says: 'cannot patch resource "volumesnapshotcontents'
   lasts: true
   means: csi-snapshotter or the snapshot-controller is newer than its ClusterRole and is not allowed to patch VolumeSnapshotContents, so no snapshot becomes ready
-  cure: Allow patch on volumesnapshotcontents and volumesnapshotcontents/status (snapshot.storage.k8s.io) in the ClusterRole of the ServiceAccount that the message names, ideally by applying the roles of the running version.
+  cure: Allow patch on volumesnapshotcontents and volumesnapshotcontents/status (snapshot.storage.k8s.io) in the ClusterRole of the ServiceAccount that the message names. If you apply the roles of the running version instead, first put your namespaces into the manifest.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-'}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same if the ServiceAccount begins with ceph-csi-, and only if the CSI operator was installed from this file unchanged'}
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'for any other installation', hazard: loosen-security}
   seen: 'failed to add VolumeSnapshotBeingCreated annotation on the content snapcontent-1: "snapshot controller failed to update snapcontent-1 on API server: volumesnapshotcontents.snapshot.storage.k8s.io \"snapcontent-1\" is forbidden: User \"system:serviceaccount:ceph-csi:csi-provisioner\" cannot patch resource \"volumesnapshotcontents\" in API group \"snapshot.storage.k8s.io\" at the cluster scope"'
   source: 'https://github.com/kubernetes/cloud-provider-openstack/issues/2001'
@@ -145,7 +145,7 @@ messages:
 - id: csi-exactly-one-persistentvolumeclaimname
   says: 'Exactly one of PersistentVolumeClaimName and VolumeSnapshotContentName should be specified'
   means: the VolumeSnapshot names both a PVC and an existing snapshot as its source, or neither
-  cure: 'Recreate the VolumeSnapshot with one of the two: spec.source.persistentVolumeClaimName for a new snapshot, or volumeSnapshotContentName for one that exists.'
+  cure: 'Create a VolumeSnapshot with one of the two: spec.source.persistentVolumeClaimName for a new snapshot, or volumeSnapshotContentName for one that exists. Do not delete one that is ready to use.'
   seen: 'syncSnapshot[shop/snap]: validation error, Exactly one of PersistentVolumeClaimName and VolumeSnapshotContentName should be specified'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-exactly-one-volumehandle-snapshothandle
@@ -183,7 +183,7 @@ messages:
   says: 'failed to delete snapshot content {content}: snapshotHandle is missing'
   lasts: true
   means: VolumeSnapshotContent {content} is being deleted, but it never got a snapshot in Ceph, so the driver has nothing to delete and the object stays
-  cure: Check in "kubectl describe" that status.snapshotHandle is empty and no VolumeSnapshot is being taken. Then remove the finalizers of {content}; nothing is left behind in Ceph.
+  cure: Check in "kubectl describe" that status.snapshotHandle is empty and no VolumeSnapshot is being taken. Then remove the finalizers of {content}.
   run:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'if status.snapshotHandle is empty and no snapshot is being taken', hazard: irreversible}
   seen: 'failed to delete snapshot content snapcontent-1: snapshotHandle is missing'
@@ -200,19 +200,19 @@ messages:
   says: 'Failed to get snapshot credentials'
   lasts: true
   means: the secret that the annotations of the snapshot's content name cannot be read, usually because it is gone, so the snapshot is not deleted
-  cure: 'Recreate that secret, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then retried automatically.'
+  cure: 'If the snapshot is still needed, first set deletionPolicy: Retain on its VolumeSnapshotContent. Create the secret if it is gone, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace there (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). The deletion then continues.'
   run:
-  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
+  - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'if the snapshot is meant to be deleted, with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'Failed to get snapshot credentials'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/sidecar-controller/snapshot_controller.go
 - id: csi-failed-take-snapshot-volume-operation-not-permitted
   says: 'failed to take snapshot of the volume{...}Operation not permitted'
   lasts: true
   means: the Ceph user in the secret of the VolumeSnapshotClass lacks caps that snapshots need, though they suffice to create volumes
-  cure: For RBD give it mon "profile rbd", and "profile rbd pool=<pool>" for mgr and osd, with "ceph auth caps"; osd "allow *" for one pool is not enough, and often lets only the first snapshot through. Then restart the provisioner pods, which keep the old caps. "ceph auth caps" replaces all caps, so repeat those for other pools.
+  cure: For RBD give it mon "profile rbd", and "profile rbd pool=<pool>" for mgr and osd, with "ceph auth caps"; osd "allow *" for one pool is not enough, and often lets only the first snapshot through. Then restart the provisioner pods, which keep the old caps. "ceph auth caps" replaces all caps, so repeat all others that the user has, for other pools and for CephFS.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.<csi user>', if: 'for the caps of the user'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''profile rbd pool={pool}'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating those for other pools'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.<csi user> mon ''profile rbd'' mgr ''profile rbd pool={pool}'' osd ''profile rbd pool={pool}''', if: 'for RBD, repeating all other caps that the user has'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin)''', if: 'after that'}
   seen: 'Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-1: "rpc error: code = Internal desc = rbd: ret=-1, Operation not permitted"'
   source: 'https://github.com/ceph/ceph-csi/issues/6179'
@@ -265,7 +265,7 @@ messages:
   says: 'err: secret name or namespace not specified'
   lasts: true
   means: 'an annotation of the snapshot''s content that should name its secret is empty'
-  cure: 'Recreate that secret, or correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then retried automatically.'
+  cure: 'Correct the annotations snapshot.storage.kubernetes.io/deletion-secret-name and snapshot.storage.kubernetes.io/deletion-secret-namespace of the VolumeSnapshotContent (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner, in the namespace of the CephCluster). It is then retried automatically, a pending deletion too.'
   run:
   - {changes: 'kubectl annotate volumesnapshotcontent <content> --overwrite snapshot.storage.kubernetes.io/deletion-secret-name=<secret> snapshot.storage.kubernetes.io/deletion-secret-namespace={ns}', if: 'with rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner'}
   seen: 'cannot retrieve secrets for snapshot content "snapcontent-1", err: secret name or namespace not specified'
@@ -289,7 +289,7 @@ messages:
 - id: csi-snapshot-requests-non-existing-content
   says: 'snapshot {snapshot} requests an non-existing content {content}'
   means: VolumeSnapshot {snapshot} is meant to represent the existing VolumeSnapshotContent {content}, which is not there
-  cure: 'Create the VolumeSnapshotContent with the snapshotHandle of the snapshot in Ceph, or correct spec.source.volumeSnapshotContentName.'
+  cure: 'Create the VolumeSnapshotContent with the snapshotHandle of the snapshot in Ceph and deletionPolicy: Retain, or correct spec.source.volumeSnapshotContentName.'
   seen: 'snapshot shop/snap requests an non-existing content snapcontent-1'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-snapshotcontent-snapshot-handled-different-csi
@@ -328,7 +328,7 @@ messages:
   says: 'volumesnapshot-bound-protection in {count} resource instances'
   lasts: true
   means: 'VolumeSnapshots in this namespace wait until their snapshots in Ceph are deleted, and that does not happen'
-  cure: Get the snapshot-controller and the CSI controller pods running, and fix the error that the VolumeSnapshotContents report. Only if the driver is gone for good, remove the finalizers by hand; the snapshots then stay in Ceph.
+  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContents of snapshots that you still need. Get the snapshot-controller and the CSI controller pods running, and fix the error that the contents report: the other snapshots are then deleted. Only if the driver is gone for good, remove the finalizers by hand; the snapshots then stay in Ceph.'
   run:
   - {changes: 'kubectl -n <namespace> patch volumesnapshot <name> --type merge -p ''{"metadata":{"finalizers":null}}''', if: 'only if the driver is gone for good', hazard: irreversible}
   seen: 'Some content in the namespace has finalizers remaining: snapshot.storage.kubernetes.io/volumesnapshot-bound-protection in 3 resource instances'

@@ -59,10 +59,10 @@ messages:
   says: 'could not find the requested resource (get volumesnapshot{kind}.snapshot.storage.k8s.io)'
   weak: true
   means: 'the definitions (CRDs) of VolumeSnapshots are missing or too old, so no snapshots can be taken'
-  cure: Install the CRDs and the snapshot-controller of external-snapshotter; Rook ships neither. Volumes work without them.
+  cure: 'Install the CRDs and the snapshot-controller of external-snapshotter, unless your distribution provides them; Rook ships neither. Volumes work without them. Do not delete old CRDs: that deletes their snapshots.'
   run:
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the image csi-snapshotter'}
-  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'after that'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//client/config/crd?ref=<release>''', if: 'in the version of the image csi-snapshotter, unless newer ones are installed'}
+  - {changes: 'kubectl apply -k ''https://github.com/kubernetes-csi/external-snapshotter//deploy/kubernetes/snapshot-controller?ref=<release>''', if: 'after that, if no snapshot-controller runs yet'}
   seen: 'Failed to watch *v1.VolumeSnapshotContent: failed to list *v1.VolumeSnapshotContent: the server could not find the requested resource (get volumesnapshotcontents.snapshot.storage.k8s.io)'
   source: https://github.com/rook/rook/issues/9083
 - id: csi-data-pvc-not-available-possibly-waiting-copy
@@ -70,7 +70,7 @@ messages:
   releases: 'rook >=1.20'
   weak: true
   means: 'VolSync waits for a snapshot of the volume that nothing takes: since Rook 1.20 the chart ceph-csi-drivers starts the RBD driver without its snapshot sidecar'
-  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers and upgrade it. Delete snapshots volsync-*-src that stay without status; VolSync takes new ones. If the policy is set, check the events of that VolumeSnapshot.'
+  cure: 'Set drivers.rbd.snapshotPolicy: volumeSnapshot in the values of the chart ceph-csi-drivers, keeping its version and other values. Delete snapshots volsync-*-src that stay without status; VolSync takes new ones. If the policy is set, check the events of that VolumeSnapshot.'
   look: ['Driver/{operator_ns}.rbd.csi.ceph.com spec.snapshotPolicy']
   run:
   - {disrupts: 'helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.snapshotPolicy=volumeSnapshot', if: 'if the policy is not set, with the version of the chart that is installed'}
@@ -91,7 +91,7 @@ messages:
   releases: 'ceph-csi >=3.5.0, ceph-csi <3.13.0'
   lasts: true
   means: the RBD image of a deleted PVC or snapshot is gone already, only the record that ceph-csi keeps of it is left, and this version crashes on that
-  cure: Upgrade ceph-csi to 3.13 or later (Rook 1.16); the deletion then completes automatically. Nothing is lost by waiting, as the image no longer exists. Other volumes are not affected.
+  cure: Upgrade ceph-csi to 3.13 or later (Rook 1.16, one minor version at a time); the deletion then completes automatically.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.(*rbdImage).ensureImageCleanup(0xc000b06000, {0x2b3f5a8, 0xc000c8e1b0})'
   source: https://github.com/ceph/ceph-csi/commit/d33e6b14f
@@ -99,7 +99,7 @@ messages:
   says: 'error getting snapshot {snapshot} from api server'
   lasts: true
   means: 'VolumeSnapshot {snapshot}, from which the PVC is to be created, cannot be read: usually it does not exist in the namespace of the PVC'
-  cure: 'Recreate the PVC with the right name in dataSource, in the namespace of the VolumeSnapshot. If the end of the line says "forbidden", the provisioner lacks permission to read snapshots: apply common.yaml of your Rook version. Delete only a PVC that is Pending and was never bound.'
+  cure: 'Recreate the PVC with the right name in dataSource, in the namespace of the VolumeSnapshot. Delete only a PVC that is Pending and was never bound. If the end of the line says "forbidden", the provisioner lacks permission to read snapshots: without Helm, apply common.yaml of your Rook version with your namespaces in it.'
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'if the line ends in forbidden, with Rook in the namespace rook-ceph, without Helm'}
   seen: 'error getting handle for DataSource Type VolumeSnapshot by Name nightly: error getting snapshot nightly from api server: volumesnapshots.snapshot.storage.k8s.io "nightly" not found'

@@ -23,7 +23,7 @@ messages:
 - id: csi-does-not-support-block-volume-provisioning
   says: 'does not support block volume provisioning'
   means: the provisioner of this StorageClass creates only volumes with a filesystem, and OSDs need raw block devices
-  cure: Name a StorageClass that can create block volumes in volumeClaimTemplates of the device set, then delete the pending PVCs. For disks of the nodes themselves name them in spec.storage.nodes instead, without PVCs.
+  cure: 'Name a StorageClass that can create block volumes in volumeClaimTemplates of the device set, keeping the template names, then delete the PVCs that are Pending and were never bound. For unused disks of the nodes themselves name them in spec.storage.nodes instead, without PVCs: Rook overwrites them.'
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
@@ -155,7 +155,7 @@ messages:
   releases: 'ceph-csi =3.12.0'
   lasts: true
   means: ceph-csi 3.12.0 ships a csi-provisioner that asks for the zones of the nodes, even where nothing uses them
-  cure: Upgrade the chart or the manifests of ceph-csi to 3.12.1 or later. Until then add --immediate-topology=false to the arguments of the container csi-provisioner. Waiting PVCs are then retried.
+  cure: Add --immediate-topology=false to the arguments of the container csi-provisioner. Waiting PVCs are then retried. ceph-csi 3.12.1 and later do not need it; an upgrade restarts the node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {disrupts: 'kubectl -n {operator_ns} edit deployment <provisioner>', if: 'until the upgrade, for the arguments of csi-provisioner'}
   seen: 'failed to provision volume with StorageClass "csi-rbd-sc": error generating accessibility requirements: no available topology found'
@@ -200,17 +200,20 @@ messages:
   says: 'missing domain labels [{...}] on node'
   lasts: true
   means: 'the driver is told to take its topology from node labels (--domainlabels) that the node does not have'
-  cure: 'If you want no topology, remove the labels from topology.domainLabels in the values of the chart, or --domainlabels from the manifest; otherwise give every node these labels. The chart ceph-csi-rbd 3.12.0 sets them by default: upgrade it to 3.12.1 or later.'
+  cure: Give every node these labels. Or, if no StorageClass uses topology, remove them from topology.domainLabels in the values of the chart (ceph-csi-rbd 3.12.0 sets them by default), or --domainlabels from the manifest. That restarts all node plugins, so do not do it while rbd-nbd mounts are in use.
   run:
   - {changes: 'kubectl label node {node} <label>=<value>', if: 'if you want topology, for each label and node'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if you want none, without Helm, to take --domainlabels out'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if you want none, without Helm, to take --domainlabels out, unless rbd-nbd is in use', hazard: stop-io}
   seen: 'missing domain labels [failure-domain/region failure-domain/zone] on node "w1"'
   source: https://github.com/ceph/ceph-csi/issues/4775
 - id: csi-missing-required-parameter-imagefeatures
   says: 'missing required parameter imageFeatures'
   lasts: true
   means: this old version of ceph-csi requires imageFeatures to be set, and the StorageClass, or the volume if it was created by hand, does not set them
-  cure: 'Recreate the StorageClass with imageFeatures: layering. In a PersistentVolume that was created by hand, add it to spec.csi.volumeAttributes. Rook 1.9 and later (ceph-csi 3.6) no longer need it.'
+  cure: 'Recreate the StorageClass with imageFeatures: layering. A PersistentVolume that was created by hand needs it in spec.csi.volumeAttributes, which cannot be changed in place: first set its reclaim policy to Retain, and save it and its PVC as YAML. Rook 1.9 and later (ceph-csi 3.6) no longer need it.'
+  risky:
+    loses: deleting a PVC or PersistentVolume can delete its data in Ceph unless the reclaim policy of the PersistentVolume is Retain, so check that first
+    advice: Then stop its pods, delete both, and recreate them with that change, without uid and resourceVersion in spec.claimRef.
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'unless the volume was created by hand, with layering as imageFeatures'}
@@ -306,7 +309,7 @@ messages:
   releases: 'ceph-csi >=3.12.0, ceph-csi <3.12.2'
   lasts: true
   means: the chart of this version of ceph-csi lets csi-provisioner read nodes only if topology is set, and without that permission it creates no volumes
-  cure: 'Upgrade the chart to 3.12.2 or later. Until then allow get, list and watch on nodes and on csinodes (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message, and delete the provisioner pods.'
+  cure: Allow get, list and watch on nodes and on csinodes (storage.k8s.io) in the ClusterRole of the ServiceAccount in the message, and delete the provisioner pods. Chart 3.12.2 and later allow it; an upgrade restarts the node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {changes: 'kubectl edit clusterrole <role of the service account>', if: 'until the upgrade', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} delete pod <provisioner pods>', if: 'after that'}
@@ -332,7 +335,7 @@ messages:
   releases: 'rook >=1.14.0, rook <1.14.2'
   lasts: true
   means: the chart rook-ceph-cluster of this version swaps the two pools in the StorageClass of an erasure coded pool, and names of images cannot are in an erasure coded pool
-  cure: 'Upgrade the chart rook-ceph-cluster to 1.14.2 or later, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool.'
+  cure: Upgrade the chart rook-ceph-cluster to 1.14.2 or a later 1.14 release, with your values, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool.
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}

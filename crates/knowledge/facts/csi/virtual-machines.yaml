@@ -24,7 +24,7 @@ messages:
   says: 'fsconfig system call failed: {device}: Can''t open blockdev'
   lasts: true
   means: 'something else on this node holds {device}: a mount that was left behind, LVM, or multipathd, which grabs new disks of virtual machines'
-  cure: Check with "lsblk" and "grep rbd /proc/*/mountinfo" on the node what holds it, and stop that. If it is multipathd, exclude these disks in the blacklist of /etc/multipath.conf and restart multipathd.
+  cure: 'Check with "lsblk" and "grep rbd /proc/*/mountinfo" on the node what holds it, and release only {device}, if no running pod uses it. If it is multipathd, exclude only the disks of Ceph volumes in the blacklist of /etc/multipath.conf and restart multipathd. Leave LVM and multipath running: the node or its OSDs may need them.'
   run:
   - {reads: 'lsblk {device}; grep /dev/rbd /proc/*/mountinfo', on: '{node}'}
   - {disrupts: 'systemctl restart multipathd', on: '{node}', if: 'if multipathd holds it, when the blacklist is in /etc/multipath.conf'}

@@ -4,9 +4,9 @@ messages:
   releases: 'kube-ovn <1.15.15'
   lasts: true
   means: this version mistakes the last address of an IPv6 range for a broadcast address, which IPv6 does not have
-  cure: 'Choose another address of the range as gateway or fixed address, or upgrade to 1.15.15 or later.'
+  cure: Choose another address of the range as fixed address, or as gateway of a Subnet that has no pods yet. Or upgrade to 1.15.15 or later.
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if it is the gateway of the Subnet'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if it is the gateway of a Subnet that has no pods yet'}
   - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'if it is the fixed address of a pod'}
   seen: 'fd00:10:16::ffff is the broadcast ip in cidr fd00:10:16::/112'
   source: https://github.com/kubeovn/kube-ovn/pull/6883
@@ -25,7 +25,7 @@ messages:
   says: 'database {db} validation error ({count}):'
   lasts: true
   means: this program is newer than the database {db} that it talks to, which lacks columns that it requests
-  cure: 'Finish the upgrade, so that both run the same version: ovn-central for OVN_Northbound and OVN_Southbound, ovs-ovn of that node for Open_vSwitch. kube-ovn-cni of 1.15.10 and 1.16.1 no longer requests the newest columns.'
+  cure: 'Finish the upgrade, so that both run the same version: ovn-central for OVN_Northbound and OVN_Southbound, ovs-ovn of that node for Open_vSwitch. kube-ovn-cni of 1.15.11 and 1.16.2 no longer requests the newest columns.'
   risky:
     interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
     advice: If the ovs-ovn pod keeps the old image, delete it.
@@ -77,7 +77,7 @@ messages:
   in: [kube-ovn-controller]
   releases: kube-ovn <1.16
   means: two parts of kube-ovn-controller wrote to the same table at once, a bug in this version; it restarts automatically
-  cure: 'Nothing needs fixing, but it recurs under load: upgrade Kube-OVN to 1.12.20, 1.14.4, 1.15.9 or later in the same minor version.'
+  cure: 'Nothing needs fixing, but it recurs under load: upgrade Kube-OVN to the latest patch release of your minor version, at least 1.12.20, 1.14.4 or 1.15.11.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   seen: 'fatal error: concurrent map iteration and map write'
   source: https://github.com/kubeovn/kube-ovn/pull/4302
@@ -131,7 +131,7 @@ messages:
   says: 'leader has only {count} cluster members, expected'
   releases: 'kube-ovn >=1.15.9, kube-ovn <=1.16.1'
   means: a faulty check in this version mistakes a member that was removed or is restarting for a broken cluster, and deletes its healthy database
-  cure: Upgrade to 1.15.11, 1.16.2 or later, which no longer have this check. Until then keep as many ovn-central pods running as NODE_IPS names, and do not restart two of them together.
+  cure: Back up the northbound database, then upgrade within your minor version, to at least 1.15.11 or 1.16.2, which no longer have this check. Until then keep as many ovn-central pods running as NODE_IPS names, and do not restart two of them together.
   look: ['Pods kube-system app=ovn-central', 'Deployment/ovn-central spec.replicas']
   seen: 'ovn-nb leader has only 2 cluster members, expected 3; cluster may have incomplete membership from a split-brain recovery'
   source: https://github.com/kubeovn/kube-ovn/pull/6722
@@ -149,13 +149,13 @@ messages:
   releases: 'kube-ovn <1.16.2'
   lasts: true
   means: OVN has a router that Kube-OVN did not create and that leads to no logical switch, and this version of kube-ovn-controller exits because of it
-  cure: Upgrade to 1.15.13, 1.16.2 or later. Until then list the routers, and find out who created the one that leads to no switch.
+  cure: Upgrade to 1.15.13 or later, on 1.16 to 1.16.2 or later. Until then list the routers, and find out who created the one that leads to no switch.
   risky:
     loses: with --enable-external-vpc=false the controller deletes every router and switch that is not its own, and a deleted router loses its routes and NAT rules; run "kubectl ko nb backup" first
     advice: Delete the router if it is left over, or disable external VPCs if nothing else, such as OpenStack, uses this OVN.
   run:
   - {destroys: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_EXTERNAL_VPC=false', if: 'if nothing else creates routers or switches in this OVN, with chart v1'}
-  - {destroys: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-external-vpc=false'}
+  - {destroys: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, if nothing else creates routers or switches in this OVN, to set --enable-external-vpc=false'}
   - {destroys: 'kubectl ko nbctl lr-del <router>', if: 'or for a router that is left over and belongs to no VPC'}
   - {reads: 'kubectl ko nbctl lr-list'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).getNonKubeovnRouterStatus(0xc0006c5208)'

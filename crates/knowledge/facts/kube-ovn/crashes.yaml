@@ -55,7 +55,7 @@ messages:
   releases: kube-ovn <1.16.3
   lasts: true
   means: a pod is being deleted whose Subnet is gone already, and this version of kube-ovn-controller crashes on that
-  cure: Upgrade Kube-OVN to 1.15.14 or later in the same minor version. Until then recreate the missing Subnet, which the annotation logical_switch of the pod in Terminating names, and keep it until that pod is gone.
+  cure: Upgrade Kube-OVN to 1.15.14 or later, on 1.16 to 1.16.3 or later. Until then recreate the missing Subnet, which the annotation logical_switch of the pod in Terminating names, and keep it until that pod is gone.
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   run:
   - {changes: 'kubectl apply -f <file>', if: 'until the upgrade, with the Subnet that is missing'}
@@ -77,7 +77,7 @@ messages:
   releases: kube-ovn <1.12
   lasts: true
   means: kube-ovn-controller encounters a pod whose namespace it does not know yet while it starts, and this version crashes on that
-  cure: Upgrade Kube-OVN to 1.10.10, 1.11.1 or later. Until then it may start after a few attempts.
+  cure: Upgrade Kube-OVN to 1.10.10 or later, on 1.11 to 1.11.1 or later. Until then it may start after a few attempts.
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   seen: github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).podMatchNetworkPolicies(0xc000816800, 0xc0001c0000)
   source: https://github.com/kubeovn/kube-ovn/issues/2277
@@ -98,7 +98,7 @@ messages:
   releases: 'kube-ovn >=1.15.0, kube-ovn <1.15.5'
   lasts: true
   means: an IP object belongs to a Subnet that was deleted, and kube-ovn-controller of this version crashes on that repeatedly
-  cure: Find the IP objects whose spec.subnet no longer exists, and delete those that belong to no running pod. Then upgrade to 1.14.31, 1.15.5 or later, which skip them.
+  cure: Find the IP objects whose spec.subnet no longer exists, and delete those that belong to no running pod. Then upgrade to the latest patch release of 1.15, which skips them.
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'for an IP object of a deleted Subnet that belongs to no running pod'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.isOvnSubnet(...)'
@@ -109,10 +109,10 @@ messages:
   releases: 'kube-ovn <1.16.0'
   lasts: true
   means: a Subnet has two gateways in externalEgressGateway, but a pod on this node has an address of one family only, and this version crashes on that
-  cure: Recreate the pods of that Subnet that have only one address, or name one gateway in externalEgressGateway. Versions 1.16.0 and later do not crash.
+  cure: Recreate the pods of that Subnet that have only one address, one at a time; after a pod of Ceph wait until Ceph is healthy. Or name one gateway in externalEgressGateway, if no pod needs the other. Versions 1.16.0 and later do not crash.
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for a pod of that Subnet with only one address'}
-  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'or, to name one gateway'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for a pod of that Subnet with only one address, one at a time'}
+  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'or, to name one gateway, if no pod needs the other'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/daemon.(*Controller).addPodPolicyRouting(0xc000d2e000)'
   source: https://github.com/kubeovn/kube-ovn/commit/a082bb6c03b35f96b7fadf7ec55f99fcd4c51f0f
 - id: kube-ovn-pkg-ipam-get-subnetiprange-string
@@ -141,7 +141,7 @@ messages:
   says: kube-ovn/pkg/pinger.ParseFlags
   releases: kube-ovn <1.13
   means: kube-ovn-pinger looked at its own pod before the kubelet had written its status, and this version crashes on that
-  cure: It recovers on its own at the next start. If it does not, upgrade Kube-OVN to 1.11.17, 1.12.13 or later. Pods do not need the pinger for their network.
+  cure: It recovers on its own at the next start. If it does not, upgrade Kube-OVN to 1.11.17 or later, on 1.12 to 1.12.13 or later. Pods do not need the pinger for their network.
   seen: github.com/kubeovn/kube-ovn/pkg/pinger.ParseFlags()
   source: https://github.com/kubeovn/kube-ovn/pull/3958
 - id: kube-ovn-post-http-dummy-api-add-eof

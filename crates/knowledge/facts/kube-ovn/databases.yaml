@@ -54,7 +54,7 @@ messages:
   says: 'cannot rejoin cluster from raft header file {file} without a remote address'
   lasts: true
   means: the database file of the only ovn-central is gone, and no other member has a copy, so it starts with an empty database
-  cure: 'Restore the last backup of the northbound database if you have one. Otherwise restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile.'
+  cure: Restore the last backup of the northbound database if you have one. Otherwise restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if there is no backup to restore'}
   seen: cannot rejoin cluster from raft header file /etc/ovn/ovnnb_db.hdr without a remote address
@@ -94,7 +94,7 @@ messages:
   says: 'cluster found; continue with clean bootstrap'
   lasts: true
   means: this ovn-central found neither its database file nor another member, and started with an empty database
-  cure: 'Check first whether another member still has the old data, and if so let this one join it. Otherwise restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done: running pods keep their network meanwhile.'
+  cure: Save /etc/origin/ovn of all control-plane nodes. Check whether another member still has the old data, and if so let this one join it. Otherwise restart Deployment kube-ovn-controller, which recreates subnets and ports from the objects in Kubernetes. Do not restart ovs-ovn before that is done.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if no other member has the old data'}
@@ -112,7 +112,7 @@ messages:
 - id: kube-ovn-clustered-database-server-disconnected-cluster
   says: 'clustered database server is disconnected from cluster'
   means: this member of the OVN database has lost contact with the majority of its peers
-  cure: 'Bring at least two of three ovn-central pods to Ready and check ports 6643 and 6644 between the control-plane nodes. With two members both must be up: use one or three.'
+  cure: Bring at least two of three ovn-central pods to Ready and check ports 6643 and 6644 between the control-plane nodes. With two members both must be up. Do not change the number of members while there is no leader.
   look: ['Pods kube-system app=ovn-central']
   seen: 'ovsdb_cs|INFO|tcp:10.0.0.11:6642: clustered database server is disconnected from cluster; trying another server'
   source: https://github.com/openvswitch/ovs/blob/v3.7.1/lib/ovsdb-cs.c
@@ -152,7 +152,7 @@ messages:
 - id: kube-ovn-db-write-failed-no-space-left-device
   says: '{file}.db: write failed (No space left on device)'
   means: the disk with the OVN database is full on the node of the ovn-central leader, so no pod gets an address
-  cure: Free space on the file system of /etc/origin/ovn of that node and leave the databases there, then delete its ovn-central pod, which does not recover on its own.
+  cure: 'Free space on the file system of /etc/origin/ovn of that node, from logs and unused images: leave the databases of OVN and etcd and the dataDirHostPath of Rook there. Then delete its ovn-central pod, which does not recover on its own.'
   risky:
     loses: the file may hold the only good copy of the OVN database, so save /etc/origin/ovn of all control-plane nodes first, and never do this on the last healthy member
     advice: 'If the pod does not start, its file is damaged: move it aside while the other members are healthy, and the pod copies it again.'
@@ -232,7 +232,7 @@ messages:
 - id: kube-ovn-failed-create-ovn-nb-client
   says: 'failed to create ovn nb client'
   means: kube-ovn-controller finds no OVN northbound database at start
-  cure: Bring ovn-central to Ready and check that Service ovn-nb has an endpoint; port 6641 must be open between the control-plane nodes. If ENABLE_SSL was changed, all parts must have the same value. The controller then starts automatically.
+  cure: 'Bring ovn-central to Ready and check that Service ovn-nb has an endpoint; port 6641 must be open between the control-plane nodes. If ENABLE_SSL was changed in only some parts, set it back there: all must have the same value. The controller then starts automatically.'
   look: ['Pods kube-system app=ovn-central']
   seen: 'failed to create ovn nb client: failed to connect to tcp:[10.0.0.1]:6641'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/controller.go
@@ -240,7 +240,7 @@ messages:
   says: 'failed to create port {port}: signal: alarm clock'
   restart_cures: true
   means: 'the northbound database of OVN no longer accepts changes: every ovn-nbctl of kube-ovn-controller times out'
-  cure: 'Restart ovn-central, which holds the databases: its pods may look healthy and still not write, for example after their disk was full. First check that the nodes where they run have disk space again. Waiting pods then get their addresses automatically.'
+  cure: 'First check that the nodes of ovn-central have disk space: its pods may look healthy and still not write, for example after their disk was full. Then restart them, one at a time. Waiting pods then get their addresses automatically.'
   look: ['Pods kube-system app=ovn-central']
   run:
   - {reads: 'df -h /etc/origin/ovn', on: 'a node of ovn-central', if: 'first, on each node of ovn-central'}
@@ -269,9 +269,9 @@ messages:
   says: 'failed to patch labels for pod'
   in: [ovn-central]
   means: ovn-central is not allowed to mark its leader, so Services ovn-nb, ovn-sb and ovn-northd stay without an endpoint
-  cure: 'Read the end of the line: forbidden means that ClusterRole system:ovn-ovs is missing or too old, so apply the whole chart or manifest for this version. A timeout means that the API server does not answer; it recovers on its own.'
+  cure: 'Read the end of the line: forbidden means that ClusterRole system:ovn-ovs is missing or too old, so apply only that role and its binding from the installed version. Do not run install.sh again: it resets your settings and deletes pods. A timeout means that the API server does not answer; it recovers on its own.'
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> --reuse-values', if: 'for "forbidden", with Helm'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> --reuse-values', if: 'for "forbidden", with Helm and the chart and version that are installed'}
   seen: 'ovn.go:530] failed to patch labels for pod kube-system/ovn-central-5c: pods "ovn-central-5c" is forbidden'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ovn_leader_checker/ovn.go
 - id: kube-ovn-failed-query-leader-info-ovsdb-server-database
@@ -351,7 +351,10 @@ messages:
   in: [ovn-central, ovs-ovn, kube-ovn]
   lasts: true
   means: 'the processor of this node, or the CPU type of its virtual machine, is older than the image of Kube-OVN is built for (SSE 4.2 and popcnt)'
-  cure: For a virtual machine set its CPU type to host (host-passthrough), then drain and restart it. For an old processor use the image with the suffix -amd64-legacy, which exists since Kube-OVN 1.13; older versions have -no-avx512 for processors that lack only AVX-512.
+  cure: 'For a virtual machine set its CPU type to host (host-passthrough), then drain and restart it, one at a time. An old processor needs another image: check whether this node has to be in the cluster.'
+  risky:
+    interrupts: another image restarts ovn-central and ovs-ovn on all nodes, so run "kubectl ko nb backup" first and use a maintenance window
+    advice: Use the image of the installed version with the suffix -amd64-legacy, which exists since Kube-OVN 1.13; older versions have -no-avx512 for processors that lack only AVX-512.
   look: ['Object spec.containers.*.image']
   run:
   - {reads: 'grep -owE ''sse4_2|popcnt|avx512f'' /proc/cpuinfo | sort -u', on: '{node}'}
@@ -568,7 +571,7 @@ messages:
   says: 'OVN_{db}_SERVICE_HOST: unbound variable'
   lasts: true
   means: 'Service ovn-nb or ovn-sb, by which this pod finds the OVN databases, was missing when it started'
-  cure: If one of them is missing, apply the chart or manifest of the installed version again. They must have their own address, not clusterIP None. Then delete this pod, so that the new one finds them.
+  cure: If one of them is missing, create only that Service, from the chart or manifest of the installed version; do not run install.sh again. They must have their own address, not clusterIP None. Then delete this pod, so that the new one finds them.
   look: ['Service/ovn-nb spec.clusterIP', 'Service/ovn-sb spec.clusterIP']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> --reuse-values', if: 'if one is missing, with Helm'}
@@ -643,7 +646,7 @@ messages:
   weak: true
   lasts: true
   means: 'a script of the image needs the variable {variable}, which the manifest of this pod does not set: they are from different versions'
-  cure: 'Bring manifest and image to the same version: finish the upgrade, with the chart or the image (global.images.kubeovn.tag) of the newer of the two.'
+  cure: 'Bring manifest and image to the same version: finish the upgrade, with the chart or the image (global.images.kubeovn.tag) of the newer of the two. Keep all your values, and skip no minor version.'
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, apply the install.sh of that version.
@@ -657,7 +660,7 @@ messages:
   in: [ovn-central, ovsdb-server]
   weak: true
   means: this member heard nothing from the leader of the OVN database for a second or more
-  cure: 'Ignore isolated lines. If it repeats, the leader is starved: give ovn-central more CPU, put /etc/origin/ovn on a faster disk, or raise the timer with cluster/change-election-timer.'
+  cure: 'Ignore isolated lines. If it repeats, the leader is starved: give ovn-central more CPU, or raise the timer with cluster/change-election-timer. Check whether the disk under /etc/origin/ovn is slow.'
   look: ['Deployment/ovn-central spec.template.spec.containers.*.resources.limits']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ovn-central.limits.cpu=<more>', if: 'if it repeats, with chart v1'}

@@ -5,7 +5,7 @@ failures:
   says: ['No space left on device']
   name: disk-full
   means: has no space on its disk
-  cure: free space on the file system of /etc/origin/ovn of that node and leave the databases there, then delete its ovn-central pod, which does not recover on its own
+  cure: free space on the file system of /etc/origin/ovn of that node from logs and unused images, not from the data of OVN, etcd or Rook, then delete its ovn-central pod, which does not recover on its own
   run:
   - {reads: 'df -h /etc/origin/ovn', on: '{node}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod -l app=ovn-central --field-selector spec.nodeName={node}', if: 'when it has space'}

@@ -93,25 +93,25 @@ messages:
   says: 'No nodes found with label ''{label}''. Please check your'
   lasts: true
   means: 'the chart of Kube-OVN finds no control-plane node with label {label}, so it installs nothing'
-  cure: 'Put that label on the control-plane nodes, or name the one that they have in MASTER_NODES_LABEL (chart v1) or masterNodesLabels (chart v2). With MASTER_NODES, a list of their addresses, no label is needed.'
+  cure: Put that label on the control-plane nodes, or name the one that they have in MASTER_NODES_LABEL (chart v1) or masterNodesLabels (chart v2). With MASTER_NODES, a list of their addresses, no label is needed. If Kube-OVN already runs, select exactly the nodes in NODE_IPS of ovn-central.
   run:
-  - {changes: 'kubectl label node <node> <label>', if: 'for each control-plane node, with the label as key=value'}
+  - {changes: 'kubectl label node <node> <label>', if: 'for each control-plane node (if Kube-OVN runs, only those in NODE_IPS of ovn-central), with the label as key=value'}
   seen: 'error calling include: No nodes found with label ''kube-ovn/role=master''. Please check your MASTER_NODES_LABEL configuration or ensure master nodes are properly labeled.'
   source: https://github.com/kubeovn/kube-ovn/pull/5504
 - id: kube-ovn-no-nodes-found-label-node-role-kubernetes
   says: 'No nodes found with label ''node-role.kubernetes.io/control-plane''. Please check your'
   lasts: true
   means: 'the chart of Kube-OVN before 1.15.18 finds the label node-role.kubernetes.io/control-plane only if it has no value, but k3s and RKE2 give it the value true'
-  cure: Write MASTER_NODES_LABEL as node-role.kubernetes.io/control-plane=true, or name the addresses of the control-plane nodes in MASTER_NODES. The chart of 1.15.18 and later accepts the label with any value.
+  cure: Write MASTER_NODES_LABEL as node-role.kubernetes.io/control-plane=true, or name the addresses of the control-plane nodes in MASTER_NODES. If Kube-OVN already runs, select exactly the nodes in NODE_IPS of ovn-central. The chart of 1.15.18 and later accepts the label with any value.
   run:
-  - {disrupts: 'helm -n kube-system upgrade --install kube-ovn kubeovn/kube-ovn --version <release> -f <your values> --set MASTER_NODES_LABEL=node-role.kubernetes.io/control-plane=true', if: 'with your other values'}
+  - {disrupts: 'helm -n kube-system upgrade --install kube-ovn kubeovn/kube-ovn --version <release> -f <your values> --set MASTER_NODES_LABEL=node-role.kubernetes.io/control-plane=true', if: 'with your other values, for a new installation or if the label selects exactly the nodes of ovn-central'}
   seen: 'error calling include: No nodes found with label ''node-role.kubernetes.io/control-plane''. Please check your MASTER_NODES_LABEL configuration or ensure master nodes are properly labeled.'
   source: https://github.com/kubeovn/kube-ovn/pull/6479
 - id: kube-ovn-no-permission-watch-resource
   says: 'no permission to watch resource'
   in: [kube-ovn-controller]
   means: ClusterRole system:ovn or a CRD is older than the image of kube-ovn-controller
-  cure: 'Apply the whole manifest or chart for this version, not only the new image: it includes the CRDs and ClusterRole system:ovn. The controller then starts automatically.'
+  cure: 'Apply the CRDs and ClusterRole system:ovn of the version of the image, or upgrade the chart to that version with all your values. Do not run install.sh again: it resets your settings and deletes pods. The controller then starts automatically.'
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
@@ -160,7 +160,7 @@ messages:
   says: 'unknown flag: --'
   in: [kube-ovn, cni-server]
   means: the manifest or chart of Kube-OVN is from a different version than the image, which does not recognize this flag
-  cure: 'Bring manifest and image to the same version: finish the upgrade, with the chart or the image (global.images.kubeovn.tag) of the newer of the two.'
+  cure: 'Bring manifest and image to the same version: finish the upgrade, with the chart or the image (global.images.kubeovn.tag) of the newer of the two. Keep all your values, and skip no minor version.'
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, apply the install.sh of that version.
@@ -173,7 +173,7 @@ messages:
   says: 'User "system:serviceaccount:{sa_ns}:ovn-ovs" cannot list resource "endpointslices"'
   lasts: true
   means: ClusterRole system:ovn-ovs of Kube-OVN lacks the permission to list EndpointSlices, as in 1.14.0 to 1.14.2
-  cure: 'Upgrade Kube-OVN to 1.14.3 or later with its whole manifest or chart. Until then add list on endpointslices of discovery.k8s.io to ClusterRole system:ovn-ovs.'
+  cure: Add list on endpointslices of discovery.k8s.io to ClusterRole system:ovn-ovs. The role of Kube-OVN 1.14.3 and later has it.
   run:
   - {disrupts: 'kubectl patch clusterrole system:ovn-ovs --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["discovery.k8s.io"],"resources":["endpointslices"],"verbs":["list"]}}]''', if: 'until the upgrade', hazard: loosen-security}
   seen: 'endpointslices.discovery.k8s.io is forbidden: User "system:serviceaccount:kube-system:ovn-ovs" cannot list resource "endpointslices" in API group "discovery.k8s.io" in the namespace "kube-system"'
@@ -182,7 +182,7 @@ messages:
   says: 'YAML parse error on kube-ovn-v2/templates/controller/controller-deployment.yaml'
   lasts: true
   means: 'the chart kube-ovn-v2 before 1.15.9 puts the variables of controller.extraEnv in the wrong column, so Helm cannot read the result'
-  cure: Use chart 1.15.9 or later. Until then leave controller.extraEnv empty, and set the variables after the installation with "kubectl set env"; the next Helm upgrade may revert them.
+  cure: Leave controller.extraEnv empty, and set the variables after the installation with "kubectl set env"; the next Helm upgrade may revert them. Or, from 1.14 or 1.15, upgrade Kube-OVN to the latest patch release of 1.15.
   run:
   - {disrupts: 'kubectl -n kube-system set env deployment/kube-ovn-controller -c kube-ovn-controller <name>=<value>', if: 'after an installation with controller.extraEnv empty'}
   seen: 'YAML parse error on kube-ovn-v2/templates/controller/controller-deployment.yaml: error converting YAML to JSON: yaml: line 187: did not find expected key'

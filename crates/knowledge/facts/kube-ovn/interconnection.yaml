@@ -3,7 +3,7 @@ messages:
   says: 'failed to create log file: open /var/log/kube-ovn/{file}: no such file or directory'
   lasts: true
   means: the manifest does not mount /var/log/kube-ovn, into which this version writes its log {file}, as with the manifest of kube-ovn-speaker before 1.14.16
-  cure: Mount the host directory /var/log/kube-ovn (type DirectoryOrCreate) at the same path in the DaemonSet, or apply speaker.yaml of the installed version once more.
+  cure: Mount the host directory /var/log/kube-ovn (type DirectoryOrCreate) at the same path in the DaemonSet.
   look: ['DaemonSet/kube-ovn-speaker spec.template.spec.containers.*.volumeMounts.*.mountPath']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
@@ -38,7 +38,7 @@ messages:
   in: [kube-ovn-speaker]
   lasts: true
   means: the manifest of kube-ovn-speaker is older than the image, which needs the name of its node
-  cure: Add the variable NODE_NAME with valueFrom.fieldRef.fieldPath spec.nodeName to DaemonSet kube-ovn-speaker, or apply speaker.yaml of the installed version.
+  cure: Add the variable NODE_NAME with valueFrom.fieldRef.fieldPath spec.nodeName to DaemonSet kube-ovn-speaker.
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
   seen: '"failed to parse config" err="missing required flags: --node-name must be specified (usually via NODE_NAME env from downward API)"'
@@ -47,7 +47,7 @@ messages:
   says: 'two same-name chassises in one db is insane'
   lasts: true
   means: 'two clusters that OVN connects have the same name (az-name)'
-  cure: Give each cluster its own az-name in its ConfigMap ovn-ic-config.
+  cure: Give the cluster that joined later another az-name in its ConfigMap ovn-ic-config; leave the name of the first.
   risky:
     interrupts: clean-ic-az-db.sh deletes all gateways and routes of a name, also of a cluster that still has it, which cuts the traffic between the clusters
     advice: If no cluster has the old name any more, remove its entry from the shared database with clean-ic-az-db.sh of Kube-OVN.

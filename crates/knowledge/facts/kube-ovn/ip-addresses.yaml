@@ -36,9 +36,9 @@ messages:
   in: [kube-ovn, Subnet, ValidateLogicalSwitchFailed]
   lasts: true
   means: the range {cidr} of a Subnet falls within addresses that are reserved for another use
-  cure: 'Choose another cidrBlock for the Subnet, from private addresses such as 10.0.0.0/8 that nothing else uses.'
+  cure: If the Subnet has pods, restore the cidrBlock that it had. For a new Subnet choose another, from private addresses such as 10.0.0.0/8 that nothing else uses.
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to restore its range, or for another one if it has no pods'}
   seen: '169.254.10.0/24 conflict with v4 link local cidr 169.254.0.0/16'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-conflict-v6-cidr
@@ -46,9 +46,9 @@ messages:
   in: ['kube-ovn', 'Subnet', 'ValidateLogicalSwitchFailed']
   lasts: true
   means: the range {cidr} of a Subnet falls within addresses that are reserved for another use
-  cure: 'Choose another IPv6 range in cidrBlock of the Subnet, such as one that begins with fd00 and that nothing else uses.'
+  cure: If pods have IPv6 addresses of the Subnet, restore the cidrBlock that it had. Otherwise choose another IPv6 range, such as one that begins with fd00 and that nothing else uses.
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to restore its range, or for another one if no pod has an IPv6 address of it'}
   seen: 'fe80:1::/64 conflict with v6 link local cidr fe80::/10'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-count-ip-addresses-gateways-mismatch
@@ -147,7 +147,7 @@ messages:
   weak: true
   lasts: true
   means: 'the image of kube-ovn-cni is newer than its manifest, so the container install-cni does not learn the addresses of the node and leaves IP forwarding as it is'
-  cure: Apply the whole manifest or chart of the version that the image belongs to, not only the new image. Until then set net.ipv4.ip_forward=1 with sysctl on the nodes, persistently in /etc/sysctl.d.
+  cure: 'Set net.ipv4.ip_forward=1 with sysctl on the nodes, persistently in /etc/sysctl.d. Later upgrade the chart to the version of the image, with all your values. Do not run install.sh again: it resets your settings and deletes pods.'
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.containers.*.image']
   run:
   - {changes: 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/99-ip-forward.conf && sysctl -p /etc/sysctl.d/99-ip-forward.conf', on: '{node}'}
@@ -171,10 +171,10 @@ messages:
   in: ['kube-ovn-controller']
   lasts: true
   means: the range {range} in excludeIps of a Subnet runs backwards and is ignored, so its addresses are given to pods
-  cure: Write the lower address first. Then look for pods that took addresses of that range, and recreate them.
+  cure: Write the lower address first. Then look for pods that took addresses of that range, and recreate them one at a time; after a pod of Ceph wait until Ceph is healthy.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet that excludes {range}'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'then for each pod with an address of that range'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'then for each pod with an address of that range, one at a time'}
   seen: 'invalid exclude ip range 10.16.0.20..10.16.0.10, start ip 10.16.0.20 should smaller than end 10.16.0.10'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-invalid-ip-address
@@ -229,20 +229,20 @@ messages:
   in: ['kube-ovn-cni', 'cni-server', 'pod', 'FailedCreatePodSandBox', 'PodNetworkConfigureFailed', 'rook', 'csi']
   lasts: true
   means: 'the Subnet has only one IP family now, but this pod still got the addresses {ip} of both, as before the Subnet was changed'
-  cure: Delete the pod; the new one gets a single address. Go through the other pods of the Subnet in the same way, Ceph daemons one at a time.
+  cure: If Ceph or other pods need the family that was removed, restore it in the Subnet and delete no pod. Otherwise delete the pod; the new one gets a single address. Go through the other pods of the Subnet in the same way, Ceph daemons one at a time, waiting until Ceph is healthy.
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for the pod that waits, Ceph daemons one after another'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <name>', if: 'for the pod that waits, if it does not need the removed family, Ceph daemons one after another'}
   seen: 'request ip return 500 failed to get ip address with mask, ip 10.16.0.21,fd00:10:16::15 should be singlestack'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-ip-allocated
   says: 'ip {ip} has been allocated to [{holder}]'
   in: ['kube-ovn-controller']
   means: the fixed address {ip} that a pod requests belongs to {holder}
-  cure: 'If {holder} is still terminating, wait: the address becomes free. If it no longer exists, delete the IP object that still holds {ip}. Otherwise give one of the two another address in annotation ovn.kubernetes.io/ip_address.'
+  cure: 'If {holder} is still terminating, wait: the address becomes free. If it is gone for good, delete the IP object that still holds {ip}. Otherwise give the waiting pod another address in annotation ovn.kubernetes.io/ip_address.'
   run:
-  - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'only if {holder} no longer exists'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give one of the two another address'}
+  - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'only if {holder} is gone for good'}
+  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give the waiting pod another address'}
   seen: 'ip 10.16.0.9 has been allocated to [shop/db-0]'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-ip-conflicts-subnet-gateway
@@ -309,7 +309,7 @@ messages:
   releases: 'kube-ovn >=1.15.3, kube-ovn <1.15.6'
   lasts: true
   means: this version marks the IP object {ip_name} in a way that clusters with strict rules for owners, such as OpenShift, reject, so its Subnet is not finished
-  cure: 'Upgrade to 1.14.34, 1.15.6 or later. Until then, add the verb update on subnets/finalizers of the API group kubeovn.io to ClusterRole system:ovn.'
+  cure: Upgrade to the latest patch release of 1.15. Until then, add the verb update on subnets/finalizers of the API group kubeovn.io to ClusterRole system:ovn.
   run:
   - {disrupts: 'kubectl patch clusterrole system:ovn --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["kubeovn.io"],"resources":["subnets/finalizers"],"verbs":["update"]}}]''', if: 'until the upgrade', hazard: loosen-security}
   seen: 'failed to create ip CR u2o-interconnection.ovn-cluster.storage: ips.kubeovn.io "u2o-interconnection.ovn-cluster.storage" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
@@ -360,10 +360,10 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'the fixed MAC address {mac} belongs to pod {pod} already'
-  cure: 'Give one of the two pods another value in ovn.kubernetes.io/mac_address. If {pod} no longer exists, delete its IP object.'
+  cure: Give the waiting pod another value in ovn.kubernetes.io/mac_address. If {pod} is gone for good, delete its IP object instead.
   run:
-  - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'if {pod} no longer exists'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give one of the two another address'}
+  - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'if {pod} is gone for good'}
+  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give the waiting pod another address'}
   seen: 'mac 00:00:00:53:6B:B6 has been allocated to pod test/web-0'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-mixed-ipv4-ipv6-addresses-not-supported-ovn
@@ -443,7 +443,7 @@ messages:
   releases: 'kube-ovn <1.12.35'
   lasts: true
   means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
-  cure: Remove one address from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
+  cure: Remove one address that no machine or gateway uses from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
   look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
@@ -455,7 +455,7 @@ messages:
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.13.15'
   lasts: true
   means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
-  cure: Remove one address from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
+  cure: Remove one address that no machine or gateway uses from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
   look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
@@ -467,7 +467,7 @@ messages:
   releases: 'kube-ovn >=1.14.0, kube-ovn <1.14.5'
   lasts: true
   means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
-  cure: Remove one address from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
+  cure: Remove one address that no machine or gateway uses from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
   look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
@@ -568,9 +568,9 @@ messages:
 - id: kube-ovn-static-address-assigned
   says: 'static address {ip} for {pod} has been assigned'
   means: the fixed address {ip} of pod {pod} still belongs to another pod in the records of kube-ovn-controller, often to one that was deleted while the controller was down
-  cure: Look in the IP objects for {ip}. If its pod no longer exists, delete that IP object and restart Deployment kube-ovn-controller, which then rereads the addresses. If it exists, give one of the two pods another address.
+  cure: Look in the IP objects for {ip}. If its pod is gone for good, delete that IP object and restart Deployment kube-ovn-controller, which then rereads the addresses. If it exists, give the waiting pod another address.
   run:
-  - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'if the pod of the IP object with {ip} no longer exists'}
+  - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'if the pod of the IP object with {ip} is gone for good'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'after that'}
   seen: 'pod.go:2717] static address 10.3.254.253 for default/web-686ccf7f65-xjb8z has been assigned to default/web-686ccf7f65-abcde'
   source: 'https://github.com/kubeovn/kube-ovn/issues/1436'
@@ -586,7 +586,7 @@ messages:
   says: 'subnet {subnet} cidr {cidr} is invalid'
   lasts: true
   means: the range {cidr} of Subnet {subnet} is not valid, so the Subnet allocates no addresses
-  cure: Correct cidrBlock of Subnet {subnet}; two ranges for dual stack are separated by a comma without spaces. If no pod uses the Subnet, it can also be deleted.
+  cure: Correct cidrBlock of Subnet {subnet}, keeping the range that its pods have; two ranges for dual stack are separated by a comma without spaces. If no pod uses the Subnet, it can also be deleted.
   look: ['Subnet/{subnet} status.v4usingIPs']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -596,7 +596,7 @@ messages:
   says: 'subnet {subnet} cidr {cidr} mask is invalid, due to'
   lasts: true
   means: 'the range {cidr} of Subnet {subnet} holds too few addresses for a subnet'
-  cure: Create a new Subnet with a larger range (/30 or more addresses for IPv4) and delete {subnet}. Versions 1.12 up to 1.13 crash in kube-ovn-controller on a /32.
+  cure: Create a new Subnet with a larger range (/30 or more addresses for IPv4), and delete {subnet} once no pod uses it. Versions 1.12 up to 1.13 crash in kube-ovn-controller on a /32.
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with a new Subnet of a larger range'}
   - {changes: 'kubectl delete subnets.kubeovn.io {subnet}', if: 'once no pod uses the old one'}

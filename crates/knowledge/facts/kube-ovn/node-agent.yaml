@@ -13,9 +13,9 @@ messages:
   releases: 'kube-ovn >=1.12.7, kube-ovn <1.12.12'
   lasts: true
   means: kube-ovn-cni of this version is not allowed to read ConfigMap ovn-external-gw-config, so gateway nodes get no bridge to the external network
-  cure: Upgrade Kube-OVN to 1.12.12 or later with its whole manifest or chart. Until then add get, list and watch on configmaps to ClusterRole system:kube-ovn-cni; the bridge is then created automatically.
+  cure: 'Check first that neither the nodes nor Ceph use the interface in external-gw-nic of that ConfigMap: it goes into the bridge. Then add get, list and watch on configmaps to ClusterRole system:kube-ovn-cni, as Kube-OVN 1.12.12 and later do; the bridge is created automatically.'
   run:
-  - {disrupts: 'kubectl patch clusterrole system:kube-ovn-cni --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["configmaps"],"verbs":["get","list","watch"]}}]''', if: 'until the upgrade', hazard: loosen-security}
+  - {disrupts: 'kubectl patch clusterrole system:kube-ovn-cni --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["configmaps"],"verbs":["get","list","watch"]}}]''', if: 'if neither the nodes nor Ceph use the interface in external-gw-nic', hazard: loosen-security}
   seen: 'failed to get ovn-external-gw-config, configmaps "ovn-external-gw-config" is forbidden: User "system:serviceaccount:kube-system:kube-ovn-cni" cannot get resource "configmaps" in API group "" in the namespace "kube-system"'
   source: https://github.com/kubeovn/kube-ovn/pull/3902
 - id: kube-ovn-create-configure-external-bridge-br-nic
@@ -24,7 +24,7 @@ messages:
   releases: 'kube-ovn <1.16'
   lasts: true
   means: the NIC {nic} was renamed to br-{pn} by a first attempt (exchangeLinkName), which this version cannot resume, or this node never had it
-  cure: Check with ip link on the node whether the NIC is called br-{pn} now. If there never was one, name the right NIC in customInterfaces or the node in excludeNodes. Versions from 1.16.0 resume automatically.
+  cure: 'Check with ip link on the node whether the NIC is called br-{pn} now. If there never was one, name the node in excludeNodes, or the right NIC in customInterfaces: it goes into the bridge, so have a second way into the node. Versions from 1.16.0 resume automatically.'
   risky:
     interrupts: the node is cut off if it is reached over that interface, so work at its console
     advice: If the NIC is called br-{pn}, take it down, give it the name {nic} again and bring it up, then delete the kube-ovn-cni pod there.
@@ -70,7 +70,7 @@ messages:
   in: [kube-ovn-cni]
   lasts: true
   means: kube-ovn-cni cannot write its configuration into the CNI directory on this node, so the node stays NotReady; the reason follows err=
-  cure: 'Read-only or missing directory: set the directory that the container runtime uses (cni_conf.CNI_CONF_DIR in chart v1, cni.configDirectory in chart v2), for example on k3s. Full disk: free up space on the node. Then delete the kube-ovn-cni pod there.'
+  cure: 'Read-only or missing directory: set the directory that the container runtime of all nodes uses (cni_conf.CNI_CONF_DIR in chart v1, cni.configDirectory in chart v2), for example on k3s. Full disk: remove unused images and old logs, and leave /var/lib/rook as it is. Then delete the kube-ovn-cni pod there.'
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set cni_conf.CNI_CONF_DIR=<folder>', if: 'if the directory is wrong on all nodes, with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set cni.configDirectory=<folder>', if: 'if the directory is wrong on all nodes, with chart v2'}
@@ -95,7 +95,7 @@ messages:
   releases: kube-ovn <1.12.17
   lasts: true
   means: the node lost the IPv6 route of interface ovn0, and this version checks the gateway before it sets that route again
-  cure: 'Upgrade Kube-OVN to 1.11.18, 1.12.17 or later. Until then add the route by hand on the node ("ip -6 route add" the IPv6 range of the pods via the IPv6 gateway of Subnet join dev ovn0).'
+  cure: Upgrade Kube-OVN to 1.11.18 or later, on 1.12 to 1.12.17 or later. Until then add the route by hand on the node ("ip -6 route add" the IPv6 range of the pods via the IPv6 gateway of Subnet join dev ovn0).
   look: ['Subnet/join spec.gateway', 'Subnet/ovn-default spec.cidrBlock']
   run:
   - {changes: 'ip -6 route add <ipv6 range of the pods> via <ipv6 gateway of join> dev ovn0', on: '{node}', if: 'until the upgrade'}
@@ -152,7 +152,7 @@ messages:
   releases: 'kube-ovn <1.14.1'
   lasts: true
   means: this version of Kube-OVN counts the iptables rules of the node wrongly when another network plugin writes there, too
-  cure: Upgrade Kube-OVN to 1.13.15, 1.14.1 or later. Until then remove what writes rules into the same chain, usually the remains of Calico or another network plugin, and delete the kube-ovn-cni pod of this node.
+  cure: Upgrade Kube-OVN to 1.13.15, or on 1.14 to 1.14.1 or later. Until then find what writes rules into the same chain, usually the remains of Calico or another network plugin. Remove it only if no pod or Service depends on it, then delete the kube-ovn-cni pod of this node. Do not flush iptables.
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'once nothing else writes into the chain'}
   seen: 'failed to delete iptables rule: running [/usr/sbin/iptables -t nat -D PREROUTING 2 --wait]: exit status 1: iptables: Index of deletion too big.'

@@ -16,7 +16,7 @@ objects:
   object: Service ovn-nb
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller; its one endpoint is the ovn-central pod that leads the northbound database
-  cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
+  cure: Create only this Service, from the chart or manifest of the installed version. If the service has no endpoint, fix ovn-central instead.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -27,7 +27,7 @@ objects:
   object: Service ovn-sb
   made_by: the chart or install.sh of Kube-OVN
   needed_by: ovn-controller in ovs-ovn on every node, and kube-ovn-controller
-  cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
+  cure: Create only this Service, from the chart or manifest of the installed version. If the service has no endpoint, fix ovn-central instead.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -38,7 +38,7 @@ objects:
   object: Service ovn-northd
   made_by: the chart or install.sh of Kube-OVN
   needed_by: the leader check of ovn-central
-  cure: Reapply the chart or manifest for this version. If the service has no endpoint, fix ovn-central instead.
+  cure: Create only this Service, from the chart or manifest of the installed version. If the service has no endpoint, fix ovn-central instead.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -49,7 +49,7 @@ objects:
   object: ServiceAccount ovn
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller and, in older releases, all pods of Kube-OVN
-  cure: Reapply the chart or manifest for this version.
+  cure: Create only this ServiceAccount, with its roles and bindings, from the chart or manifest of the installed version.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -60,7 +60,7 @@ objects:
   object: ServiceAccount ovn-ovs
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: ovn-central and ovs-ovn
-  cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
+  cure: Create only this ServiceAccount, with its roles and bindings, from the chart or manifest of the installed version.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -71,7 +71,7 @@ objects:
   object: ServiceAccount kube-ovn-cni
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: DaemonSet kube-ovn-cni
-  cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
+  cure: Create only this ServiceAccount, with its roles and bindings, from the chart or manifest of the installed version.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -82,7 +82,7 @@ objects:
   object: ServiceAccount kube-ovn-app
   made_by: the chart or install.sh of Kube-OVN, from 1.12 on
   needed_by: kube-ovn-monitor and kube-ovn-pinger
-  cure: Apply the whole chart or manifest for this version; an upgrade of the images alone does not create it.
+  cure: Create only this ServiceAccount, with its roles and bindings, from the chart or manifest of the installed version.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -93,7 +93,7 @@ objects:
   object: ClusterRole system:ovn
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, for all kinds of the group kubeovn.io
-  cure: Apply the whole chart or manifest for this version; new versions need new permissions.
+  cure: Apply only this ClusterRole and its binding, from the chart or manifest of the installed version.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -104,7 +104,7 @@ objects:
   object: ClusterRole system:ovn-ovs
   made_by: the chart or install.sh of Kube-OVN
   needed_by: ovn-central, to label its leader, and ovs-ovn
-  cure: Apply the whole chart or manifest for this version. Without it no ovn-central pod gets its leader label, and Services ovn-nb and ovn-sb stay empty.
+  cure: Apply only this ClusterRole and its binding, from the chart or manifest of the installed version. Without it no ovn-central pod gets its leader label, and Services ovn-nb and ovn-sb stay empty.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -115,7 +115,7 @@ objects:
   object: ClusterRole system:kube-ovn-cni
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-cni
-  cure: Apply the whole chart or manifest for this version.
+  cure: Apply only this ClusterRole and its binding, from the chart or manifest of the installed version.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -126,7 +126,7 @@ objects:
   object: ClusterRole system:kube-ovn-app
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-monitor and kube-ovn-pinger
-  cure: Apply the whole chart or manifest for this version.
+  cure: Apply only this ClusterRole and its binding, from the chart or manifest of the installed version.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -137,7 +137,7 @@ objects:
   object: ConfigMap ovn-vpc-nat-config
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, for the image of VPC NAT gateways
-  cure: 'Apply the chart or manifest again, or create it with the key image.'
+  cure: Create it with the key image, in the installed version of Kube-OVN.
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -149,7 +149,7 @@ objects:
   object: ConfigMap ovn-vpc-nat-gw-config
   made_by: the chart or install.sh of Kube-OVN
   needed_by: kube-ovn-controller, to switch VPC NAT gateways on
-  cure: 'Apply the chart or manifest again, or create it with enable-vpc-nat-gw "true".'
+  cure: Create it with enable-vpc-nat-gw "true".
   risky:
     interrupts: install.sh deletes every pod that is not on the host network, those of Ceph too, and resets settings that it is not given; take that step out, and give it all your settings
     advice: Without Helm, copy only this object out of install.sh rather than run it again.
@@ -161,9 +161,12 @@ objects:
   object: ConfigMap ovn-external-gw-config
   made_by: the administrator, only where the default VPC gets floating addresses
   needed_by: kube-ovn-controller and kube-ovn-cni, for the external gateway of the default VPC
-  cure: Create it with external-gw-nodes and external-gw-nic if pods of the default VPC should have floating IPs; otherwise nothing is missing.
+  cure: Nothing is missing, unless pods of the default VPC should have floating IPs. For those, check whether the gateway nodes have an interface that is dedicated to the external gateway.
+  risky:
+    interrupts: the interface goes into a bridge and stops carrying the traffic of the node, so never name one that the node or Ceph uses
+    advice: Create the ConfigMap with external-gw-nodes, and the dedicated interface in external-gw-nic.
   run:
-  - {changes: 'kubectl -n kube-system apply -f <file of the configmap>', if: 'only if pods of the default VPC shall have floating addresses'}
+  - {changes: 'kubectl -n kube-system apply -f <file of the configmap>', if: 'only if pods of the default VPC shall have floating addresses, with an interface that neither the node nor Ceph uses', hazard: stop-io}
   source: https://github.com/kubeovn/kube-ovn/issues/2051
 - id: kube-ovn-object-customresourcedefinition-subnets-kubeovn-io
   object: CustomResourceDefinition subnets.kubeovn.io
@@ -197,15 +200,15 @@ objects:
   object: Subnet ovn-default
   made_by: kube-ovn-controller at its first start
   needed_by: all pods without a subnet of their own
-  cure: Restart Deployment kube-ovn-controller; it creates the subnet from its arguments --default-cidr and --default-gateway.
+  cure: Check that --default-cidr and --default-gateway of Deployment kube-ovn-controller match the addresses of running pods. Then restart it; it creates the subnet from them.
   run:
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if its arguments match the addresses of running pods'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go
 - id: kube-ovn-object-subnet-join
   object: Subnet join
   made_by: kube-ovn-controller at its first start
   needed_by: every node, to reach the pods through its interface ovn0
-  cure: Restart Deployment kube-ovn-controller; it creates the subnet from its argument --node-switch-cidr.
+  cure: Check that --node-switch-cidr of Deployment kube-ovn-controller matches the addresses of ovn0 on the nodes. Then restart it; it creates the subnet from that argument.
   run:
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if its argument matches the addresses of ovn0 on the nodes'}
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go

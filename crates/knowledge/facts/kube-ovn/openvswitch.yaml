@@ -224,7 +224,7 @@ messages:
   in: [kube-ovn-cni]
   lasts: true
   means: Open vSwitch on this node is still at an older version than kube-ovn-cni and lacks the column {column}
-  cure: Upgrade Kube-OVN to 1.15.10, 1.16.1 or later, which do not need that column.
+  cure: Upgrade Kube-OVN to the latest patch release of your minor version; 1.15.11, 1.16.2 and later do not need that column.
   risky:
     interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
     advice: Or delete the ovs-ovn pod of the node, so that the new version of Open vSwitch starts.
@@ -249,7 +249,10 @@ messages:
 - id: kube-ovn-ovs-vswitchd-operation-not-permitted
   says: 'ovs-vswitchd: Operation not permitted'
   means: the image of Kube-OVN requests the capability to load kernel modules, which this system (Talos) grants to no container
-  cure: Upgrade Kube-OVN to 1.13.11, 1.14.0 or later, which no longer request it, and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
+  cure: 'Kube-OVN 1.13.11, 1.14.0 and later no longer request it. Check whether ovs-ovn works on other nodes: the fix restarts it there too.'
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: Upgrade if your version is older, and set DISABLE_MODULES_MANAGEMENT (chart v1) or ovsOvn.disableModulesManagement (chart v2) to true.
   look: ['DaemonSet/ovs-ovn spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set DISABLE_MODULES_MANAGEMENT=true', if: 'after the upgrade, with chart v1', hazard: stop-io}

@@ -4,7 +4,7 @@ messages:
   in: [kube-ovn]
   lasts: true
   means: another program on this node already uses the port that this Kube-OVN pod needs; these pods use the host network
-  cure: Check on the node with ss -ltnp what holds the port that the message names. Stop that program or move it to another port. If it is an older Kube-OVN pod, wait until it has terminated.
+  cure: Check on the node with ss -ltnp what holds the port that the message names. Move that program to another port, or stop it if nothing depends on it. If it is an older Kube-OVN pod, wait until it has terminated.
   run:
   - {reads: 'ss -ltnp', on: '{node}'}
   seen: '"failed to run metrics server" err="failed to start metrics server: failed to create listener: listen tcp 192.168.10.11:10660: bind: address already in use"'
@@ -53,7 +53,7 @@ messages:
 - id: kube-ovn-duplicate-ipv4-address-found-logical-switch-port
   says: 'duplicate IPv4 address {ip} found on logical switch port'
   means: OVN already has a port with address {ip}, left by a pod that was removed while the controller was down
-  cure: Restart Deployment kube-ovn-controller, which removes stale ports, then delete the waiting pod. If the pod of the port at the end of the message still exists, change one of the two addresses.
+  cure: Restart Deployment kube-ovn-controller, which removes stale ports, then delete the waiting pod. If the pod of the port at the end of the message still exists, give the waiting pod another address.
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller'}
   - {disrupts: 'kubectl -n <namespace> delete pod <the waiting pod>', if: 'once the controller is Ready again'}
@@ -63,7 +63,7 @@ messages:
   says: 'environment variable POD_IPS is not set, cannot bind to local ip'
   lasts: true
   means: this Kube-OVN pod is set to listen on the address of its pod only, but its manifest does not tell it that address
-  cure: Apply the whole manifest or chart for this version, which sets the variable POD_IPS. Or set func.ENABLE_BIND_LOCAL_IP (chart v1), or the variable ENABLE_BIND_LOCAL_IP of the pod, to false.
+  cure: 'Add the variable POD_IPS (valueFrom.fieldRef.fieldPath status.podIPs) to this workload, or upgrade the chart to the version of the image with all your values. Do not run install.sh again: it resets your settings and deletes pods.'
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/<chart> --version <kube-ovn version> -f <your values>', if: 'with Helm, to take the chart that belongs to the image'}
@@ -84,10 +84,13 @@ messages:
   says: 'failed to dial apiserver'
   in: [kube-ovn]
   means: this Kube-OVN pod cannot reach the Kubernetes API through its service address
-  cure: Fix kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.
+  cure: Fix kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Only a cluster without kube-proxy needs the address of the API server in the Kube-OVN pods.
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
-  - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)'}
+  - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)', hazard: stop-io}
   seen: 'failed to dial apiserver: timed out dialing host "https://10.96.0.1:443"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-failed-duplicate-address-detection-dad
@@ -95,7 +98,7 @@ messages:
   releases: 'kube-ovn <1.14'
   lasts: true
   means: 'another machine in the network already has the IPv6 address that the pod got'
-  cure: Find what has the address that the message names (ping it from a node of that VLAN) and remove it there, or add it to excludeIps of the Subnet. Then delete the pod, which gets another address.
+  cure: Add the address that the message names to excludeIps of the Subnet. Then delete the pod, which gets another address.
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps the address, to add it to excludeIps'}
@@ -118,7 +121,7 @@ messages:
 - id: kube-ovn-failed-get-sysctl-variable-net-ipv6-conf
   says: failed to get sysctl variable net.ipv6.conf
   means: IPv6 is off in the kernel of this node, and Kube-OVN 1.13.0 wants to read an IPv6 setting for every new pod
-  cure: 'Upgrade Kube-OVN to 1.13.2 or later, which does not need it. Or start the node with IPv6: remove ipv6.disable=1 from its kernel command line. Waiting pods are retried automatically.'
+  cure: Upgrade Kube-OVN to 1.13.2 or later, which does not need it. Or remove ipv6.disable=1 from the kernel command line of the node, then drain and reboot it, one node at a time. Waiting pods are retried automatically.
   look: ['DaemonSet/kube-ovn-cni spec.template.spec.containers.*.image']
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
@@ -145,7 +148,7 @@ messages:
   says: 'failed to Statfs "/proc/{...}/ns/net": permission denied'
   in: [rook, csi, kube-ovn, FailedCreatePodSandBox, coredns, pod]
   means: kube-ovn-cni lacks the permission to open the networks that Docker creates, as in 1.12.20 and 1.12.21
-  cure: 'Upgrade Kube-OVN to 1.12.22 or later with its whole manifest or chart, not only the image. Until then set privileged to true for container cni-server of DaemonSet kube-ovn-cni, or use containerd instead of Docker.'
+  cure: Set privileged to true for container cni-server of DaemonSet kube-ovn-cni. Later upgrade Kube-OVN to the latest patch release of your minor version (at least 1.12.22), with all your settings and not only the image.
   look:
   - 'Node status.nodeInfo.containerRuntimeVersion'
   - 'DaemonSet/kube-ovn-cni spec.template.spec.containers.*.securityContext'
@@ -208,7 +211,7 @@ messages:
   says: 'IPv6 DAD of address {address} on interface {iface} failed'
   lasts: true
   means: 'another machine in the network already has the IPv6 address {address}, so the pod cannot use it'
-  cure: Find what has the address (ping it from a node of that VLAN) and remove it there, or add it to excludeIps of the subnet. Then delete the pod, which gets another address.
+  cure: Add the address to excludeIps of the subnet. Then delete the pod, which gets another address.
   look: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps it, to add {address} to excludeIps'}
@@ -221,7 +224,7 @@ messages:
   - 'lsp does not exist for pod {port}, please delete the pod and retry'
   restart_cures: true
   means: 'OVN has lost the port {port} of a running pod, so the pod has no network'
-  cure: Delete the pod whose port it is (the name is the pod, a dot and its namespace); a new one gets a new port. If many are named, first check whether ovn-central lost its database.
+  cure: Delete the pod whose port it is (the name is the pod, a dot and its namespace); a new one gets a new port. If many are named, first check whether ovn-central lost its database, and delete pods of Ceph one at a time.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'with the pod and the namespace that {port} names'}
@@ -364,10 +367,13 @@ messages:
 - id: kube-ovn-timed-out-dialing-apiserver
   says: 'timed out dialing apiserver'
   means: this Kube-OVN pod cannot reach the Kubernetes API through its service address
-  cure: Fix kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.
+  cure: Fix kube-proxy (or its replacement) on this node; Kube-OVN needs it before it can start. Only a cluster without kube-proxy needs the address of the API server in the Kube-OVN pods.
+  risky:
+    interrupts: the change restarts ovs-ovn on every node, whose pods lose their network for a moment; set noout first, and start with ovn-central healthy
+    advice: Without kube-proxy set KUBERNETES_SERVICE_HOST of the Kube-OVN pods to an address of the API server.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
-  - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)'}
+  - {disrupts: 'kubectl -n {object_ns} set env {workload} KUBERNETES_SERVICE_HOST=<address of the api server> KUBERNETES_SERVICE_PORT=<port>', if: 'without kube-proxy, for each part of Kube-OVN (restarts its pods)', hazard: stop-io}
   seen: '"failed to initialize config" err="timed out dialing apiserver \"https://10.96.0.1:443\""'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/k8s.go
 - id: kube-ovn-volume-not-empty-dir
@@ -375,9 +381,9 @@ messages:
   in: [kube-ovn-cni, cni-server, FailedCreatePodSandBox, pod]
   lasts: true
   means: 'the pod uses DPDK, and its volume {volume} for the socket must be an emptyDir'
-  cure: 'Make {volume} an emptyDir in the pod template. Its name must be the one in vhost_user_socket_volume_name of the NetworkAttachmentDefinition.'
+  cure: Make {volume} an emptyDir in the pod template, if it holds no data; otherwise add another emptyDir for the socket. Its name must be the one in vhost_user_socket_volume_name of the NetworkAttachmentDefinition.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'to make {volume} an emptyDir'}
+  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'to make {volume} an emptyDir, if it holds no data'}
   seen: request ip return 500 volume vhostuser-sockets is not empty dir
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler_linux.go

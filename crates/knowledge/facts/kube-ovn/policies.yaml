@@ -3,9 +3,9 @@ messages:
   says: 'can not create anp with same priority {priority}, exist one is {first}, new created is {second}'
   lasts: true
   means: 'the AdminNetworkPolicies {first} and {second} both have priority {priority}, so Kube-OVN does not apply the second'
-  cure: 'Give {second} another spec.priority; a smaller number wins.'
+  cure: Give {second} another spec.priority; a smaller number wins. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
   run:
-  - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {second}'}
+  - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {second}', hazard: stop-io, if: 'if the policy lets the traffic of Ceph through'}
   seen: 'can not create anp with same priority 10, exist one is deny-all, new created is allow-dns'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-can-not-create-cnp-priority-already-exists
@@ -13,9 +13,9 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'the ClusterNetworkPolicies {policy} and {other} both have priority {priority} in one tier, so Kube-OVN does not apply the first'
-  cure: 'Give {policy} a priority of its own.'
+  cure: Give {policy} a priority of its own. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
   run:
-  - {changes: 'kubectl edit clusternetworkpolicies.policy.networking.k8s.io {policy}'}
+  - {changes: 'kubectl edit clusternetworkpolicies.policy.networking.k8s.io {policy}', hazard: stop-io, if: 'if the policy lets the traffic of Ceph through'}
   seen: 'can not create cnp deny-web with priority 10, cnp allow-dns already exists with the same priority'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/cluster_network_policy.go
 - id: kube-ovn-cannot-find-device-net1
@@ -44,7 +44,7 @@ messages:
   says: 'CreateACLFailed'
   weak: true
   means: kube-ovn-controller could not put this NetworkPolicy into OVN, so it is not enforced as written; the reason follows this word
-  cure: If the event says that the OVN database does not answer, get the pods of ovn-central running; if it names a rule or an address, correct that in the NetworkPolicy. The controller retries automatically. If the reason is gone and the event persists, restart Deployment kube-ovn-controller.
+  cure: If the event says that the OVN database does not answer, get the pods of ovn-central running; if it names a rule or an address, correct that in the NetworkPolicy. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through. If the reason is gone and the event persists, restart Deployment kube-ovn-controller.
   look: ['Pods kube-system app=ovn-central']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart deployment kube-ovn-controller', if: 'if the reason is gone and the event stays'}
@@ -68,11 +68,11 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: a policy allows domain names, and Kube-OVN is not configured to resolve them, so the policy is not enforced
-  cure: Enable it (func.ENABLE_DNS_NAME_RESOLVER in chart v1, features.ENABLE_DNS_NAME_RESOLVER in chart v2, or the argument --enable-dns-name-resolver of kube-ovn-controller), or write addresses (networks) into the policy.
+  cure: Enable it (func.ENABLE_DNS_NAME_RESOLVER in chart v1, features.ENABLE_DNS_NAME_RESOLVER in chart v2, or the argument --enable-dns-name-resolver of kube-ovn-controller), or write addresses (networks) into the policy. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v1'}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set features.ENABLE_DNS_NAME_RESOLVER=true', if: 'with chart v2'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --enable-dns-name-resolver=true'}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_DNS_NAME_RESOLVER=true', if: 'if the policy lets the traffic of Ceph through, with chart v1', hazard: stop-io}
+  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set features.ENABLE_DNS_NAME_RESOLVER=true', if: 'if the policy lets the traffic of Ceph through, with chart v2', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'if the policy lets the traffic of Ceph through, without Helm, to set --enable-dns-name-resolver=true', hazard: stop-io}
   seen: 'DNSNameResolver is disabled but domain names are specified: [registry.example.com]'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-enable-lb-svc-requires
@@ -183,7 +183,7 @@ messages:
   releases: 'kube-ovn >=1.14.0, kube-ovn <1.14.5'
   lasts: true
   means: a rule of {parent} appears twice in OVN ({direction}, priority {priority}), as after an upgrade, and this version then no longer updates its rules
-  cure: 'Upgrade to 1.13.15, 1.14.5 or later, which tolerate that. To proceed immediately, list the rules of {parent} and delete the duplicate with kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
+  cure: 'Upgrade to 1.14.5 or later, which tolerate that. To proceed immediately, list the rules of {parent} and delete the duplicate with kubectl ko nbctl acl-del with its direction, priority and match in full: that removes one of the two.'
   run:
   - {changes: 'kubectl ko nbctl acl-del {parent} {direction} {priority} ''<match>''', if: 'with the match of the double rule in full', hazard: loosen-security}
   - {reads: 'kubectl ko nbctl acl-list {parent}'}
@@ -193,9 +193,9 @@ messages:
   says: 'at most {most} rules can be create in anp ingress/egress'
   lasts: true
   means: an AdminNetworkPolicy has more than {most} rules for one direction, so it is not enforced
-  cure: 'Spread the rules over several AdminNetworkPolicy objects with priorities of their own.'
+  cure: Spread the rules over several AdminNetworkPolicy objects with priorities of their own, in the same order. They then take effect, so check first that they let the traffic of Ceph and its clients through.
   run:
-  - {changes: 'kubectl apply -f <file>', if: 'with the rules spread over several policies'}
+  - {changes: 'kubectl apply -f <file>', if: 'with the rules spread over several policies, if they let the traffic of Ceph through', hazard: stop-io}
   seen: 'at most 100 rules can be create in anp ingress/egress, ingress rules num 120 and egress rules num 2 in anp shop'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-must-followed-valid-identifier-before-1-12-5
@@ -203,9 +203,9 @@ messages:
   releases: 'kube-ovn <1.12.5'
   lasts: true
   means: a NetworkPolicy has a name that begins with a digit, which this version passes on to OVN as it is, and OVN rejects such names, so the policy is not enforced
-  cure: Recreate the policy under a name that begins with a letter, or upgrade to 1.12.5 or later.
+  cure: Recreate the policy under a name that begins with a letter, or upgrade to 1.12.5 or later. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
   run:
-  - {changes: 'kubectl -n <namespace> apply -f <file>', if: 'with the policy under a name that begins with a letter'}
+  - {changes: 'kubectl -n <namespace> apply -f <file>', if: 'with the policy under a name that begins with a letter, if it lets the traffic of Ceph through', hazard: stop-io}
   - {changes: 'kubectl -n <namespace> delete networkpolicy <old name>', if: 'after that', hazard: loosen-security}
   seen: 'lflow|WARN|error parsing match "outport == @3tier.default && ip": `@'' must be followed by a valid identifier.'
   source: https://github.com/kubeovn/kube-ovn/pull/3551
@@ -222,7 +222,7 @@ messages:
   says: 'network_policy_for annotation has no valid entries; policy {policy} selects no pods'
   in: [kube-ovn-controller]
   means: 'the annotation ovn.kubernetes.io/network_policy_for of NetworkPolicy {policy} names no network that Kube-OVN understands, so the policy protects nothing'
-  cure: Write ovn for the first network of the pods, or NAMESPACE/NAME of a NetworkAttachmentDefinition, with commas between several. Without the annotation the policy applies to all networks.
+  cure: Write ovn for the first network of the pods, or NAMESPACE/NAME of a NetworkAttachmentDefinition, with commas between several. Without the annotation the policy applies to all networks. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
   run:
   - {changes: 'kubectl -n <namespace> annotate networkpolicy <name> ovn.kubernetes.io/network_policy_for=ovn --overwrite', if: 'with namespace and name of {policy}, for the first network of the pods', hazard: stop-io}
   seen: 'network_policy_for annotation has no valid entries; policy default/web selects no pods'
@@ -272,7 +272,7 @@ messages:
   says: 'policy routing table ID {id} is conflict with subnet {subnet} policy'
   lasts: true
   means: two Subnets send their traffic to external gateways through the same routing table, {id}
-  cure: 'Give one of the two Subnets another policyRoutingTableID; the other one is {subnet}.'
+  cure: Give the rejected Subnet a policyRoutingTableID that no Subnet or node uses; leave {subnet} as it is.
   look: ['Subnet/{subnet} spec.policyRoutingTableID']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the other Subnet, which the message names first'}
@@ -295,9 +295,9 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: the AdminNetworkPolicy {policy} has a priority above {most}, the highest that Kube-OVN has room for, so it is not enforced
-  cure: Give AdminNetworkPolicy {policy} a priority between 0 and {most}. Smaller numbers come first.
+  cure: Give AdminNetworkPolicy {policy} a priority between 0 and {most}. Smaller numbers come first. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
   run:
-  - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {policy}'}
+  - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {policy}', hazard: stop-io, if: 'if the policy lets the traffic of Ceph through'}
   seen: 'the priority of anp deny-all is greater than max value 99'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-provider-name-should-namespace

@@ -22,7 +22,7 @@ messages:
   - 'CIDRBlock: {cidr} formal error'
   lasts: true
   means: 'a Subnet has the range {cidr}, which Kube-OVN cannot read'
-  cure: Write cidrBlock of the Subnet as address and mask, such as 10.16.0.0/16; for two IP families the IPv4 range, a comma and the IPv6 range, without spaces.
+  cure: Write cidrBlock of the Subnet as address and mask, such as 10.16.0.0/16; for two IP families the IPv4 range, a comma and the IPv6 range, without spaces. If it has pods, keep the range that they have.
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
   seen:
@@ -72,11 +72,11 @@ messages:
   says: 'failed to get encap IP for node network {network}:'
   lasts: true
   means: 'the Subnet of the pod wants its tunnels over node network {network}, which this node does not have'
-  cure: 'Add {network} with the address of this node to annotation ovn.kubernetes.io/node_networks of the Node, or remove nodeNetwork from the Subnet.'
+  cure: Add {network} with the address of this node to annotation ovn.kubernetes.io/node_networks of the Node.
   look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
   run:
   - {changes: 'kubectl edit node {node}', if: 'to add {network} to the annotation'}
-  - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"nodeNetwork":null}}''', if: 'or, to send the Subnet over the usual tunnels', hazard: stop-io}
+  - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"nodeNetwork":null}}''', if: 'or, if no pod uses the Subnet yet, to send it over the usual tunnels', hazard: stop-io}
   seen: 'failed to get encap IP for node network storage: network storage not found in node networks'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: kube-ovn-failed-get-net-attach-def
@@ -92,9 +92,9 @@ messages:
   in: [kube-ovn-controller]
   lasts: true
   means: 'no Subnet has the provider that belongs to the NetworkAttachmentDefinition {nad} of a gateway'
-  cure: Set spec.provider of the external Subnet to NAME.NAMESPACE of the definition (macvlan and the like), or NAME.NAMESPACE.ovn if its type is kube-ovn. Versions from 1.15.4 find the Subnet of an IptablesEIP by its name and need that only for the gateway itself.
+  cure: If no pod uses the external Subnet under another provider, set its spec.provider to NAME.NAMESPACE of the definition (macvlan and the like), or NAME.NAMESPACE.ovn if its type is kube-ovn. Versions from 1.15.4 find the Subnet of an IptablesEIP by its name and need that only for the gateway itself.
   run:
-  - {changes: 'kubectl patch subnets.kubeovn.io <external subnet> --type merge -p ''{"spec":{"provider":"<provider>"}}''', if: 'with the provider that belongs to {nad}'}
+  - {changes: 'kubectl patch subnets.kubeovn.io <external subnet> --type merge -p ''{"spec":{"provider":"<provider>"}}''', if: 'with the provider that belongs to {nad}, if no pod uses the Subnet under another one', hazard: stop-io}
   seen: 'failed to get subnet for net-attach-def kube-system/ovn-vpc-external-network'
   source: https://github.com/kubeovn/kube-ovn/pull/6287
 - id: kube-ovn-failed-initialize-ovn-resources
@@ -116,7 +116,7 @@ messages:
 - id: kube-ovn-gateway-not-cidr
   says: 'gateway {gateway} is not in cidr'
   means: the gateway of the Subnet, {gateway}, is outside its range
-  cure: Set gateway of the Subnet to an address inside cidrBlock; without the field Kube-OVN uses the first one.
+  cure: If the Subnet has pods, restore the gateway and cidrBlock that they have. Otherwise set gateway to an address inside cidrBlock; without the field Kube-OVN uses the first one.
   look: ['Subnet/{subnet} spec.cidrBlock']
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
@@ -206,7 +206,7 @@ messages:
   says: 'mtu {mtu} is below the IPv6 minimum'
   lasts: true
   means: 'a Subnet with IPv6 has MTU {mtu}, but Linux carries no IPv6 below 1280'
-  cure: 'Set mtu of the Subnet to 1280 or more, and raise the MTU of the tunnel interface (pods need 100 bytes less than it has). Then delete the pods of the Subnet one by one.'
+  cure: Check that the tunnel interface of every node, and the network between them, carry 1380 bytes or more (pods need 100 less). Only then set mtu of the Subnet to 1280, and delete its pods one by one; after a pod of Ceph wait until Ceph is healthy.
   look: ['Subnet/{subnet} spec.mtu']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"mtu":1280}}''', if: 'once the tunnel interface of every node carries 1380 or more'}
@@ -217,7 +217,7 @@ messages:
   says: '''$'' must be followed by a valid identifier'
   lasts: true
   means: a Kube-OVN subnet has a name that begins with a digit, and OVN cannot use such names in its rules
-  cure: Create another Subnet with a name that begins with a letter and a range of its own, and move the pods over, Ceph daemons one at a time. Keep the old one until no pod uses it.
+  cure: 'Create another Subnet with a name that begins with a letter and a range of its own, and move the pods over, Ceph daemons one at a time. Keep the old one until no pod uses it. Do not move a Multus network of Ceph this way: the daemons are configured for its range.'
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with a Subnet whose name begins with a letter'}
   seen: 'lflow|WARN|error parsing match "ip4.src == $10.1.1.vm.backup.node1_ip4": ''$'' must be followed by a valid identifier'
@@ -245,9 +245,9 @@ messages:
 - id: kube-ovn-nexthop-invalid-gateway
   says: 'Nexthop has invalid gateway'
   means: the gateway of a Subnet cannot be reached from the interface that the gateway pod has in it
-  cure: 'Compare gateway and cidrBlock of the internal and the external Subnet with the interfaces of the pod, and correct them. Where Kube-OVN is only the second network (non-primary mode), egress gateways do not work: use a VpcNatGateway.'
+  cure: 'Compare gateway and cidrBlock of the internal and the external Subnet with the interfaces of the pod. Correct them only in a Subnet that no other pod uses. Where Kube-OVN is only the second network (non-primary mode), egress gateways do not work: use a VpcNatGateway.'
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet whose gateway does not fit'}
+  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet whose gateway does not fit, if no other pod uses it', hazard: stop-io}
   seen: 'Error: Nexthop has invalid gateway.'
   source: https://github.com/kubeovn/kube-ovn/issues/7424
 - id: kube-ovn-nodeswitch-subnet-unavailable-pod
@@ -280,7 +280,7 @@ messages:
   releases: 'kube-ovn <1.13.3'
   lasts: true
   means: network policies are disabled in Kube-OVN, and this version then exits whenever the gateway of a Subnet changes
-  cure: Upgrade Kube-OVN to 1.12.31, 1.13.3 or later. Until then set gateway in every Subnet that has none.
+  cure: Upgrade Kube-OVN to 1.13.3 or later, or on 1.12 to 1.12.31. Until then set gateway in every Subnet that has none, to the one that its pods have (by default the first address).
   risky:
     interrupts: policies that had no effect so far start to drop traffic, that of Ceph too, so read all of them first
     advice: Or set --enable-np=true in Deployment kube-ovn-controller.
@@ -315,7 +315,7 @@ messages:
   releases: 'kube-ovn <1.16.0'
   lasts: true
   means: kube-ovn-cni exited while checking the gateway of a pod in a dual-stack Subnet, or in one that has more gateways than ranges
-  cure: Look for an extra comma or a second address in gateway of the Subnet and remove it. Upgrade Kube-OVN to 1.12.4 or later if the Subnet has IPv4 and IPv6.
+  cure: 'Look for an extra comma or address in gateway of the Subnet and remove it: keep one gateway for each range, the one that its pods use. If the Subnet has IPv4 and IPv6, Kube-OVN must be 1.12.4 or later.'
   run:
   - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet with a superfluous gateway'}
   seen: 'github.com/kubeovn/kube-ovn/pkg/daemon.waitNetworkReady({0xc0007a2d20, 0x4}, {0xc0007a2d40, 0x21})'
@@ -325,7 +325,7 @@ messages:
   - 'provider {provider} is not bound to any subnet'
   - 'provider {provider} not bind to any subnet'
   means: 'no Subnet has spec.provider {provider}, which the NetworkAttachmentDefinition of the pod names'
-  cure: Set spec.provider of the Subnet to {provider}. The value is NAME.NAMESPACE.ovn where kube-ovn creates the interface, and NAME.NAMESPACE without .ovn where it only gives addresses (macvlan, ipvlan).
+  cure: Create a Subnet with spec.provider {provider}, or set that in the Subnet meant for this network if no pod uses it under another provider. The value is NAME.NAMESPACE.ovn where kube-ovn creates the interface, and NAME.NAMESPACE without .ovn where it only gives addresses (macvlan, ipvlan).
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"provider":"{provider}"}}''', if: 'for the Subnet that is meant for this network, if no pod uses it under another provider', hazard: stop-io}
@@ -338,10 +338,10 @@ messages:
 - id: kube-ovn-set-correct-provider-subnet-get-network-attachment
   says: 'please set correct provider of subnet {subnet} to get the network-attachment-definition'
   means: 'the external Subnet {subnet} of the egress gateway belongs to no NetworkAttachmentDefinition'
-  cure: Set spec.provider of Subnet {subnet} to NAME.NAMESPACE of the NetworkAttachmentDefinition, with .ovn at its end if Kube-OVN itself creates the interface.
+  cure: If no pod uses Subnet {subnet}, set its spec.provider to NAME.NAMESPACE of the NetworkAttachmentDefinition, with .ovn at its end if Kube-OVN itself creates the interface. Otherwise give the gateway an external Subnet of its own.
   look: ['Subnet/{subnet} spec.provider']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', hazard: stop-io, if: 'if no pod uses the Subnet'}
   seen: 'please set correct provider of subnet macvlan1 to get the network-attachment-definition'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vpc_egress_gateway.go
 - id: kube-ovn-spec-gatewaynode-gatewaynodeselectors-must-specified
@@ -386,11 +386,11 @@ messages:
   releases: 'kube-ovn >=1.13.0, kube-ovn <1.16.0'
   lasts: true
   means: the range of Subnet {subnet} overlaps with that of another Subnet of the same VPC; this version reports that but sets the Subnet up anyway, so two pods can get one address
-  cure: 'Create no more pods in Subnet {subnet}. Give it a range of its own: create a new Subnet, move its pods there, then delete it. If it is new and unused, delete it immediately. Versions from 1.16.0 do not set up such a Subnet.'
+  cure: Create no more pods in the newer of the two Subnets, and delete it immediately if it is unused. Otherwise create a Subnet with a range of its own, move its pods there one at a time, then delete it. Leave ovn-default, join and the Subnets of Ceph as they are. Versions from 1.16.0 do not set up such a Subnet.
   look: ['Subnet/{subnet} status.v4usingIPs']
   run:
   - {changes: 'kubectl apply -f <file>', if: 'if pods use it, with a new Subnet for them'}
-  - {changes: 'kubectl delete subnets.kubeovn.io {subnet}', if: 'once no pod uses it'}
+  - {changes: 'kubectl delete subnets.kubeovn.io {subnet}', if: 'if it is the newer one, once no pod uses it'}
   seen: 'subnet storage cidr 10.16.8.0/24 is conflict with subnet ovn-default cidr 10.16.0.0/16'
   source: https://github.com/kubeovn/kube-ovn/pull/6489
 - id: kube-ovn-subnet-cidr-conflict-node-address
@@ -496,7 +496,7 @@ messages:
   - 'wait default and join subnet ready, error'
   - 'wait default/join subnet ready error'
   means: the default or the join subnet is not valid, so kube-ovn-controller does not start its work
-  cure: 'Read the conditions of Subnets ovn-default and join, which name the conflict: usually with nodes, services or another subnet. On a running cluster remove the conflict on the other side, or roll back the last change. The controller then starts automatically.'
+  cure: 'Read the conditions of Subnets ovn-default and join, which name the conflict: usually with nodes, services or another subnet. On a running cluster roll back the last change, such as a new node or an unused Subnet; do not change the addresses of working nodes or the service range. The controller then starts automatically.'
   risky:
     interrupts: after a change of its range the pods of a Subnet have no network until they are recreated, so plan a downtime, with Ceph in noout
     advice: Otherwise correct the range of that Subnet.

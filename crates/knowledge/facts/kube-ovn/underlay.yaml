@@ -67,7 +67,7 @@ messages:
   releases: 'kube-ovn <1.16.0'
   lasts: true
   means: this version mistakes the bridge of ProviderNetwork external for a leftover of an external gateway and deletes it, so the node can lose the address that was on it
-  cure: Upgrade Kube-OVN to 1.16.0 or later. If the node has lost its address, set it on the interface again and restart the kube-ovn-cni pod of the node.
+  cure: Upgrade Kube-OVN to the latest patch release of 1.16 or later, one minor version at a time. If the node has lost its address, set it on the interface again and restart the kube-ovn-cni pod of the node.
   risky:
     interrupts: pods in these Vlans, and nodes whose address is on the interface, lose their network during the move, so plan a downtime and have a console
     advice: 'Until the upgrade give the network another name: create a ProviderNetwork that is not called external and let the Vlan name it in spec.provider.'
@@ -108,7 +108,7 @@ messages:
   if: ['Object metadata.annotations.ovn\.kubernetes\.io/vlan_id']
   lasts: true
   means: the pod is in VLAN {value} of the physical network, and its gateway {gateway} does not answer there
-  cure: Let the switch port of this node carry VLAN {value} (trunk), and check that {gateway} exists in it; a virtual machine acting as a node needs a port that allows foreign MAC addresses. If the gateway drops ARP or pings on purpose, set disableGatewayCheck to true in the Subnet.
+  cure: Let the switch port of this node carry VLAN {value} too (trunk), keeping its other VLANs and its untagged one, and check that {gateway} exists in it; a virtual machine acting as a node needs a port that allows foreign MAC addresses. If the gateway drops ARP or pings on purpose, set disableGatewayCheck to true in the Subnet.
   look: ['Subnet/{subnet} spec.vlan']
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway drops ARP or pings on purpose'}
@@ -150,7 +150,10 @@ messages:
   says: 'invalid VLAN interface name format: {iface}'
   lasts: true
   means: the ProviderNetwork names the VLAN interface {iface}, from whose name Kube-OVN cannot read the VLAN ID
-  cure: 'Give the VLAN interface on the nodes a name of the form CARD.NUMBER, such as bond0.20, and write that into vlanInterfaces or defaultInterface of the ProviderNetwork.'
+  cure: 'The VLAN interface needs a name of the form CARD.NUMBER, such as bond0.20. Check first what {iface} carries on the nodes: renaming takes it down.'
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Rename it, one drained node at a time, and write the name into vlanInterfaces or defaultInterface of the ProviderNetwork.
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'once the interface has such a name on the nodes', hazard: stop-io}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
@@ -275,7 +278,7 @@ messages:
   says: 'subnet {subnet} has invalid conflict vlan {vlan}'
   lasts: true
   means: 'the Vlan {vlan} of Subnet {subnet} has the same id as another one in its ProviderNetwork'
-  cure: 'Let Subnet {subnet} use the Vlan that had the id first, or give {vlan} another id; then delete the one that is not needed.'
+  cure: Let Subnet {subnet} use the Vlan that had the id first, or give {vlan} another id. Delete {vlan} only when no Subnet names it.
   run:
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"vlan":"<vlan>"}}''', if: 'with the Vlan that had the id first'}
   - {changes: 'kubectl edit vlans.kubeovn.io {vlan}', if: 'or, to give {vlan} another id'}
@@ -310,7 +313,7 @@ messages:
   says: 'vlan interface {iface} has VLAN ID {id}, expected {wanted}'
   lasts: true
   means: 'the interface {iface} of this node carries VLAN {id}, but the Vlan object wants {wanted}'
-  cure: Check which VLAN the switch uses. If it is {wanted}, correct the VLAN interface on the node.
+  cure: Check which VLAN the switch uses. If it is {wanted}, correct the VLAN interface on the node, but only if neither the node nor Ceph uses it.
   risky:
     interrupts: the Vlan, the ProviderNetwork and the Subnet apply to all nodes, so a change cuts off the pods that work now
     advice: If the switch uses {id} for all nodes, correct the id in the Vlan object.
@@ -335,7 +338,10 @@ messages:
   says: 'vlan interfaces {one} and {other} use the same VLAN ID {id}'
   lasts: true
   means: the ProviderNetwork names two VLAN interfaces, {one} and {other}, for the same VLAN {id}, and is not set up on any such node
-  cure: 'Leave only one of the two in vlanInterfaces of the ProviderNetwork: the one that is on its own NIC.'
+  cure: 'Check which of the two is on the NIC of the ProviderNetwork, and what it carries: only that one may stay in vlanInterfaces.'
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Remove the other one from vlanInterfaces.
   run:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'to leave one of the two in vlanInterfaces', hazard: stop-io}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
@@ -355,9 +361,12 @@ messages:
 - id: kube-ovn-vlan-not-yet-ready-provider-network
   says: 'vlan {vlan} not yet ready (provider network {pn} not found)'
   means: 'the ProviderNetwork {pn}, which Vlan {vlan} names, does not exist'
-  cure: 'Create ProviderNetwork {pn}, or correct spec.provider of Vlan {vlan}.'
+  cure: Correct spec.provider of Vlan {vlan}, if it names the wrong ProviderNetwork. Otherwise find out which interface of the nodes leads to that network, and what else it carries.
+  risky:
+    interrupts: Kube-OVN moves the addresses and routes of that interface to its bridge, which can cut off the node and the Ceph network on it; have a console on each node that it concerns
+    advice: Create ProviderNetwork {pn} with that interface.
   run:
   - {changes: 'kubectl patch vlans.kubeovn.io {vlan} --type merge -p ''{"spec":{"provider":"<name>"}}''', if: 'if the Vlan names the wrong ProviderNetwork'}
-  - {changes: 'kubectl apply -f <file>', if: 'otherwise, to create {pn}'}
+  - {changes: 'kubectl apply -f <file>', if: 'otherwise, to create {pn}', hazard: stop-io}
   seen: 'vlan vlan100 not yet ready (provider network provider1 not found): vlan not ready'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
