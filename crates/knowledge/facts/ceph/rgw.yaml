@@ -44,7 +44,7 @@ messages:
   releases: 'ceph >=18'
   lasts: true
   means: the zone is of type pubsub, which Ceph no longer has since Reef, so its gateway cannot start
-  cure: 'Delete the zone for pubsub, and commit the period; it holds no user objects. Bucket notifications replace it: CephBucketTopic and CephBucketNotification.'
+  cure: 'Remove the zone for pubsub from its zone group, and commit the period. Keep its pools. Bucket notifications replace it: CephBucketTopic and CephBucketNotification.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin zonegroup remove --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'with the zone for pubsub, to take it out of its zone group'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin period update --commit --rgw-realm=<realm> --rgw-zonegroup=<zonegroup> --rgw-zone=<zone>', if: 'then, with the master zone'}
@@ -83,7 +83,7 @@ messages:
   cure: Let the program upload in parts (multipart), as most S3 clients do automatically. Only if it cannot, raise rgw_max_put_size.
   look: ['Setting rgw_max_put_size']
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_max_put_size":"10737418240"}}}}''', if: 'only if the program cannot upload in parts, for 10 GiB'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_max_put_size":"10737418240"}}}}''', if: 'only if the program cannot upload in parts and the limit is below 10 GiB'}
   seen: 'An error occurred (EntityTooLarge) when calling the PutObject operation: Unknown'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-error-tier-type-not-found
@@ -102,7 +102,7 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: 'another program on the node is using {address}, usually a second gateway: on the host network two of them cannot be on one node'
-  cure: 'Keep the gateways apart with a podAntiAffinity (topologyKey kubernetes.io/hostname) in spec.gateway.placement of the CephObjectStore, lower spec.gateway.instances to the number of nodes, or give this object store another port.'
+  cure: Keep the gateways apart with a podAntiAffinity (topologyKey kubernetes.io/hostname) in spec.gateway.placement of the CephObjectStore, lower spec.gateway.instances to the number of nodes, or give this object store another port. Clients must then use the new port.
   look: ['CephObjectStore/{store} spec.gateway.instances', 'CephObjectStore/{store} spec.gateway.port']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -124,7 +124,7 @@ messages:
   in: [rook-ceph-rgw]
   weak: true
   means: another gateway did not answer in time when this one notified it of a change, so it may serve stale data for a while
-  cure: Delete gateway pods that hang or that run an older Ceph version than the others. If the line names no one in particular and appears often, look for slow OSDs backing the pool rgw.control.
+  cure: Delete gateway pods that hang or that run an older Ceph version than the others. If the line names no one in particular and appears often, look for slow OSDs backing the pool rgw.control. Delete one gateway pod at a time.
   look: ['Pods {ns} app=rook-ceph-rgw']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'for a gateway that hangs or runs an older version'}
@@ -232,7 +232,7 @@ messages:
   means: 'parts of the object are missing, as Ceph 19.2.1 deletes them after an object was copied onto itself, which clients do to change its metadata'
   cure: Upgrade Ceph to 19.2.2 or later at once, and do not let any client change metadata before that. Then look for damaged objects with rgw-gap-list, and restore them from a backup.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.6"}}}''', if: 'at once, to this or another version from 19.2.2 on'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.6"}}}''', if: 'at once if Ceph 19.2.1 runs, to this or another version from 19.2.2 on'}
   seen: 'req 1182 0.012s s3:get_obj iterate_obj() failed with -2'
   source: https://github.com/ceph/ceph/pull/62711
 - id: ceph-name-must-made-up-only-uppercase-lowercase

@@ -129,7 +129,7 @@ messages:
   says: 'Compression type {type} is not linked with the binary'
   lasts: true
   means: the database of the OSD is to be compressed with {type}, which this Ceph image cannot do
-  cure: 'Set compression=kLZ4Compression in bluestore_rocksdb_options, or remove that setting and bluestore_rocksdb_options_annex from spec.cephConfig and the ConfigMap rook-config-override. If it is not set at all, the image is a custom build: use quay.io/ceph/ceph.'
+  cure: 'Set compression=kLZ4Compression in bluestore_rocksdb_options, or remove that setting and bluestore_rocksdb_options_annex from spec.cephConfig and the ConfigMap rook-config-override. If it is not set at all, the image is a custom build: use quay.io/ceph/ceph. Keep the version that runs: an older Ceph can damage mons and OSDs.'
   look: ['Setting bluestore_rocksdb_options', 'Setting bluestore_rocksdb_options_annex']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
@@ -177,7 +177,7 @@ messages:
   releases: 'ceph <18.0.0'
   lasts: true
   means: a newer Ceph version (18 or later) has written to the database of this daemon, and the image that now runs is too old to read it
-  cure: Set spec.cephVersion.image of the CephCluster back to the newer version; the data is intact. Ceph cannot go back to an older major version. Look for a chart, GitOps or image-update tool that wrote the old tag.
+  cure: Set spec.cephVersion.image of the CephCluster back to the newest version that ran here. Ceph cannot go back to an older major version. Look for a chart, GitOps or image-update tool that wrote the old tag.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'with the newest version that ran here'}
@@ -285,7 +285,7 @@ messages:
   says: 'Maybe this file was created with newer version of RocksDB'
   lasts: true
   means: a newer Ceph version has written to this database, and the image that now runs is too old to read it
-  cure: Set spec.cephVersion.image of the CephCluster back to the newer version; the data is intact. If no newer image ever ran here, the file is damaged.
+  cure: Set spec.cephVersion.image of the CephCluster back to the newest version that ran here. If no newer image ever ran here, the file is damaged.
   risky:
     loses: replacing a daemon erases its data, so first wait until the other mons have quorum and all PGs are active+clean without it
     advice: If the file is damaged, replace this daemon.

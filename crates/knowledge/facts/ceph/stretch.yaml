@@ -17,13 +17,13 @@ messages:
   says: 'in the cluster but stretch mode currently only works with 2'
   lasts: true
   means: the CRUSH map has more than two sites with OSDs, and a stretch cluster needs exactly two besides the arbiter
-  cure: Keep OSDs out of the arbiter zone with spec.storage.nodes or spec.placement.osd. For three full sites use a normal cluster with failureDomain zone.
+  cure: Check whether the OSDs in the arbiter zone hold data. Only once they hold none, keep OSDs out of that zone with spec.storage.nodes or spec.placement.osd, as a narrower placement stops them. For three full sites use a normal cluster with failureDomain zone.
   risky:
     loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
     advice: Mark the OSDs in the arbiter zone out, and remove them once their data has moved.
   look: ['CephCluster spec.placement.osd']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only when no OSD in the arbiter zone holds data'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'for each OSD in the arbiter zone', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.<id>', if: 'before it is removed'}
   seen: 'Error EINVAL: there are 3datacenter''s in the cluster but stretch mode currently only works with 2'
@@ -51,7 +51,7 @@ messages:
   says: 'instances in the cluster have differing weights'
   lasts: true
   means: the two data zones of the stretch cluster do not have the same amount of disk space, which stretch mode requires
-  cure: 'Make the OSDs of both zones equal in number and size: see the weights of the two zones in `ceph osd tree`. The operator enables stretch mode at its next reconcile.'
+  cure: Add OSDs to the smaller zone until both have the same weight in `ceph osd tree`. The operator enables stretch mode at its next reconcile.
   seen: 'stretch mode failed to be enabled. . Error EINVAL: the 2 zoneinstances in the cluster have differing weights 393216 and 262144 but stretch mode currently requires they be the same!'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-monitors-must-use-connectivity-strategy-enable

@@ -16,7 +16,7 @@ messages:
 - id: kubernetes-discovery-failed-some-groups
   says: 'Discovery failed for some groups'
   means: an API service of the cluster does not answer, so the namespace cannot be emptied
-  cure: Fix the pods behind the APIService that shows "False", or delete that APIService if its software was removed.
+  cure: Fix the pods behind the APIService that shows "False", or delete that APIService if its software was removed. The deletion of the namespace then goes on, so first make sure that it is wanted.
   run:
   - {changes: 'kubectl delete apiservice <name>', if: 'only if its software was removed'}
   seen: 'Discovery failed for some groups …'
@@ -25,7 +25,7 @@ messages:
   says: 'max limit to request ratio per {kind} is'
   lasts: true
   means: a LimitRange of the namespace requires limits and requests of containers closer together
-  cure: 'Delete maxLimitRequestRatio from the LimitRange of the namespace, or set requests and limits in spec.resources of the CephCluster to the same values.'
+  cure: Delete maxLimitRequestRatio from the LimitRange of the namespace, or raise the requests if the nodes have room; for Ceph daemons in spec.resources of the CephCluster. Do not lower their memory limits.
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
   seen: 'Error creating: pods "rook-ceph-mgr-a-1" is forbidden: cpu max limit to request ratio per Container is 2, but provided ratio is 10.000000'
@@ -34,7 +34,7 @@ messages:
   says: 'Maximum {resource} usage per {kind} is'
   lasts: true
   means: a LimitRange of the namespace allows less {resource} than this {kind} requests
-  cure: 'Raise max in the LimitRange of the namespace, or delete it: a namespace for storage needs none. Or lower the value at the source, spec.resources of the CephCluster; an OSD needs at least 2Gi of memory.'
+  cure: 'Raise or remove max in the LimitRange of the namespace: a namespace for storage needs none. Do not lower the memory limits of Ceph daemons to fit it.'
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
   seen: 'Error creating: pods "rook-ceph-osd-0-5d9c-1" is forbidden: maximum memory usage per Container is 2Gi, but limit is 4Gi'
@@ -109,7 +109,7 @@ messages:
 - id: kubernetes-validatingadmissionpolicy
   says: 'ValidatingAdmissionPolicy ''{policy}'''
   means: the cluster policy {policy} forbids this object; the message that follows says why
-  cure: 'Exclude the namespaces of Rook and CSI in the binding of {policy}, or change the field that it names at the source.'
+  cure: Exclude the namespaces of Rook and CSI in the binding of {policy}, or change the field that it names at the source. If it refused a deletion, first find out what it protects.
   run:
   - {changes: 'kubectl edit validatingadmissionpolicybinding <binding>', if: 'to exclude the namespaces in spec.matchResources', hazard: loosen-security}
   seen: 'ValidatingAdmissionPolicy ''no-host-path'' with binding ''all'' denied request: host paths are not allowed'

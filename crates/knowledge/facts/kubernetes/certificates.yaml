@@ -74,7 +74,7 @@ messages:
   means: the certificate with which the kubelet of this node authenticates has expired, so the node cannot report its status
   cure: On a control-plane node create a new kubelet.conf (kubeadm kubeconfig user --org system:nodes --client-name system:node:NAME), copy it to /etc/kubernetes/kubelet.conf of this node, and restart the kubelet. On k3s and RKE2 restart the service, which renews it.
   run:
-  - {changes: 'kubeadm kubeconfig user --org system:nodes --client-name system:node:{node} > kubelet.conf', on: 'a control-plane node', if: 'with kubeadm'}
+  - {changes: 'kubeadm kubeconfig user --org system:nodes --client-name system:node:{node} > kubelet.conf', on: 'a control-plane node', if: 'with kubeadm, in an empty directory'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after copying it to /etc/kubernetes/kubelet.conf'}
   - {disrupts: 'systemctl restart <k3s, k3s-agent, rke2-server or rke2-agent>', on: '{node}', if: 'on k3s or RKE2 instead'}
   seen: '"command failed" err="failed to run Kubelet: part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired: 2026-03-01 10:00:00 +0000 UTC"'
@@ -91,7 +91,7 @@ messages:
 - id: kubernetes-server-asked-client-provide-credentials
   says: 'the server has asked for the client to provide credentials'
   means: the token or certificate of the caller is no longer valid
-  cure: Log in again, or renew the kubeconfig. For a pod delete it, so that it gets a new token.
+  cure: Log in again, or renew the kubeconfig. For a pod delete it, so that it gets a new token. Restart Ceph pods one at a time, while all PGs are active+clean. Restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'if a pod reports it'}
   seen: 'error: You must be logged in to the server (the server has asked for the client to provide credentials)'
@@ -108,7 +108,7 @@ messages:
 - id: kubernetes-while-trying-verify-candidate-authority-certificate
   says: 'while trying to verify candidate authority certificate'
   means: the certificate authority of the server was recreated, and the caller still trusts the old one of the same name
-  cure: Restart the calling pod, so that it reads the current CA. For kubectl use the new admin.conf or log in again; for a webhook restart its pod and have its caBundle rewritten.
+  cure: Restart the calling pod, so that it reads the current CA. For kubectl use the new admin.conf or log in again; for a webhook restart its pod and have its caBundle rewritten. Restart Ceph pods one at a time, while all PGs are active+clean. Restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod <pod>', if: 'if a pod is the caller'}
   seen: 'x509: certificate signed by unknown authority (possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate "kubernetes")'
@@ -116,7 +116,7 @@ messages:
 - id: kubernetes-x509-certificate-expired-not-yet-valid
   says: 'x509: certificate has expired or is not yet valid'
   means: the certificate of the server has expired, or the clock of this machine is wrong
-  cure: 'Renew the certificate: kubeadm certs renew all on kubeadm clusters, a restart of the service on k3s and RKE2. If "current time" in the message is wrong, fix the time service of the node instead.'
+  cure: Renew the certificate of the server that was called. Only if it belongs to Kubernetes itself, run kubeadm certs renew all, or restart the service on k3s and RKE2, on one node at a time. If "current time" in the message is wrong, fix the time service of the node instead.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if the clock is wrong'}
   - {changes: 'kubeadm certs renew all', on: 'each control-plane node', if: 'if a certificate of kubeadm ran out (restart the pods of the control plane afterwards)'}
@@ -136,7 +136,7 @@ messages:
 - id: kubernetes-x509-certificate-signed-unknown-authority
   says: 'x509: certificate signed by unknown authority'
   means: 'the caller does not trust the authority that signed the server''s certificate'
-  cure: For a registry add its CA certificate to the trust store of every node and restart the container runtime. For a webhook or API service renew its caBundle, usually by restarting cert-manager or its operator.
+  cure: For a registry add its CA certificate to the trust store of every node and restart the container runtime. For a webhook or API service renew its caBundle, usually by restarting cert-manager or its operator. Restart the runtime on one node at a time.
   run:
   - {disrupts: 'cp <ca file> /usr/local/share/ca-certificates/registry.crt && update-ca-certificates && systemctl restart containerd', on: '{node}', if: 'for a registry, on Debian or Ubuntu with containerd', hazard: loosen-security}
   - {disrupts: 'cp <ca file> /etc/pki/ca-trust/source/anchors/ && update-ca-trust && systemctl restart containerd', on: '{node}', if: 'the same on RHEL', hazard: loosen-security}

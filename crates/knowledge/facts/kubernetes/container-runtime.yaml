@@ -4,7 +4,7 @@ messages:
   if: ['Node status.nodeInfo.containerRuntimeVersion has containerd://2']
   lasts: true
   means: containerd 2 gives its containers the limit of 1024 open files that systemd sets, where older versions gave a million
-  cure: Set LimitNOFILE=1048576 for containerd on every node (systemctl edit containerd), restart containerd, then restart the Ceph pods one at a time. Do not write infinity.
+  cure: Set LimitNOFILE=1048576 for containerd on every node (systemctl edit containerd), restart containerd, then restart the Ceph pods one at a time. Do not write infinity. Wait after each pod until all PGs are active+clean.
   run:
   - {changes: 'mkdir -p /etc/systemd/system/containerd.service.d && printf ''[Service]\nLimitNOFILE=1048576\n'' > /etc/systemd/system/containerd.service.d/nofile.conf', on: '{node}'}
   - {disrupts: 'systemctl daemon-reload && systemctl restart containerd', on: '{node}'}
@@ -22,7 +22,7 @@ messages:
   says: 'bpf_prog_query(BPF_CGROUP_DEVICE) failed'
   lasts: true
   means: 'the kernel of the node lacks or forbids the BPF programs by which containers get their devices with cgroup v2'
-  cure: '"function not implemented" or "invalid argument": boot a kernel with CONFIG_BPF_SYSCALL and CONFIG_CGROUP_BPF. "operation not permitted": the node is itself a container; run it privileged or as a virtual machine.'
+  cure: '"function not implemented" or "invalid argument": boot a kernel with CONFIG_BPF_SYSCALL and CONFIG_CGROUP_BPF. "operation not permitted": the node is itself a container; run it privileged or as a virtual machine. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   seen: 'error during container init: error setting cgroup config for procHooks process: bpf_prog_query(BPF_CGROUP_DEVICE) failed: function not implemented'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/vendor/github.com/opencontainers/cgroups/devices/ebpf_linux.go
 - id: kubernetes-but-not-shared-mount
@@ -98,7 +98,7 @@ messages:
   says: 'can''t set `spec.hostUsers: false`,'
   lasts: true
   means: 'the pod requests its own user namespace (hostUsers: false), which the container runtime of this node cannot provide'
-  cure: 'Remove hostUsers: false from the pod template. Or upgrade the nodes: it needs containerd 2.0 or CRI-O 1.25, runc 1.2 or crun 1.9, and Linux 6.3.'
+  cure: 'Remove hostUsers: false from the pod template. Or upgrade the nodes: it needs containerd 2.0 or CRI-O 1.25, runc 1.2 or crun 1.9, and Linux 6.3. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
@@ -124,7 +124,7 @@ messages:
   says: 'cgroup namespaces aren''t enabled in the kernel'
   lasts: true
   means: 'the kernel of this node was built without cgroup namespaces, which containers here need'
-  cure: 'Install the standard kernel of the distribution (4.6 or later), or build yours with CONFIG_CGROUPS and CONFIG_NAMESPACES.'
+  cure: Install the standard kernel of the distribution (4.6 or later), or build yours with CONFIG_CGROUPS and CONFIG_NAMESPACES. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'runc create failed: cgroup namespaces aren''t enabled in the kernel'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
@@ -132,7 +132,7 @@ messages:
   says: 'cgroup [{...}] has some missing controllers:'
   lasts: true
   means: the kernel of this node does not offer the cgroups that the kubelet needs
-  cure: 'Enable them at boot: on a Raspberry Pi add cgroup_enable=cpuset cgroup_enable=memory cgroup_memory=1 to the kernel command line and reboot. If the node itself is a container, its host must delegate these controllers.'
+  cure: 'Enable them at boot: on a Raspberry Pi add cgroup_enable=cpuset cgroup_enable=memory cgroup_memory=1 to the kernel command line and reboot. If the node itself is a container, its host must delegate these controllers. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   run:
   - {reads: 'cat /sys/fs/cgroup/cgroup.controllers', on: '{node}'}
   seen: '"Failed to start ContainerManager" err="invalid configuration: cgroup [\"kubepods\"] has some missing controllers: cpuset, memory"'
@@ -141,7 +141,7 @@ messages:
   says: 'cgroups: cgroup mountpoint does not exist'
   lasts: true
   means: the node runs with cgroup v2 only, and its containerd is too old to support it
-  cure: 'Upgrade containerd to 1.4 or later. If that must wait, boot the node with systemd.unified_cgroup_hierarchy=0, which brings cgroup v1 back.'
+  cure: Upgrade containerd to 1.4 or later. If that must wait, boot the node with systemd.unified_cgroup_hierarchy=0, which brings cgroup v1 back. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'failed to create containerd task: cgroups: cgroup mountpoint does not exist: unknown'
   source: https://github.com/kubernetes/minikube/issues/11310
@@ -149,7 +149,7 @@ messages:
   says: 'cgroups in hybrid mode not supported, drop all controllers from cgroupv2'
   lasts: true
   means: this node uses both versions of cgroups at once, which crun does not support
-  cure: 'Boot the node with version 2 only: add systemd.unified_cgroup_hierarchy=1 to the kernel command line and reboot.'
+  cure: 'Boot the node with version 2 only: add systemd.unified_cgroup_hierarchy=1 to the kernel command line and reboot. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   run:
   - {reads: 'stat -fc %T /sys/fs/cgroup/', on: '{node}', note: 'cgroup2fs is version 2'}
   seen: 'container create failed: cgroups in hybrid mode not supported, drop all controllers from cgroupv2'
@@ -224,7 +224,7 @@ messages:
   says: '/cpu.weight: no such file or directory'
   lasts: true
   means: 'the node cannot distribute CPU time among its pods: with cgroup v2 the cpu controller stays off as long as a process with real-time priority runs outside the root group'
-  cure: Stop what runs with real-time priority on the node, usually rtkit-daemon, and restart the node; /sys/fs/cgroup/cgroup.subtree_control must then list cpu.
+  cure: Stop what runs with real-time priority on the node, usually rtkit-daemon, and restart the node; /sys/fs/cgroup/cgroup.subtree_control must then list cpu. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {changes: 'systemctl mask --now rtkit-daemon', on: '{node}', if: 'if rtkit-daemon is the one, before the node is restarted'}
   - {reads: 'ps -eLo pid,cls,rtprio,comm | grep -E '' (FF|RR) ''; cat /sys/fs/cgroup/cgroup.subtree_control', on: '{node}'}
@@ -234,16 +234,16 @@ messages:
   says: 'failed to create new OS thread (have {count} already; errno=11)'
   weak: true
   means: this pod or its node has reached its limit of processes, so the program cannot start any more threads
-  cure: Raise podPidsLimit of the kubelet (or pids_limit of CRI-O, 1024 in older versions). On the node compare "sysctl kernel.pid_max kernel.threads-max" with the number of threads.
+  cure: 'Raise podPidsLimit of the kubelet (or pids_limit of CRI-O, 1024 in older versions). On the node compare "sysctl kernel.pid_max kernel.threads-max" with the number of threads. Do not set a limit where there is none (-1): it applies to all pods, also OSDs.'
   run:
-  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after raising podPidsLimit in the configuration of the kubelet'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after raising a podPidsLimit that was already set in the configuration of the kubelet'}
   - {reads: 'sysctl kernel.pid_max kernel.threads-max; ps -eL --no-headers | wc -l', on: '{node}'}
   seen: 'runtime: failed to create new OS thread (have 5 already; errno=11)'
   source: https://github.com/golang/go/blob/go1.26.8/src/runtime/os_linux.go
 - id: kubernetes-cri-o-configured-cgroupfs-cgroup-manager
   says: 'cri-o configured with cgroupfs cgroup manager, but received systemd slice as parent'
   means: kubelet and CRI-O manage cgroups in different ways
-  cure: 'Set cgroup_manager = "systemd" in the configuration of CRI-O, as in the kubelet (cgroupDriver: systemd), and restart it.'
+  cure: 'Set cgroup_manager = "systemd" in the configuration of CRI-O, as in the kubelet (cgroupDriver: systemd), and restart it. Drain the node first.'
   run:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'after setting cgroup_manager, on the drained node'}
   seen: 'cri-o configured with cgroupfs cgroup manager, but received systemd slice as parent: kubepods.slice'
@@ -312,7 +312,7 @@ messages:
   says: 'error running {hook} hook #{number}'
   lasts: true
   means: a program that this node calls for every container (an OCI hook, such as those for GPUs) failed
-  cure: The message that follows names the program. Fix or remove its package on the node; with CRI-O its file is in /usr/share/containers/oci/hooks.d. If only GPU nodes are affected, keep Ceph daemons off them until then with spec.placement of the CephCluster.
+  cure: The message that follows names the program. Fix or remove its package on the node; with CRI-O its file is in /usr/share/containers/oci/hooks.d.
   run:
   - {reads: 'ls /usr/share/containers/oci/hooks.d /etc/containers/oci/hooks.d', on: '{node}'}
   seen: 'runc create failed: unable to start container process: error during container init: error running createContainer hook #0: exit status 1, stdout: , stderr: driver not loaded'
@@ -385,9 +385,9 @@ messages:
   - 'get device path: {...}error: not a device node'
   lasts: true
   means: after a restart of the node the container gets an empty file instead of the device of its raw block volume
-  cure: Scale the workload down until its VolumeAttachment for this node is gone, then up again, so that the disk is mapped again. The data is intact.
+  cure: 'Scale the workload down until its VolumeAttachment for this node is gone, then up again, so that the disk is mapped again. Scaling to 0 stops all replicas, and deletes the PVCs of a StatefulSet with whenScaled: Delete, so set that to Retain first.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'to stop the workload'}
+  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'if all replicas may stop, and it is no StatefulSet with whenScaled set to Delete'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its VolumeAttachment is gone'}
   seen:
   - 'Error: failed to generate container "1" spec: failed to generate spec: not a device node'
@@ -429,7 +429,7 @@ messages:
   - 'pid from pipe caused'
   weak: true
   means: 'the kernel of this node killed the container before it started: it had no memory for it, or it allows no further namespaces'
-  cure: 'Raise the memory limit of the pod if it is below 20 MB. Look on the node for "page allocation failure" in the kernel log and at "sysctl user.max_user_namespaces" (0 on some hardened systems). A reboot helps for a while; upgrade the kernel.'
+  cure: Raise the memory limit of the pod if it is below 20 MB. Look on the node for "page allocation failure" in the kernel log and at "sysctl user.max_user_namespaces" (0 on some hardened systems). A reboot helps for a while; upgrade the kernel. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Object spec.containers.*.resources.limits.memory']
   run:
   - {reads: 'dmesg -T | grep "page allocation failure"; sysctl user.max_user_namespaces', on: '{node}'}
@@ -443,7 +443,7 @@ messages:
   says: 'huge pages limits are specified but hugetlb cgroup controller is missing'
   lasts: true
   means: the pod requests huge pages, and the kernel of the node has no cgroup controller for them
-  cure: Boot a kernel with CONFIG_CGROUP_HUGETLB, or remove the hugepages limits from the pod. Set tolerate_missing_hugetlb_controller = true in the configuration of containerd only if the limit need not be enforced.
+  cure: Boot a kernel with CONFIG_CGROUP_HUGETLB, or remove the hugepages limits from the pod. Set tolerate_missing_hugetlb_controller = true in the configuration of containerd only if the limit need not be enforced. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   seen: 'failed to generate spec: huge pages limits are specified but hugetlb cgroup controller is missing. Please set tolerate_missing_hugetlb_controller to `true` to ignore this error'
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: kubernetes-idmap-mounts-specified-but-oci-runtime
@@ -460,7 +460,7 @@ messages:
   says: 'kernel version "{version}" does not support recursive read-only mounts'
   lasts: true
   means: 'the pod requests recursive read-only mounts (recursiveReadOnly: Enabled), which need kernel 5.12, and this node runs {version}'
-  cure: 'Set recursiveReadOnly: IfPossible in the volumeMounts of the pod, or upgrade the kernel of the node.'
+  cure: 'Set recursiveReadOnly: IfPossible in the volumeMounts of the pod, or upgrade the kernel of the node. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to set recursiveReadOnly to IfPossible'}
@@ -472,7 +472,7 @@ messages:
   - 'configured to not run on a host using cgroup v1'
   lasts: true
   means: 'the node still uses cgroup v1, on which the kubelet no longer starts by default since Kubernetes 1.35'
-  cure: 'Boot the node with cgroup v2 (systemd.unified_cgroup_hierarchy=1 on the kernel command line, or a newer system). To get the node back immediately, set failCgroupV1: false in the kubelet configuration and restart the kubelet.'
+  cure: 'Boot the node with cgroup v2 (systemd.unified_cgroup_hierarchy=1 on the kernel command line, or a newer system). To get the node back immediately, set failCgroupV1: false in the kubelet configuration and restart the kubelet. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after setting failCgroupV1 to false in the configuration of the kubelet'}
   seen:
@@ -521,7 +521,7 @@ messages:
   says: 'Not enough memory to allocate {count>100000000} entries for fdtab'
   lasts: true
   means: containerd on this node allows every container {count} open files (LimitNOFILE=infinity), and programs that iterate over all of them hang or run out of memory
-  cure: Set LimitNOFILE=1048576 for containerd on every node (systemctl edit containerd), restart containerd, then restart the pods. Ceph daemons hang on the same limit whenever they start another program.
+  cure: Set LimitNOFILE=1048576 for containerd on every node (systemctl edit containerd), restart containerd, then restart the pods. Ceph daemons hang on the same limit whenever they start another program. Restart Ceph pods one at a time, while all PGs are active+clean. Restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node.
   run:
   - {changes: 'mkdir -p /etc/systemd/system/containerd.service.d && printf ''[Service]\nLimitNOFILE=1048576\n'' > /etc/systemd/system/containerd.service.d/nofile.conf', on: '{node}'}
   - {disrupts: 'systemctl daemon-reload && systemctl restart containerd', on: '{node}'}
@@ -587,7 +587,7 @@ messages:
   says: 'the requested cgroup controller `{controller}` is not available'
   lasts: true
   means: the kernel or systemd of this node does not offer the cgroup controller {controller}, which enforces the pod's limits
-  cure: Check /sys/fs/cgroup/cgroup.controllers. If {controller} is missing, enable it on the kernel command line (on a Raspberry Pi cgroup_enable={controller}) and restart the node. If it is there, have systemd delegate it with Delegate=yes for the container runtime.
+  cure: Check /sys/fs/cgroup/cgroup.controllers. If {controller} is missing, enable it on the kernel command line (on a Raspberry Pi cgroup_enable={controller}) and restart the node. If it is there, have systemd delegate it with Delegate=yes for the container runtime. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {reads: 'cat /sys/fs/cgroup/cgroup.controllers /proc/cmdline', on: '{node}'}
   seen: 'container create failed: the requested cgroup controller `cpuset` is not available'
@@ -596,7 +596,7 @@ messages:
   says: 'runtime handler does not support recursive read-only mounts'
   lasts: true
   means: 'the pod requests recursive read-only mounts (recursiveReadOnly: Enabled), which the container runtime of this node cannot do'
-  cure: 'Set recursiveReadOnly: IfPossible in the volumeMounts of the pod, or upgrade runc to 1.1 (crun to 1.4) and the kernel to 5.12 or later on this node.'
+  cure: 'Set recursiveReadOnly: IfPossible in the volumeMounts of the pod, or upgrade runc to 1.1 (crun to 1.4) and the kernel to 5.12 or later on this node. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to set recursiveReadOnly to IfPossible'}
@@ -617,7 +617,7 @@ messages:
   says: 'set propagation for `{path}`: Invalid argument'
   lasts: true
   means: crun 1.29 fails on mounts that are shared with the node, such as those of the CSI drivers, if the kernel is older than 5.12
-  cure: 'Upgrade crun to 1.29.1 or later, or the kernel to 5.12 or later.'
+  cure: Upgrade crun to 1.29.1 or later, or the kernel to 5.12 or later. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {reads: 'crun --version', on: '{node}'}
@@ -627,9 +627,9 @@ messages:
   says: 'special device {path} does not exist'
   lasts: true
   means: the kubelet considers the volume mounted on this node, but that mount is gone, usually after a restart of the node or of its container runtime
-  cure: Scale the application down until no pod on this node uses the volume and its VolumeAttachment is gone, then up again. If it persists, restart the kubelet of the node.
+  cure: 'Scale the application down until no pod on this node uses the volume and its VolumeAttachment is gone, then up again. If it persists, restart the kubelet of the node. Scaling to 0 stops all replicas, and deletes the PVCs of a StatefulSet with whenScaled: Delete, so set that to Retain first.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'to stop the application'}
+  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'if all replicas may stop, and it is no StatefulSet with whenScaled set to Delete'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its VolumeAttachment is gone'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'if it stays'}
   seen: 'mount: /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: special device /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount/0001-0009-rook-ceph-2 does not exist.'
@@ -670,7 +670,7 @@ messages:
   in: [FailedCreatePodSandBox, Failed, pod, rook, csi]
   weak: true
   means: the containerd shim for this pod exited immediately, usually because it was killed for lack of memory or does not match the version of containerd
-  cure: Look on the node for "oom-kill" in the kernel log. If all pods there fail, install containerd and containerd-shim of the same version and restart containerd; for nodes that run inside Docker upgrade Docker.
+  cure: Look on the node for "oom-kill" in the kernel log. If all pods there fail, install containerd and containerd-shim of the same version and restart containerd; for nodes that run inside Docker upgrade Docker. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
   - {reads: 'dmesg -T | grep -i oom-kill', on: '{node}'}
@@ -709,7 +709,7 @@ messages:
   says: 'unsafe procfs detected'
   lasts: true
   means: this node is itself a container, and newer versions of runc do not accept the /proc that its host exposes to it
-  cure: 'Upgrade the program that runs the node: Sysbox to 0.7 or later, LXC and Proxmox to a version that supports the stricter runc (1.2.8, 1.3.3 and later). A virtual machine as node does not have this problem.'
+  cure: 'Upgrade the program that runs the node: Sysbox to 0.7 or later, LXC and Proxmox to a version that supports the stricter runc (1.2.8, 1.3.3 and later). A virtual machine as node does not have this problem. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   seen: 'OCI runtime create failed: runc create failed: unable to start container process: error during container init: open sysctl net.ipv4.ip_unprivileged_port_start file: unsafe procfs detected: openat2 /proc/./sys/net/ipv4/ip_unprivileged_port_start: invalid cross-device link'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/vendor/github.com/cyphar/filepath-securejoin/pathrs-lite/internal/procfs/procfs_linux.go
 - id: kubernetes-update-proc-self-oom-score-adj-permission
@@ -735,7 +735,7 @@ messages:
   says: 'user namespaces is not supported by the runtime'
   lasts: true
   means: 'the pod requests its own user namespace (hostUsers: false), which the container runtime of this node is too old for'
-  cure: 'Remove hostUsers: false from the pod template, or upgrade the nodes to containerd 2.0 or CRI-O 1.25 or later.'
+  cure: 'Remove hostUsers: false from the pod template, or upgrade the nodes to containerd 2.0 or CRI-O 1.25 or later. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}

@@ -10,13 +10,13 @@ messages:
   says: 'etcdserver: leader changed'
   weak: true
   means: etcd lost its leader at that moment, usually because its disk or the network between its members is slow
-  cure: One such message is harmless. If they keep recurring, give etcd a fast disk that nothing else uses (no Ceph OSD on it), and check etcd_disk_wal_fsync_duration_seconds.
+  cure: One such message is harmless. If they keep recurring, give etcd a fast disk that nothing else uses (no Ceph OSD on it), and check etcd_disk_wal_fsync_duration_seconds. Save a snapshot of etcd first, and change one member at a time.
   seen: 'rpc error: code = Unavailable desc = etcdserver: leader changed'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/vendor/go.etcd.io/etcd/api/v3/v3rpc/rpctypes/error.go
 - id: kubernetes-etcdserver-request-timed-out
   says: 'etcdserver: request timed out'
   means: the database of the control plane (etcd) is too slow, usually because of its disk
-  cure: Give etcd a fast disk of its own; OSDs or monitors on the same disk slow it down. Check the load of the control plane nodes.
+  cure: Give etcd a fast disk of its own; OSDs or monitors on the same disk slow it down. Check the load of the control plane nodes. Save a snapshot of etcd first, and change one member at a time.
   seen: 'etcdserver: request timed out'
   source: https://github.com/etcd-io/etcd/blob/v3.7.1/api/v3rpc/rpctypes/error.go
 - id: kubernetes-etcdserver-request-too-large
@@ -37,7 +37,7 @@ messages:
   says: 'leader is overloaded likely from slow disk'
   lasts: true
   means: the disk under etcd is too slow, so the API server stalls and operators and CSI controllers lose their leadership repeatedly
-  cure: 'Put etcd on an SSD that nothing else writes to: no OSD, no monitor and no image store on the same disk. Until then take load off the disk, and make sure that no scrub or backup hits all control-plane nodes at once.'
+  cure: 'Put etcd on an SSD that nothing else writes to: no OSD, no monitor and no image store on the same disk. Until then take load off the disk, and make sure that no scrub or backup hits all control-plane nodes at once. Save a snapshot of etcd first, and change one member at a time.'
   run:
   - {reads: 'iostat -x 2 5', on: 'the control-plane nodes'}
   seen: '{"level":"warn","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"8e9e05c52164694d","heartbeat-interval":"100ms"}'
@@ -58,7 +58,7 @@ messages:
 - id: kubernetes-mvcc-database-space-exceeded
   says: 'mvcc: database space exceeded'
   means: the database of the control plane (etcd) is full and accepts no more writes
-  cure: 'Save a snapshot of etcd, then compact and defragment it and clear the alarm with "etcdctl alarm disarm". Raise --quota-backend-bytes if it fills again, and find what writes so many objects.'
+  cure: Save a snapshot of etcd, then compact and defragment it and clear the alarm with "etcdctl alarm disarm". Raise --quota-backend-bytes if it fills again, and find what writes so many objects. Defragment one member at a time.
   run:
   - {reads: 'etcdctl snapshot save etcd-backup.db', on: 'a control-plane node', if: 'first, with the endpoint and certificates of etcd'}
   - {changes: 'etcdctl compact <revision>', on: 'a control-plane node', if: 'then, with the revision that etcdctl endpoint status -w json shows', hazard: irreversible}

@@ -53,7 +53,7 @@ messages:
 - id: kubernetes-node-condition
   says: 'The node had condition: ['
   means: the node refused the pod because of pressure on memory, disk or processes
-  cure: Free what the condition names (DiskPressure, MemoryPressure, PIDPressure) on the node. Delete the failed pod; its owner creates a new one.
+  cure: Free what the condition names (DiskPressure, MemoryPressure, PIDPressure) on the node. Delete the failed pod; its owner creates a new one. Delete nothing by hand under /var/lib/kubelet, where volumes are mounted, or /var/lib/rook, which holds the mon data.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'to remove the failed pod'}
   seen: 'Pod was rejected: The node had condition: [DiskPressure].'
@@ -61,7 +61,7 @@ messages:
 - id: kubernetes-node-low-resource
   says: 'The node was low on resource: {resource}'
   means: the kubelet evicted pods because the node ran out of memory or disk space
-  cure: 'Free {resource} on the node: for ephemeral-storage the disk of /var/lib/kubelet and the container images, for memory the pods that use it without a limit. Give important pods memory requests that fit. They are restarted automatically.'
+  cure: 'Free {resource} on the node: for ephemeral-storage remove unused images and old logs, for memory move the applications that use it without a limit. Give important pods memory requests that fit. They are restarted automatically. Delete nothing by hand under /var/lib/kubelet, where volumes are mounted, or /var/lib/rook, which holds the mon data.'
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'for ephemeral-storage, if images can be pulled again'}
   seen: 'The node was low on resource: ephemeral-storage. Threshold quantity: 10Gi, available: 9Gi.'
@@ -76,7 +76,7 @@ messages:
   says: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
   lasts: true
   means: two PodDisruptionBudgets cover this pod, and Kubernetes then never evicts it
-  cure: Delete the one that you created yourself or that another tool created. For Ceph daemons keep those of Rook (rook-ceph-mon-pdb, rook-ceph-osd and others), which follow the health of Ceph.
+  cure: Delete the one that you created yourself or that another tool created. For Ceph daemons keep those of Rook (rook-ceph-mon-pdb, rook-ceph-osd and others), which follow the health of Ceph. For other pods keep the stricter one.
   run:
   - {changes: 'kubectl -n {object_ns} delete poddisruptionbudget <name>', if: 'only the one that is not of Rook', hazard: lower-redundancy}
   seen: 'error when evicting pods/"app-0" -n "default": This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
@@ -92,7 +92,7 @@ messages:
   unless: 'rook-ceph-'
   lasts: true
   means: pod {pod} could not be evicted in the time that "kubectl drain" was given, usually because its PodDisruptionBudget allows no disruptions
-  cure: 'Check ALLOWED DISRUPTIONS of its PodDisruptionBudget. If it is 0, another pod of the same application is down, or it has only one: fix or scale it, then drain again. The node stays cordoned meanwhile.'
+  cure: 'Check ALLOWED DISRUPTIONS of its PodDisruptionBudget. If it is 0, another pod of the same application is down, or it has only one: fix or scale it, then drain again. The node stays cordoned meanwhile. For a mon or OSD wait for Ceph to recover instead, and do not scale it or delete its budget.'
   run:
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'when its budget allows a disruption again'}
   seen: 'error when evicting pods/"db-0" -n "default": global timeout reached: 5m0s'

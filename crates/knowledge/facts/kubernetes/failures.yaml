@@ -13,7 +13,7 @@ failures:
   step: pod-creation
   says: ['security context constraint']
   means: no security context constraint admits it
-  cure: apply the SCCs of Rook's operator-openshift.yaml, and check which ServiceAccounts they name
+  cure: apply only the SCCs from operator-openshift.yaml of the installed Rook version, and check which ServiceAccounts they name
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with only the SecurityContextConstraints of operator-openshift.yaml in the file', hazard: loosen-security}
   - {changes: 'kubectl edit scc rook-ceph rook-ceph-csi', if: 'if their users lack the ServiceAccount of the pod', hazard: loosen-security}
@@ -49,10 +49,10 @@ failures:
   step: pod-creation
   says: ['serviceaccount "', 'service account ']
   means: its ServiceAccount does not exist
-  cure: 'create it: with common.yaml of the installed Rook version, for CSI with csi-operator.yaml (Rook 1.18 and later) or the chart ceph-csi-drivers (1.20 and later)'
+  cure: create only it and its roles, from common.yaml of the installed Rook version, for CSI from csi-operator.yaml (Rook 1.18 and later) or the chart ceph-csi-drivers (1.20 and later)
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'for CSI from Rook 1.18, likewise', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'for CSI from Rook 1.18, likewise, if the CSI operator was installed from this file unchanged', hazard: loosen-security}
   seen: 'Error creating: pods "rook-ceph-detect-version-" is forbidden: error looking up service account rook-ceph-mirror/rook-ceph-cmd-reporter: serviceaccount "rook-ceph-cmd-reporter" not found'
   source: https://github.com/rook/rook/issues/7226
 - id: kubernetes-pod-creation-priority-class
@@ -69,7 +69,7 @@ failures:
   step: pod-creation
   says: ['maximum memory usage', 'maximum cpu usage', 'minimum memory usage', 'minimum cpu usage']
   means: a LimitRange of the namespace rejects its resources
-  cure: 'widen the LimitRange, or change the CephCluster''s resources'
+  cure: widen the LimitRange; do not lower the memory limits of Ceph daemons to fit it
   run:
   - {changes: 'kubectl -n {object_ns} edit limitrange'}
   seen: 'Error creating: pods "rook-ceph-osd-0-5d9c-1" is forbidden: maximum memory usage per Container is 2Gi, but limit is 4Gi'
@@ -86,7 +86,7 @@ failures:
   says: ['node.kubernetes.io/out-of-service']
   name: taint
   means: its node still has the taint out-of-service
-  cure: remove the taint out-of-service once the node is healthy again
+  cure: remove the taint out-of-service only after the node has been rebooted and is Ready, as its old mounts could corrupt volumes
   run:
   - {changes: 'kubectl taint node {node} node.kubernetes.io/out-of-service-', if: 'only when the node was rebooted and is Ready', hazard: unfence}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}.'
@@ -191,7 +191,7 @@ failures:
   step: placement
   says: ['untolerated taint']
   means: it does not tolerate the taints of the nodes
-  cure: give it a toleration, or remove the taint
+  cure: give it a toleration, or remove the taint if it is a leftover; with useAllNodes, Rook then takes the empty disks of these nodes
   setting: tolerations
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: storage}.'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
@@ -199,7 +199,7 @@ failures:
   step: image-pull
   says: ['no match for platform', 'exec format error', 'no matching manifest']
   means: it is not built for this node's CPU architecture
-  cure: 'use an image for the node''s architecture'
+  cure: use an image of the same version for the node's architecture
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
 - id: kubernetes-image-pull-image
@@ -207,9 +207,9 @@ failures:
   says: ['manifest unknown', ': not found', 'name unknown']
   name: image
   means: there is no such tag or repository
-  cure: correct the image where it is set (for Ceph spec.cephVersion.image of the CephCluster), and in the values of the chart if Helm installed it; Ceph tags look like v19.2.3, Rook tags like v1.18.2. With a mirror, copy the image there first
+  cure: correct the image where it is set (for Ceph spec.cephVersion.image of the CephCluster), and in the values of the chart if Helm installed it, never to an older version than the one that runs; tags of Ceph and Rook look like vX.Y.Z. With a mirror, copy the image there first
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph, with no older version than the one that runs'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.33": reading manifest v19.2.33 in quay.io/ceph/ceph: manifest unknown'
   source: https://github.com/docker/distribution/blob/v2.8.3/registry/api/errcode/register.go
 - id: kubernetes-image-pull-no-such-host
@@ -238,14 +238,14 @@ failures:
   says: ['couldn''t parse image', 'invalid reference format']
   name: image
   means: its name is not valid
-  cure: correct the image where it is set
+  cure: correct the image where it is set, never to an older version than the one that runs
   seen: 'Failed to apply default image tag "quay.io/ceph/Ceph:v19.2.3": couldn''t parse image name "quay.io/ceph/Ceph:v19.2.3": invalid reference format: repository name (ceph/Ceph) must be lowercase'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/util/parsers/parsers.go
 - id: kubernetes-image-pull-no-space-left
   step: image-pull
   says: ['no space left']
   means: 'the node''s disk is full'
-  cure: free disk space on the node
+  cure: remove unused images and old logs on the node, but nothing under /var/lib/kubelet or the cluster's dataDirHostPath
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.3": copying system image from manifest list: writing blob: storing blob to file "/var/tmp/storage1234/1": write /var/tmp/storage1234/1: no space left on device'
@@ -257,7 +257,7 @@ failures:
   means: asynchronous I/O requests (fs.aio-max-nr)
   cure: raise fs.aio-max-nr on the host, then delete the pods that failed
   run:
-  - {changes: 'sudo sh -c ''echo fs.aio-max-nr=1048576 > /etc/sysctl.d/90-ceph-aio.conf'' && sudo sysctl --system', on: '{node}'}
+  - {changes: 'sudo sh -c ''echo fs.aio-max-nr=1048576 > /etc/sysctl.d/90-ceph-aio.conf'' && sudo sysctl --system', on: '{node}', if: 'if fs.aio-max-nr is lower than that'}
   seen: bdev(0x56212de88700 /var/lib/ceph/osd/ceph-0//block) _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: kubernetes-host-limit-open-files
@@ -278,16 +278,16 @@ failures:
   cure: raise the limit on the host that is smallest (kernel.pid_max, kernel.threads-max, TasksMax of the runtime, or podPidsLimit of the kubelet), then delete the pods that failed
   run:
   - {reads: 'sysctl kernel.pid_max kernel.threads-max; systemctl show containerd kubelet -p TasksMax', on: '{node}'}
-  - {changes: 'sudo sh -c ''echo kernel.pid_max=4194303 > /etc/sysctl.d/90-ceph-pids.conf'' && sudo sysctl --system', on: '{node}', if: 'if it is kernel.pid_max'}
+  - {changes: 'sudo sh -c ''echo kernel.pid_max=4194303 > /etc/sysctl.d/90-ceph-pids.conf'' && sudo sysctl -p /etc/sysctl.d/90-ceph-pids.conf', on: '{node}', if: 'if it is kernel.pid_max'}
   seen: 'Thread::try_create(): pthread_create failed with error 11'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/Thread.cc
 - id: kubernetes-node-room-memory-pressure
   step: node-room
   says: [MemoryPressure]
   means: memory
-  cure: find what uses the memory (`kubectl top pods -A`); limit or move that pod
+  cure: find what uses the memory (`kubectl top pods -A`); limit or move that pod, unless it is a Ceph daemon
   run:
-  - {disrupts: 'kubectl -n <namespace> set resources deployment <name> --limits=memory=<size>', if: 'for the application that takes it'}
+  - {disrupts: 'kubectl -n <namespace> set resources deployment <name> --limits=memory=<size>', if: 'for the application that takes it, not for a Ceph daemon'}
   - {reads: 'kubectl top pods -A --sort-by=memory'}
   seen: MemoryPressure
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/
@@ -306,9 +306,9 @@ failures:
   step: node-room
   says: ['PIDPressure']
   means: process ids
-  cure: find the pod that creates so many processes, or raise the kubelet's and the host's limit
+  cure: find the application that creates so many processes, or raise kernel.pid_max of the host; OSDs need their many threads
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that creates them'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for the pod that creates them, unless it belongs to Ceph or CSI'}
   - {reads: 'ps -eo nlwp,cgroup:200 --sort=-nlwp | head', on: '{node}'}
   seen: PIDPressure
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/

@@ -19,14 +19,14 @@ messages:
   says: 'error building typed value from {...}field not declared in schema'
   lasts: true
   means: 'Argo CD is older than this Kubernetes and does not know a field that the cluster has in its objects'
-  cure: Upgrade Argo CD to a version built for this Kubernetes. Until then remove managedFieldsManagers from ignoreDifferences, or turn off server-side apply for this application. The objects themselves are healthy.
+  cure: Upgrade Argo CD to a version built for this Kubernetes. Until then remove managedFieldsManagers from ignoreDifferences, or turn off server-side apply for this application. The objects themselves are healthy. Review the diff before the next sync, which overwrites the fields that are no longer ignored.
   seen: 'Failed to compare desired state to live state: failed to calculate diff: error calculating structured merge diff: error building typed value from live resource: .status.terminatingReplicas: field not declared in schema'
   source: https://github.com/argoproj/argo-cd/blob/0042531276f5fa25fde0ef5e980e43344d145a95/docs/faq.md
 - id: kubernetes-cluster-level-can-not-managed-when-namespaced
   says: 'cluster level {kind} "{name}" can not be managed when in namespaced mode'
   lasts: true
   means: Argo CD may manage only namespaced objects here, and {kind} {name} is cluster-scoped
-  cure: 'Rook cannot be installed without such objects. Set clusterResources to true in the Secret of the cluster in Argo CD, or let an administrator apply crds.yaml, common.yaml and the StorageClasses.'
+  cure: Rook cannot be installed without such objects. Set clusterResources to true in the Secret of the cluster in Argo CD, or let an administrator apply crds.yaml, common.yaml and the StorageClasses. Take them from the Rook version that the application installs.
   run:
   - {changes: 'kubectl -n <namespace of Argo CD> patch secret <secret of the cluster> --type merge -p ''{"stringData":{"clusterResources":"true"}}''', if: 'if Argo CD may manage the whole cluster', hazard: loosen-security}
   seen: 'cluster level CustomResourceDefinition "cephclusters.ceph.rook.io" can not be managed when in namespaced mode'
@@ -65,10 +65,10 @@ messages:
   says: 'exceeded maximum retries: cannot remediate failed release'
   lasts: true
   means: Flux has exhausted its retries for this HelmRelease
-  cure: Check the Released condition for what failed last, and fix that. Then let Flux start over with "flux reconcile helmrelease NAME --reset". For the Rook charts set a spec.timeout of 15m, since Ceph starts slowly.
+  cure: 'Check the Released condition for what failed last, and fix that. Then let Flux start over with "flux reconcile helmrelease NAME --reset". For the Rook charts set a spec.timeout of 15m, since Ceph starts slowly. If the release holds data, first turn its remediation off (retries: 0, remediateLastFailure: false), or Flux uninstalls it or rolls it back when it fails again.'
   run:
-  - {changes: 'kubectl -n <namespace> patch helmreleases.helm.toolkit.fluxcd.io <name> --type merge -p ''{"spec":{"timeout":"15m"}}''', if: 'for a chart of Rook, unless Git holds this HelmRelease'}
-  - {changes: 'flux -n <namespace> reconcile helmrelease <name> --reset', if: 'after the repair'}
+  - {changes: 'kubectl -n <namespace> patch helmreleases.helm.toolkit.fluxcd.io <name> --type merge -p ''{"spec":{"timeout":"15m"}}''', if: 'for a chart of Rook with a shorter timeout, unless Git holds this HelmRelease'}
+  - {changes: 'flux -n <namespace> reconcile helmrelease <name> --reset', if: 'after the repair, with remediation off if the release holds data'}
   seen: 'exceeded maximum retries: cannot remediate failed release'
   source: https://github.com/fluxcd/helm-controller/blob/v1.6.3/internal/reconcile/atomic_release.go
 - id: kubernetes-failed-fetch-helm-repository-index
@@ -84,18 +84,18 @@ messages:
   says: 'Failed to install after {count} attempt(s)'
   lasts: true
   means: 'Flux tried to install this Helm release {count} times and has given up'
-  cure: Read the Released condition of the HelmRelease, which keeps the last error, and fix it. Then let Flux start over with "flux reconcile helmrelease NAME --reset --force".
+  cure: 'Read the Released condition of the HelmRelease, which keeps the last error, and fix it. Then let Flux start over with "flux reconcile helmrelease NAME --reset --force". If the release holds data, first turn its remediation off (retries: 0, remediateLastFailure: false), or Flux uninstalls it or rolls it back when it fails again.'
   run:
-  - {changes: 'flux -n <namespace> reconcile helmrelease <name> --reset --force', if: 'after the repair'}
+  - {changes: 'flux -n <namespace> reconcile helmrelease <name> --reset --force', if: 'after the repair, with remediation off if the release holds data'}
   seen: 'Failed to install after 4 attempt(s)'
   source: https://github.com/fluxcd/helm-controller/blob/v1.6.3/internal/reconcile/atomic_release.go
 - id: kubernetes-failed-upgrade-after-attempt
   says: 'Failed to upgrade after {count} attempt(s)'
   lasts: true
   means: 'Flux tried to upgrade this Helm release {count} times and has given up'
-  cure: Read the Released condition of the HelmRelease, which keeps the last error, and fix it. Then let Flux start over with "flux reconcile helmrelease NAME --reset --force".
+  cure: 'Read the Released condition of the HelmRelease, which keeps the last error, and fix it. Then let Flux start over with "flux reconcile helmrelease NAME --reset --force". If the release holds data, first turn its remediation off (retries: 0, remediateLastFailure: false), or Flux uninstalls it or rolls it back when it fails again.'
   run:
-  - {changes: 'flux -n <namespace> reconcile helmrelease <name> --reset --force', if: 'after the repair'}
+  - {changes: 'flux -n <namespace> reconcile helmrelease <name> --reset --force', if: 'after the repair, with remediation off if the release holds data'}
   seen: 'Failed to upgrade after 4 attempt(s)'
   source: https://github.com/fluxcd/helm-controller/blob/v1.6.3/internal/reconcile/atomic_release.go
 - id: kubernetes-failed-verify-sops-data-integrity
@@ -165,7 +165,7 @@ messages:
   says: 'no ''{chart}'' chart with version matching ''{version}'' found'
   lasts: true
   means: the Helm repository has no version {version} of the chart {chart}
-  cure: 'Correct the version in the HelmRelease: Rook writes v1.18.0 with a v, and old or preview versions may be in another repository.'
+  cure: Correct the version in the HelmRelease, never to one older than is installed, and for Rook at most one minor version newer. Rook writes it with a v, and preview versions may be in another repository.
   run:
   - {changes: 'kubectl -n <namespace> edit helmreleases.helm.toolkit.fluxcd.io <name>', if: 'to correct spec.chart.spec.version, unless Git holds this HelmRelease'}
   seen: 'chart pull error: failed to get chart version for remote reference: no ''rook-ceph'' chart with version matching ''1.18.99'' found'

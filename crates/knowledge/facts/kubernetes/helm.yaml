@@ -42,7 +42,7 @@ messages:
   says: 'chart requires kubeVersion: {wanted} which is incompatible with Kubernetes {version}'
   lasts: true
   means: this version of the chart does not support Kubernetes {version}
-  cure: Upgrade Kubernetes, or use an older version of the chart whose notes list yours. Where the version has a suffix (-gke, +rke2) that the chart does not expect, a newer patch of the chart usually helps.
+  cure: Upgrade Kubernetes, or use an older version of the chart whose notes list yours. Where the version has a suffix (-gke, +rke2) that the chart does not expect, a newer patch of the chart usually helps. Never go below the version of the chart that is installed.
   seen: 'Error: UPGRADE FAILED: chart requires kubeVersion: >=1.30.0 which is incompatible with Kubernetes v1.28.9'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/action.go
 - id: kubernetes-cluster-unreachable
@@ -63,7 +63,7 @@ messages:
   means: 'Helm 4 finds a field that another program has changed since, and does not overwrite it'
   cure: The end of the message names program and field. If a manual change owns it, revert that or upgrade with --force-conflicts. If an operator or autoscaler sets it, remove the field from your values; for objects of Rook compare both values first, since the chart then wins.
   run:
-  - {disrupts: 'helm -n <namespace> upgrade <release> <chart> --version <version> -f <values> --force-conflicts', if: 'if the value of the chart shall win'}
+  - {disrupts: 'helm -n <namespace> upgrade <release> <chart> --version <version> -f <values> --force-conflicts', if: 'if the value of the chart shall win, with the version and all values of the upgrade that failed'}
   seen: 'UPGRADE FAILED: conflict occurred while applying object rook-ceph/rook-ceph ceph.rook.io/v1, Kind=CephCluster: Apply failed with 1 conflict: conflict with "kubectl-edit" using ceph.rook.io/v1: .spec.mon.count'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/kube/client.go
 - id: kubernetes-corrupted-release-record-you-must-manually-delete
@@ -158,20 +158,20 @@ messages:
   says: '{kind} "{name}" in namespace "{where}" exists and cannot be imported into the current release'
   lasts: true
   means: '{kind} {name} was created by hand or by another release, so Helm does not touch it'
-  cure: 'Let Helm adopt it: label it app.kubernetes.io/managed-by=Helm and annotate it with meta.helm.sh/release-name and meta.helm.sh/release-namespace. Do not delete Ceph objects to get around this.'
+  cure: 'Check that no other release owns it, and that "helm template" renders the same settings: Helm overwrites what it adopts, and deletes it on uninstall. Only then label it app.kubernetes.io/managed-by=Helm and annotate it with meta.helm.sh/release-name and meta.helm.sh/release-namespace. Do not delete Ceph objects to get around this.'
   run:
   - {changes: 'kubectl -n {where} label {kind} {name} --overwrite app.kubernetes.io/managed-by=Helm'}
-  - {changes: 'kubectl -n {where} annotate {kind} {name} --overwrite meta.helm.sh/release-name=<release> meta.helm.sh/release-namespace=<its namespace>', if: 'with the release that should own it'}
+  - {changes: 'kubectl -n {where} annotate {kind} {name} --overwrite meta.helm.sh/release-name=<release> meta.helm.sh/release-namespace=<its namespace>', if: 'with the release that should own it, if no other does and the chart renders the same settings'}
   seen: 'INSTALLATION FAILED: Unable to continue with install: ServiceAccount "rook-ceph-osd" in namespace "rook-ceph" exists and cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by": must be set to "Helm"'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/validate.go
 - id: kubernetes-namespace-exists-cannot-imported-into-made-hand-another
   says: '{kind} "{name}" in namespace "" exists and cannot be imported into the current release'
   lasts: true
   means: '{kind} {name} was created by hand or by another release, so Helm does not touch it'
-  cure: 'Let Helm adopt it: label it app.kubernetes.io/managed-by=Helm and annotate it with meta.helm.sh/release-name and meta.helm.sh/release-namespace. Do not delete Ceph objects to get around this.'
+  cure: 'Check that no other release owns it, and that "helm template" renders the same settings: Helm overwrites what it adopts, and deletes it on uninstall. Only then label it app.kubernetes.io/managed-by=Helm and annotate it with meta.helm.sh/release-name and meta.helm.sh/release-namespace. Do not delete Ceph objects to get around this.'
   run:
   - {changes: 'kubectl label {kind} {name} --overwrite app.kubernetes.io/managed-by=Helm'}
-  - {changes: 'kubectl annotate {kind} {name} --overwrite meta.helm.sh/release-name=<release> meta.helm.sh/release-namespace=<its namespace>', if: 'with the release that should own it'}
+  - {changes: 'kubectl annotate {kind} {name} --overwrite meta.helm.sh/release-name=<release> meta.helm.sh/release-namespace=<its namespace>', if: 'with the release that should own it, if no other does and the chart renders the same settings'}
   seen: 'INSTALLATION FAILED: Unable to continue with install: ClusterRole "rook-ceph-system" in namespace "" exists and cannot be imported into the current release: invalid ownership metadata'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/action/validate.go
 - id: kubernetes-nil-pointer-evaluating-interface
@@ -188,9 +188,9 @@ messages:
   says: 'has no deployed releases'
   lasts: true
   means: 'the first installation of this Helm release failed, so there is nothing that Helm could upgrade'
-  cure: Fix what made the installation fail ("helm history"), then run "helm upgrade --install". If it still refuses, delete the Secrets sh.helm.release.v1 of this release; the objects in the cluster stay.
+  cure: Fix what made the installation fail ("helm history"), then run "helm upgrade --install" with the same version and all its values. If it still refuses, save and delete the Secrets sh.helm.release.v1 of this release, which hold those values; the objects in the cluster stay.
   run:
-  - {disrupts: 'helm -n <namespace> upgrade --install <release> <chart> --version <version> -f <values>', if: 'after the repair'}
+  - {disrupts: 'helm -n <namespace> upgrade --install <release> <chart> --version <version> -f <values>', if: 'after the repair, with the same version and all its values'}
   - {reads: 'helm list -A --failed'}
   seen: 'UPGRADE FAILED: "rook-ceph" has no deployed releases'
   source: https://github.com/helm/helm/blob/v4.2.4/pkg/storage/driver/driver.go
@@ -268,9 +268,9 @@ messages:
   says: 'updates to statefulset spec for fields other than'
   lasts: true
   means: an upgrade wants to change a field of a StatefulSet that is immutable, usually the size or labels of its volumes
-  cure: 'Delete only the StatefulSet and keep its pods with --cascade=orphan, then run the upgrade again: it adopts the pods and their PVCs. Expand volumes in the PVCs themselves.'
+  cure: 'Revert the change if it renames a volumeClaimTemplate or alters the selector: the pods would get empty volumes, or not be adopted. Otherwise delete only the StatefulSet and keep its pods with --cascade=orphan, then run the upgrade again. Expand volumes in the PVCs themselves.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete statefulset <name> --cascade=orphan', if: 'with the StatefulSet of the message, whose pods and PVCs stay'}
+  - {disrupts: 'kubectl -n {object_ns} delete statefulset <name> --cascade=orphan', if: 'with the StatefulSet of the message, if its selector and the names of its volumeClaimTemplates stay the same'}
   seen: 'StatefulSet.apps "prometheus" is invalid: spec: Forbidden: updates to statefulset spec for fields other than ''replicas'', ''ordinals'', ''template'', ''updateStrategy'', ''persistentVolumeClaimRetentionPolicy'' and ''minReadySeconds'' are forbidden'
   source: https://github.com/helm/helm/issues/7998
 - id: kubernetes-upgrade-hooks-failed

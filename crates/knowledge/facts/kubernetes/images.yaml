@@ -4,7 +4,7 @@ messages:
   in: [coredns, CoreDNS, kube-dns]
   lasts: true
   means: the nodes have a name server with a link-local address (fe80::), which pods cannot reach
-  cure: Set a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the forward line of the Corefile (ConfigMap coredns). Then delete the CoreDNS pods.
+  cure: Set a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the forward line of the Corefile (ConfigMap coredns). Then restart the CoreDNS pods one at a time.
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to name an ordinary address in the line forward'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or after the change on the nodes'}
@@ -82,10 +82,10 @@ messages:
   says: 'couldn''t parse image name'
   lasts: true
   means: 'the image name is malformed: it has capital letters, a space, a tag without a name or two tags'
-  cure: 'Correct it at the source: spec.cephVersion.image of the CephCluster, or repository and tag in the values of the chart, which are joined by a colon.'
+  cure: 'Correct it at the source: spec.cephVersion.image of the CephCluster, or repository and tag in the values of the chart, which are joined by a colon. Never choose an older version of Ceph or Rook than the one that runs.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph, with no older version than the one that runs'}
   seen: 'Failed to apply default image tag "quay.io/ceph/Ceph:v19.2.3": couldn''t parse image name "quay.io/ceph/Ceph:v19.2.3": invalid reference format: repository name (ceph/Ceph) must be lowercase'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/util/parsers/parsers.go
 - id: kubernetes-creating-pod-sandbox-name-layer-not-known
@@ -138,10 +138,10 @@ messages:
 - id: kubernetes-did-not-resolve-alias
   says: 'did not resolve to an alias and no'
   means: the name of the image lacks its registry, which CRI-O needs
-  cure: Write the full name at the source, for example docker.io/rook/ceph:v1.18.2 or quay.io/ceph/ceph:v19.2.3.
+  cure: Put the registry before the name at the source and keep the tag, for example docker.io/rook/ceph or quay.io/ceph/ceph.
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if it is the image of Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if it is the image of Ceph, with the same tag'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:{rook}', if: 'if it is the image of Rook, without Helm'}
   seen: 'short-name "rook/ceph:v1.18.2" did not resolve to an alias and no unqualified-search registries are defined in "/etc/containers/registries.conf"'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/vendor/go.podman.io/image/v5/pkg/shortnames/shortnames.go
@@ -171,7 +171,7 @@ messages:
   says: 'doesn''t support idmap mounts on this host, configure `slow_chown`'
   lasts: true
   means: 'the pod requests its own user namespace (hostUsers: false), and the image store of this node cannot map its IDs'
-  cure: 'Remove hostUsers: false from the pod template. Or upgrade the node to Linux 5.19 or later with the overlayfs snapshotter; slow_chown = true works everywhere, but copies each image.'
+  cure: 'Remove hostUsers: false from the pod template. Or upgrade the node to Linux 5.19 or later with the overlayfs snapshotter; slow_chown = true works everywhere, but copies each image. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.containerRuntimeVersion', 'Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'kubectl -n {object_ns} patch {workload} --type merge -p ''{"spec":{"template":{"spec":{"hostUsers":null}}}}''', if: 'if the pod may run with the users of the node', hazard: loosen-security}
@@ -181,7 +181,7 @@ messages:
   says: 'error creating overlay mount to {path}/merged: invalid argument'
   lasts: true
   means: the kernel of this node does not know an option with which CRI-O mounts its images, usually metacopy=on, as on CentOS 7 and Ubuntu 18.04
-  cure: Remove metacopy=on from mountopt in /etc/containers/storage.conf on the node and restart crio; or install a kernel of 4.19 or later. The pods then start automatically.
+  cure: Remove metacopy=on from mountopt in /etc/containers/storage.conf on the node and restart crio; or install a kernel of 4.19 or later. The pods then start automatically. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'systemctl restart crio', on: '{node}', if: 'after removing metacopy=on from mountopt'}
@@ -209,16 +209,16 @@ messages:
   says: 'exec container process (missing dynamic library?) `{program}`: No such file or directory'
   lasts: true
   means: 'the image has {program}, but not the loader or interpreter that it needs, as when a program was built for another Linux'
-  cure: 'Use the official image again. In an image of your own, build the program statically or on the same base.'
+  cure: Use the official image again. In an image of your own, build the program statically or on the same base. Never choose an older version of Ceph or Rook than the one that runs.
   seen: 'exec container process (missing dynamic library?) `/entrypoint.sh`: No such file or directory'
   source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/container.c
 - id: kubernetes-exec-user-process-caused-format-error
   says: exec user process caused{...}exec format error
   means: the image was built for a different CPU architecture than that of this node
-  cure: Use an image that has a build for arm64 and amd64, or keep the pod off these nodes with spec.placement.
+  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to keep daemons of Ceph off these nodes by spec.placement'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   seen: 'standard_init_linux.go:207: exec user process caused "exec format error"'
   source: https://github.com/ceph/ceph-csi/issues/253
 - id: kubernetes-executable-file-not-found
@@ -226,20 +226,20 @@ messages:
   weak: true
   lasts: true
   means: the image of the container does not contain the program {program}
-  cure: 'Look for the wrong image or a wrong command. For Ceph daemons spec.cephVersion.image of the CephCluster must be an image of quay.io/ceph/ceph or one built from it.'
+  cure: Look for the wrong image or a wrong command. For Ceph daemons spec.cephVersion.image of the CephCluster must be an image of quay.io/ceph/ceph or one built from it. Never choose an older version of Ceph or Rook than the one that runs.
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if spec.cephVersion.image is no image of Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if spec.cephVersion.image is no image of Ceph, with the version that the daemons run'}
   seen: 'container create failed: executable file `ceph-mon` not found in $PATH: No such file or directory'
   source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/utils.c
 - id: kubernetes-executable-file-not-found-path
   says: 'executable file not found in $PATH'
   weak: true
   means: the image does not have the program that the container is set to run
-  cure: 'Use the image that belongs to this version: an operator image in place of a Ceph image, or the reverse, is the usual mistake.'
+  cure: 'Use the image that belongs to this version: an operator image in place of a Ceph image, or the reverse, is the usual mistake. Never choose an older version of Ceph or Rook than the one that runs.'
   look: ['Object spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if spec.cephVersion.image is no image of Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if spec.cephVersion.image is no image of Ceph, with the version that the daemons run'}
   seen: 'exec: "ceph-mgr": executable file not found in $PATH'
   source: https://github.com/golang/go/blob/go1.26.8/src/os/exec/lp_unix.go
 - id: kubernetes-failed-allocate-ip-provided-already-allocated
@@ -279,7 +279,7 @@ messages:
 - id: kubernetes-failed-garbage-collect-required-amount-images
   says: 'Failed to garbage collect required amount of images'
   means: the disk with the container images is nearly full, and no unused images are left to delete
-  cure: Free space on this disk by hand (logs, old files), or make it larger. Do not delete anything under /var/lib/rook.
+  cure: Remove unused images and old logs from this disk, or make it larger. Delete nothing by hand under /var/lib/kubelet, where volumes are mounted, or /var/lib/rook, which holds the mon data.
   run:
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
@@ -314,7 +314,7 @@ messages:
   says: 'failed to mount rootfs component{...}: invalid argument'
   lasts: true
   means: the file system under /var/lib/containerd on this node cannot hold image layers (overlayfs), usually ZFS with an older kernel
-  cure: Look for overlayfs in the kernel log of the node. With ZFS, use a newer kernel and OpenZFS 2.2 or later, or put /var/lib/containerd on ext4 or XFS. Until then containerd works with snapshotter = "native" in its config.toml, which needs more disk.
+  cure: Look for overlayfs in the kernel log of the node. With ZFS, use a newer kernel and OpenZFS 2.2 or later, or put /var/lib/containerd on ext4 or XFS. Until then containerd works with snapshotter = "native" in its config.toml, which needs more disk. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {reads: 'dmesg -T | grep overlayfs; findmnt -T /var/lib/containerd', on: '{node}'}
@@ -332,10 +332,10 @@ messages:
   says: 'failed to resolve reference "{image}": {...}not found'
   weak: true
   means: 'image {image} does not exist in the registry, or a mirror does not have it'
-  cure: 'Correct name and tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. With a mirror copy the image there first.'
+  cure: 'Correct name and tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. With a mirror copy the image there first. Never choose an older version of Ceph or Rook than the one that runs.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook', hazard: downgrade}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph, with no older version than the one that runs'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook, with no older version than the one that ran', hazard: downgrade}
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.33": failed to resolve reference "quay.io/ceph/ceph:v19.2.33": quay.io/ceph/ceph:v19.2.33: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/client/pull.go
 - id: kubernetes-failed-size-validation
@@ -348,7 +348,7 @@ messages:
 - id: kubernetes-fatal-glibc-error-cpu-does-not-support
   says: 'Fatal glibc error: CPU does not support {level}'
   means: the CPU of this node lacks the instructions {level} that the image is built for, usually because the virtual machine exposes an emulated CPU
-  cure: 'Set the CPU type of the virtual machine to host (or x86-64-v2-AES; libvirt: host-passthrough), then drain the node and power it off and on; a reboot from inside is not enough. On old hardware without {level} keep these pods off the node, or stay with images of an older base.'
+  cure: 'Set the CPU type of the virtual machine to host (or x86-64-v2-AES; libvirt: host-passthrough), then drain the node and power it off and on; a reboot from inside is not enough. On old hardware without {level} keep these pods off the node, or stay with images of an older base. Never go back to an older Ceph once a daemon has run the newer one.'
   run:
   - {changes: 'qm set <vm id> --cpu host', on: 'the Proxmox host', if: 'on Proxmox, then drain the node and power it off and on'}
   seen: 'Fatal glibc error: CPU does not support x86-64-v2'
@@ -357,7 +357,7 @@ messages:
   says: 'unable to find user {user}: no matching entries in passwd file'
   lasts: true
   means: the container is set to run as {user}, a name that this image does not know
-  cure: Use the image that belongs to the manifest or chart, or set runAsUser to the numeric UID.
+  cure: Use the image that belongs to the manifest or chart, or set runAsUser to the numeric UID. Never choose an older version of Ceph or Rook than the one that runs.
   seen: 'failed to create containerd container: mount callback failed: unable to find user ceph: no matching entries in passwd file'
   source: https://github.com/moby/sys/blob/user/v0.4.1/user/user.go
 - id: kubernetes-iops-volume-size-ratio-too-high-maximum
@@ -370,7 +370,7 @@ messages:
 - id: kubernetes-kubelet-disk-pressure
   says: 'kubelet has disk pressure'
   means: 'the disk of the node with images and logs is nearly full'
-  cure: Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. Do not delete anything under /var/lib/rook.
+  cure: Remove unused images and old logs from this disk, or make it larger. Delete nothing by hand under /var/lib/kubelet, where volumes are mounted, or /var/lib/rook, which holds the mon data.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
@@ -399,10 +399,10 @@ messages:
   says: 'manifest unknown'
   weak: true
   means: the image has no such tag in the registry
-  cure: 'Correct the tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. Ceph tags look like v19.2.3, Rook tags like v1.18.2.'
+  cure: 'Correct the tag at the source: spec.cephVersion.image of the CephCluster, the operator''s chart, or the CSI images. Tags of Ceph and Rook look like vX.Y.Z. Never choose an older version than the one that runs.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph'}
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook', hazard: downgrade}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"<image>"}}}''', if: 'if it is the image of Ceph, with no older version than the one that runs'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=<image>', if: 'if it is the image of Rook, with no older version than the one that ran', hazard: downgrade}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v19.2.33": reading manifest v19.2.33 in quay.io/ceph/ceph: manifest unknown'
   source: https://github.com/docker/distribution/blob/v2.8.3/registry/api/errcode/register.go
 - id: kubernetes-media-type-no-longer-supported-containerd
@@ -454,19 +454,19 @@ messages:
   says: 'no image found in image index for architecture "{arch}"'
   lasts: true
   means: the image does not exist for {arch}, the CPU architecture of this node
-  cure: Use a version of the image that is built for {arch}, or keep the pod on other nodes by placement (kubernetes.io/arch).
+  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to keep daemons of Ceph off these nodes by spec.placement'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   seen: 'choosing image instance: no image found in image index for architecture "arm64", variant "v8", OS "linux"'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-no-match-platform-manifest
   says: 'no match for platform in manifest'
   means: the image does not exist for the CPU architecture of this node
-  cure: Use an image that is built for it (arm64 or amd64), or keep the pod on nodes of the other kind with spec.placement.
+  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to keep daemons of Ceph off these nodes by spec.placement'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
 - id: kubernetes-no-policy-json-file-found-any-following
@@ -501,7 +501,7 @@ messages:
   in: [rook-ceph-]
   lasts: true
   means: the system disk of the node, which holds container images, logs and usually also /var/lib/rook, is nearly full
-  cure: Remove unused images ("crictl rmi --prune") and old logs; delete nothing in the mon and OSD directories of /var/lib/rook. Limit the Ceph logs with spec.logCollector.maxLogSize of the CephCluster, and give /var/lib/rook or /var/lib/containerd a disk of its own if it happens again.
+  cure: Remove unused images ("crictl rmi --prune") and old logs; delete nothing in the mon and OSD directories of /var/lib/rook. Limit the Ceph logs with spec.logCollector.maxLogSize of the CephCluster, and make the disk larger if it happens again.
   look: ['CephCluster spec.logCollector']
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
@@ -521,10 +521,10 @@ messages:
   says: 'is not in the valid range. The range of valid IPs is {range}'
   lasts: true
   means: a service requests a fixed address outside of {range}, the range of this Kubernetes for services, as when it was restored from another cluster
-  cure: 'For most services remove clusterIP and clusterIPs, and Kubernetes chooses an address. The services rook-ceph-mon-* must keep theirs, as the monitors know each other by them: give Kubernetes the old range, since 1.33 with an additional ServiceCIDR.'
+  cure: 'For most services remove clusterIP and clusterIPs, and Kubernetes chooses an address. The services rook-ceph-mon-* must keep theirs, as the monitors know each other by them: since Kubernetes 1.33 add the old range as a ServiceCIDR, if it overlaps neither pods nor nodes. Do not replace the range of a cluster that is in use.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'echo ''{"apiVersion":"networking.k8s.io/v1","kind":"ServiceCIDR","metadata":{"name":"former-services"},"spec":{"cidrs":["<old range>"]}}'' | kubectl create -f -', if: 'for the monitors, from Kubernetes 1.33'}
+  - {changes: 'echo ''{"apiVersion":"networking.k8s.io/v1","kind":"ServiceCIDR","metadata":{"name":"former-services"},"spec":{"cidrs":["<old range>"]}}'' | kubectl create -f -', if: 'for the monitors, from Kubernetes 1.33, if the range overlaps neither pods nor nodes'}
   seen: 'Service "web" is invalid: spec.clusterIPs: Invalid value: []string{"10.43.1.2"}: failed to allocate IP 10.43.1.2: the provided IP (10.43.1.2) is not in the valid range. The range of valid IPs is 10.96.0.0/12'
   source: https://github.com/castai/kvisor/pull/560
 - id: kubernetes-number-layers-diffids-do-not-match
@@ -539,13 +539,13 @@ messages:
 - id: kubernetes-object-being-deleted-already-exists
   says: 'object is being deleted: {resource} "{name}" already exists'
   means: the old {name} is still being deleted, and a new one can be created only when it is gone
-  cure: 'Check metadata.finalizers of the old object: they name which controller has to clean up first. Let that program run; do not remove the finalizers by hand while data may depend on them. Then create the object again.'
+  cure: 'Check metadata.finalizers of the old object: they name which controller has to clean up first. If it holds data that is needed, copy that before you start the controller or stop the pods that use it, as the deletion then finishes. Do not remove the finalizers by hand. When it is gone, create the object again.'
   seen: 'object is being deleted: persistentvolumeclaims "data-0" already exists'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/registry/generic/registry/store.go
 - id: kubernetes-object-being-deleted-ceph-rook-already-exists
   says: 'object is being deleted: {resource}.ceph.rook.io "{name}" already exists'
   means: the old {name} is still being deleted, which the Rook operator must finish before a new one can be created
-  cure: 'Check that the operator is running, and what is blocking the deletion: the status of the old object and the operator log name pools, volumes or buckets that still exist. If the data is still needed, leave the finalizer alone and read Rook''s page on restoring deleted resources first.'
+  cure: 'If the data is still needed, do not start the operator or remove the finalizer, and read Rook''s page on restoring deleted resources first. Otherwise check that the operator is running, and what is blocking the deletion: the status of the old object and the operator log name pools, volumes or buckets that still exist.'
   look: ['Pods {operator_ns} app=rook-ceph-operator']
   seen: 'object is being deleted: cephclusters.ceph.rook.io "rook-ceph" already exists'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/registry/generic/registry/store.go
@@ -562,7 +562,7 @@ messages:
   says: 'pod updates may not change fields other than'
   lasts: true
   means: a running pod cannot be changed, apart from its images and a few other fields
-  cure: 'Change what creates the pod: the Deployment or StatefulSet, and for Rook pods the CephCluster, CephFilesystem or CephObjectStore. A pod without an owner must be deleted and recreated; its PVCs stay.'
+  cure: 'Change what creates the pod: the Deployment or StatefulSet, and for Rook pods the CephCluster, CephFilesystem or CephObjectStore. A pod without an owner must be recreated: first save its manifest, and what is in its emptyDir and ephemeral volumes.'
   look: ['Object metadata.ownerReferences.*.kind']
   seen: 'The Pod "rook-ceph-tools" is invalid: spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
@@ -609,9 +609,9 @@ messages:
   says: 'Running image {image} is rejected by policy'
   lasts: true
   means: the image policy of this node (policy.json) forbids {image}
-  cure: 'Allow its registry in /etc/containers/policy.json on all nodes; on OpenShift in allowedRegistries of image.config.openshift.io/cluster. Then start the pod again.'
+  cure: 'Allow its registry in /etc/containers/policy.json on all nodes; on OpenShift in allowedRegistries of image.config.openshift.io/cluster. Then start the pod again. Only add to a list that exists: a new one blocks all other registries. Otherwise look in blockedRegistries.'
   run:
-  - {changes: 'kubectl edit image.config.openshift.io/cluster', if: 'on OpenShift, to add the registry to allowedRegistries', hazard: loosen-security}
+  - {changes: 'kubectl edit image.config.openshift.io/cluster', if: 'on OpenShift, if allowedRegistries exists, to add the registry to it', hazard: loosen-security}
   - {reads: 'cat /etc/containers/policy.json', on: '{node}'}
   seen: 'SignatureValidationFailed: Source image rejected: Running image docker://quay.io/ceph/ceph:v19.2.3 is rejected by policy.'
   source: https://github.com/containers/image/blob/v5.36.2/signature/policy_eval_simple.go

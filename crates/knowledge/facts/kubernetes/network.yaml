@@ -86,7 +86,7 @@ messages:
   says: 'error dialing backend: dial tcp {address}:10250:'
   lasts: true
   means: the control plane cannot reach the kubelet at {address}, so logs and exec do not work on that node
-  cure: 'Open port 10250 of the nodes for the control plane, in the firewall of the node and in the security groups of the cloud. If {address} is the wrong one of several, set --node-ip of the kubelet.'
+  cure: Open port 10250 of the nodes for the control plane, in the firewall of the node and in the security groups of the cloud. If {address} is the wrong one of several, set --node-ip of the kubelet, but not on a node with a mon on the host network, which is known by its address.
   look: ['Node status.addresses']
   run:
   - {changes: 'firewall-cmd --permanent --zone=<zone> --add-port=10250/tcp && firewall-cmd --zone=<zone> --add-port=10250/tcp', on: '{node}', if: 'if firewalld closes the port, with the zone of the control plane', hazard: loosen-security}
@@ -96,10 +96,10 @@ messages:
   says: 'Failed to add IPVS service'
   lasts: true
   means: kube-proxy runs in IPVS mode, and the kernel of this node lacks the modules for it (ip_vs, ip_vs_rr), so pods there reach no Service
-  cure: 'Load the modules ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh and nf_conntrack on the node, add them to /etc/modules-load.d, and delete its kube-proxy pod. If the kernel has none, set mode to iptables in ConfigMap kube-proxy.'
+  cure: 'Load the modules ip_vs, ip_vs_rr, ip_vs_wrr, ip_vs_sh and nf_conntrack on the node, add them to /etc/modules-load.d, and delete its kube-proxy pod. The mode in ConfigMap kube-proxy applies to all nodes: set it to iptables only if IPVS works on none.'
   run:
   - {changes: 'modprobe -a ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh nf_conntrack && printf ''%s\n'' ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh nf_conntrack > /etc/modules-load.d/ipvs.conf', on: '{node}'}
-  - {changes: 'kubectl -n kube-system edit configmap kube-proxy', if: 'if the kernel has none, to set mode to iptables'}
+  - {changes: 'kubectl -n kube-system edit configmap kube-proxy', if: 'only if the kernel of no node has them, to set mode to iptables'}
   - {disrupts: 'kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'proxier.go:1909] Failed to add IPVS service "kube-system/kube-dns:dns": no such file or directory'
   source: https://github.com/kubernetes/kubernetes/issues/92033
@@ -116,11 +116,11 @@ messages:
   says: 'kubelet does not have ClusterDNS IP configured and cannot create Pod using'
   lasts: true
   means: the kubelet of this node does not know the DNS server of the cluster, so its pods cannot resolve services by name
-  cure: Set clusterDNS and clusterDomain in the kubelet configuration as on the other nodes (the address of the service kube-dns), restart the kubelet, and then restart the pods of this node.
+  cure: Set clusterDNS and clusterDomain in the kubelet configuration as on the other nodes (the address of the service kube-dns), restart the kubelet, and then restart the pods of this node. Restart Ceph pods one at a time, while all PGs are active+clean. Restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node.
   look: ['Service/kube-system/kube-dns spec.clusterIP']
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after setting clusterDNS and clusterDomain'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'then, one pod of the node after the other'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'then, one pod of the node after the other, and no CSI node plugin with ceph-fuse or rbd-nbd mounts'}
   seen: 'pod: "app-0_default(1)". kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/network/dns/dns.go
 - id: kubernetes-link-status-definitely-down-interface
@@ -195,7 +195,7 @@ messages:
   says: 'is not within the service CIDR {range}; please recreate'
   lasts: true
   means: the range for service addresses of this Kubernetes was changed to {range}, and the service still has an address of the old one, which nothing serves any more
-  cure: 'Change the range back if you can. Do not delete the services of the monitors (rook-ceph-mon-*): their addresses are their identity.'
+  cure: 'Change the range back only if no service uses the new one yet; since Kubernetes 1.33 add the old range as a ServiceCIDR instead. Do not delete the services of the monitors (rook-ceph-mon-*): their addresses are their identity.'
   risky:
     interrupts: a recreated service gets a new address, which cuts off clients that use the old one, and Ceph stops if its monitors lose quorum
     advice: Otherwise delete and recreate the other services, and let Rook replace the monitors one at a time while they have quorum.
@@ -207,7 +207,7 @@ messages:
   means: the node is itself a container (minikube, kind, k3d), where kube-proxy may not change this setting of the kernel since Linux 5.12, so it exits and no Service works
   cure: 'Set the value on the host machine with the first command, high enough that kube-proxy leaves it alone; or set conntrack.maxPerCore: 0 in ConfigMap kube-proxy and delete its pods. Newer versions of these tools do that automatically.'
   run:
-  - {changes: 'sysctl -w net.netfilter.nf_conntrack_max=524288', on: 'the machine that runs the node'}
+  - {changes: 'sysctl -w net.netfilter.nf_conntrack_max=524288', on: 'the machine that runs the node', if: 'if it is lower than that'}
   - {changes: 'kubectl -n kube-system edit configmap kube-proxy', if: 'or, to set conntrack.maxPerCore to 0'}
   - {disrupts: 'kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}', if: 'then'}
   seen: 'server.go:495] open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
@@ -246,7 +246,7 @@ messages:
   says: 'socket: address family not supported by protocol'
   lasts: true
   means: the program listens on an IPv6 address, and IPv6 is disabled on the node
-  cure: 'Let the program listen on 0.0.0.0 instead of [::], if it has such a setting. Otherwise boot the node without ipv6.disable=1; IPv6 addresses are not needed for that.'
+  cure: Let the program listen on 0.0.0.0 instead of [::], if it has such a setting. Otherwise boot the node without ipv6.disable=1; IPv6 addresses are not needed for that. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {reads: 'cat /proc/cmdline', on: '{node}'}
   seen: 'listen tcp [::]:9100: socket: address family not supported by protocol'
@@ -271,7 +271,7 @@ messages:
 - id: kubernetes-transmit-queue-timed-out
   says: 'transmit queue {number} timed out'
   means: a NIC of the node stopped sending, because of a fault in its driver, firmware or hardware; the kernel resets it
-  cure: Update kernel and firmware of the NIC. If it began with a new kernel, go back to the previous one. Disabling offloads (ethtool -K) often helps until then.
+  cure: Update kernel and firmware of the NIC. If it began with a new kernel, go back to the previous one. Disabling offloads (ethtool -K) often helps until then. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'ethtool -K <interface> tso off gso off gro off', on: '{node}', if: 'until the update, to switch off offloads'}

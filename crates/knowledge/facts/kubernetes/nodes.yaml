@@ -28,7 +28,7 @@ messages:
   says: 'The container could not be located when the pod was'
   weak: true
   means: the container was gone when the kubelet checked it, usually after a crash or restart of its node, so it is unknown how it exited
-  cure: The exit code 137 here only means "unknown". Check when and why the node restarted. Terminated pods with the status ContainerStatusUnknown can be deleted; their volumes are not touched.
+  cure: The exit code 137 here only means "unknown". Check when and why the node restarted. Terminated pods with the status ContainerStatusUnknown can be deleted, and their ephemeral volumes go with them.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'if the pod has terminated'}
   - {reads: 'journalctl -b -1 -n 50 --no-pager', on: '{node}'}
@@ -38,7 +38,7 @@ messages:
   says: 'controller is down; will reset: CSTS='
   lasts: true
   means: an NVMe disk of the node stopped responding to the kernel, which resets it
-  cure: Update the firmware of the disk, and check whether it gets too hot or loses power. If it came with a power-saving state, boot with nvme_core.default_ps_max_latency_us=0 pcie_aspm=off.
+  cure: Update the firmware of the disk, and check whether it gets too hot or loses power. If it came with a power-saving state, boot with nvme_core.default_ps_max_latency_us=0 pcie_aspm=off. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   risky:
     loses: replacing a disk loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts its OSD, and never replace two at a time
     advice: If it persists, mark its OSD out, wait until all PGs are active+clean, and replace the disk.
@@ -87,7 +87,7 @@ messages:
 - id: kubernetes-error-making-pod-data-directories
   says: 'error making pod data directories'
   means: the kubelet cannot write under its own directory
-  cure: Free space on /var/lib/kubelet of the node, or fix its disk if that is read-only or damaged.
+  cure: Remove unused images and old logs from the disk of the kubelet, or fix that disk if it is read-only or damaged. Delete nothing by hand under /var/lib/kubelet, where volumes are mounted, or /var/lib/rook, which holds the mon data.
   run:
   - {reads: 'df -h /var/lib/kubelet; findmnt -T /var/lib/kubelet', on: '{node}'}
   seen: 'error making pod data directories …'
@@ -95,10 +95,10 @@ messages:
 - id: kubernetes-exec-format-error
   says: 'exec {program}: exec format error'
   means: '{program} was built for a different CPU architecture than that of this node'
-  cure: 'Use an image that has a build for arm64 and amd64, or keep the pod off these nodes with spec.placement. If all is right, the file was damaged while it was pulled: delete the image on the node and let it be pulled again.'
+  cure: 'Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. If the architecture is right, the file was damaged: delete the image on the node and let it be pulled again.'
   look: ['Node status.nodeInfo.architecture']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to keep daemons of Ceph off these nodes by spec.placement'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'if the image is built for this processor'}
   seen: 'exec /usr/local/bin/rook: exec format error'
   source: https://github.com/rook/rook/issues/1696
@@ -168,10 +168,10 @@ messages:
 - id: kubernetes-fsnotify-watcher-too-many-open-files
   says: 'fsnotify watcher: too many open files'
   means: the node has exhausted its inotify instances (fs.inotify.max_user_instances, often 128)
-  cure: 'Raise them on the node permanently: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file under /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
+  cure: Raise fs.inotify.max_user_instances to 8192 and fs.inotify.max_user_watches to 524288 on the node, where they are lower, in a file under /etc/sysctl.d, and load it with "sysctl -p". Then delete the pods that keep crashing, one at a time.
   run:
-  - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'after that'}
+  - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}', if: 'if neither value is higher already'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'after that, for a pod that keeps crashing'}
   seen: 'failed to create fsnotify watcher: too many open files'
   source: 'https://github.com/k0sproject/k0s/issues/8113'
 - id: kubernetes-grpc-received-message-larger-than-max
@@ -233,7 +233,7 @@ messages:
   says: 'invalid kernel flag: {flag}, expected value: {wanted}, actual value: {actual}'
   lasts: true
   means: the kubelet is set to enforce its kernel settings (protectKernelDefaults), and {flag} of this node is {actual} instead of {wanted}
-  cure: Set {flag} on the node in a file under /etc/sysctl.d, load it with "sysctl --system" and restart the kubelet. RKE2 with a CIS profile ships such a file (rke2-cis-sysctl.conf) that must be copied there by hand.
+  cure: Set {flag} on the node in a file under /etc/sysctl.d, load that file with "sysctl -p" and restart the kubelet. RKE2 with a CIS profile ships such a file (rke2-cis-sysctl.conf) that must be copied there by hand.
   run:
   - {changes: 'echo ''{flag}={wanted}'' >> /etc/sysctl.d/90-kubelet.conf && sysctl -p /etc/sysctl.d/90-kubelet.conf', on: '{node}'}
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'then (on RKE2 rke2-server or rke2-agent)'}
@@ -271,9 +271,9 @@ messages:
   says: 'neighbor table overflow'
   lasts: true
   means: this node has more neighbours than its table holds (net.ipv4.neigh.default.gc_thresh3), so connections fail at random
-  cure: Raise net.ipv4.neigh.default.gc_thresh1, 2 and 3 on all nodes, for example to 8192, 32768 and 65536, in a file under /etc/sysctl.d; for IPv6 the same names under net.ipv6.
+  cure: Raise net.ipv4.neigh.default.gc_thresh1, 2 and 3 on all nodes, for example to 8192, 32768 and 65536, in a file under /etc/sysctl.d; for IPv6 the same names under net.ipv6. Keep values that are already higher.
   run:
-  - {changes: 'printf ''net.ipv4.neigh.default.gc_thresh1=8192\nnet.ipv4.neigh.default.gc_thresh2=32768\nnet.ipv4.neigh.default.gc_thresh3=65536\n'' > /etc/sysctl.d/90-neighbours.conf && sysctl -p /etc/sysctl.d/90-neighbours.conf', on: '{node}'}
+  - {changes: 'printf ''net.ipv4.neigh.default.gc_thresh1=8192\nnet.ipv4.neigh.default.gc_thresh2=32768\nnet.ipv4.neigh.default.gc_thresh3=65536\n'' > /etc/sysctl.d/90-neighbours.conf && sysctl -p /etc/sysctl.d/90-neighbours.conf', on: '{node}', if: 'if the present values are lower'}
   seen: 'neighbour: arp_cache: neighbor table overflow!'
   source: https://github.com/hashicorp/serf/issues/263
 - id: kubernetes-node-did-not-enough-resource
@@ -299,7 +299,7 @@ messages:
   says: 'Node password rejected, duplicate hostname'
   lasts: true
   means: the node joined k3s or RKE2 under a name that is taken, or was reinstalled and lost its password
-  cure: If two machines have this name, give one of them another (node-name in its configuration). If the machine was reinstalled, delete its old password Secret; the agent then registers automatically.
+  cure: If two machines have this name, give one of them another (node-name in its configuration). If the machine was reinstalled, delete its old password Secret; the agent then registers automatically. Never rename the one with mons, OSDs or local volumes, which are bound to its name.
   run:
   - {changes: 'kubectl -n kube-system delete secret {node}.node-password.k3s', if: 'if the machine was reinstalled, on k3s', hazard: loosen-security}
   - {changes: 'kubectl -n kube-system delete secret {node}.node-password.rke2', if: 'the same on RKE2', hazard: loosen-security}
@@ -394,9 +394,9 @@ messages:
   says: 'pthread_create failed: Resource temporarily unavailable'
   lasts: true
   means: this container or its node has reached its limit of processes and threads
-  cure: 'Raise the limit: podPidsLimit in the kubelet configuration, pids_limit in that of CRI-O, TasksMax of the runtime in systemd, or kernel.pid_max and kernel.threads-max of the node. If one program keeps creating threads, restart that one.'
+  cure: 'Raise the limit: podPidsLimit in the kubelet configuration, pids_limit in that of CRI-O, TasksMax of the runtime in systemd, or kernel.pid_max and kernel.threads-max of the node. If one program keeps creating threads, restart that one. Do not set a limit where there is none (-1): it applies to all pods, also OSDs.'
   run:
-  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after raising podPidsLimit in the configuration of the kubelet'}
+  - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after raising a podPidsLimit that was already set in the configuration of the kubelet'}
   - {reads: 'sysctl kernel.pid_max kernel.threads-max; ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
   seen: 'runtime/cgo: pthread_create failed: Resource temporarily unavailable'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/pidlimit.go
@@ -445,7 +445,7 @@ messages:
 - id: kubernetes-running-swap-not-supported
   says: 'running with swap on is not supported'
   means: the kubelet does not start because the node has swap
-  cure: 'Turn swap off (swapoff -a and its line in /etc/fstab), or set failSwapOn: false in the kubelet configuration.'
+  cure: 'Turn swap off (swapoff -a and its line in /etc/fstab), or set failSwapOn: false in the kubelet configuration. Run swapoff only if the free memory can hold what is swapped out.'
   run:
   - {changes: 'swapoff -a', on: '{node}', if: 'if the memory of the node can hold what is swapped out'}
   - {changes: 'vi /etc/fstab', on: '{node}', if: 'to keep it off, take the line of the swap out'}
@@ -494,7 +494,7 @@ messages:
   says: 'System OOM encountered, victim process: {process}'
   lasts: true
   means: 'this node ran out of memory altogether, and its kernel killed {process}'
-  cure: Give every pod on the node a memory limit, and reserve memory for the system (systemReserved of the kubelet). An OSD alone uses 4 GiB or more; account for them before other pods get the rest.
+  cure: 'Give the applications on the node memory limits above what they use, and leave the rest to the system and Ceph. An OSD alone uses 4 GiB or more, and far more in recovery: do not give Ceph daemons or CSI node plugins tight limits.'
   seen: 'System OOM encountered, victim process: ceph-osd, pid: 60867'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/oom/oom_watcher_linux.go
 - id: kubernetes-terminated-response-imminent-node-shutdown
@@ -509,10 +509,10 @@ messages:
   says: 'too many open files'
   weak: true
   means: the program has reached its open file limit, or the node has exhausted its inotify instances (fs.inotify.max_user_instances, often 128)
-  cure: 'Raise them on the node permanently: fs.inotify.max_user_instances=8192 and fs.inotify.max_user_watches=524288 in a file under /etc/sysctl.d, then "sysctl --system". Delete the failing pods.'
+  cure: Raise fs.inotify.max_user_instances to 8192 and fs.inotify.max_user_watches to 524288 on the node, where they are lower, in a file under /etc/sysctl.d, and load it with "sysctl -p". Then delete the pods that keep crashing, one at a time.
   run:
-  - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'after that'}
+  - {changes: 'printf ''fs.inotify.max_user_instances=8192\nfs.inotify.max_user_watches=524288\n'' > /etc/sysctl.d/90-inotify.conf && sysctl -p /etc/sysctl.d/90-inotify.conf', on: '{node}', if: 'if neither value is higher already'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <failing pod>', if: 'after that, for a pod that keeps crashing'}
   seen: 'accept tcp [::]:8080: accept4: too many open files'
   source: https://github.com/k0sproject/k0s/issues/8113
 - id: kubernetes-too-many-pods-in-csi
@@ -546,14 +546,14 @@ messages:
   says: 'unsigned module loading is restricted'
   lasts: true
   means: 'the node started with Secure Boot, so its kernel loads only modules with a signature that it trusts'
-  cure: Use the kernel and modules of the distribution, which are signed, or sign your own module and enrol its key with "mokutil --import"; otherwise disable Secure Boot in the firmware of the node.
+  cure: Use the kernel and modules of the distribution, which are signed, or sign your own module and enrol its key with "mokutil --import"; otherwise disable Secure Boot in the firmware of the node. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   seen: 'Lockdown: modprobe: unsigned module loading is restricted; see man kernel_lockdown.7'
   source: https://man7.org/linux/man-pages/man7/kernel_lockdown.7.html
 - id: kubernetes-var-lib-kubelet-no-space-left-device
   says: '/var/lib/kubelet/{path}: no space left on device'
   lasts: true
   means: 'the disk of this node on which the kubelet keeps its pods is full, or has no free inodes'
-  cure: 'Free space on the file system of /var/lib/kubelet: old images (crictl rmi --prune), logs in /var/log, files of dead programs. Note that /var/lib/rook with the monitor databases are often on the same disk: do not delete anything there. Waiting pods start automatically, or after they are deleted.'
+  cure: Remove unused images (crictl rmi --prune) and old logs in /var/log. Waiting pods then start automatically. Delete nothing by hand under /var/lib/kubelet, where volumes are mounted, or /var/lib/rook, which holds the mon data.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
@@ -563,7 +563,7 @@ messages:
 - id: kubernetes-watchdog-bug-soft-lockup
   says: 'watchdog: BUG: soft lockup'
   means: a CPU of the node was stuck in the kernel for many seconds, so everything on it stalled
-  cure: 'On a virtual machine the host is overloaded or paused it: give it dedicated CPUs, and take no memory snapshots of it. On a physical machine update kernel and firmware. Monitors and OSDs there drop out until it ends.'
+  cure: 'On a virtual machine the host is overloaded or paused it: give it dedicated CPUs, and take no memory snapshots of it. On a physical machine update kernel and firmware. Monitors and OSDs there drop out until it ends. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   run:
   - {reads: 'dmesg -T | grep -A30 "soft lockup" | head -40', on: '{node}'}
   seen: 'watchdog: BUG: soft lockup - CPU#3 stuck for 26s! [tp_osd_tp:12345]'
@@ -572,12 +572,12 @@ messages:
   says: 'XFS ({device}): {...}Shutting down filesystem'
   lasts: true
   means: the kernel hit errors on the file system of {device} and shut it down, so every access fails
-  cure: 'Bring the disk or volume behind it back to health. Then scale the pods that use it down until it is unmounted, and up again: XFS repairs itself from its log.'
+  cure: 'Bring the disk or volume behind it back to health. Then scale the pods that use it down until it is unmounted, and up again: XFS repairs itself from its log. Scaling to 0 stops all replicas, and deletes the PVCs of a StatefulSet with whenScaled: Delete, so set that to Retain first.'
   risky:
     loses: a repair can drop files, so take a snapshot or a copy first
     advice: Run xfs_repair only if the mount then fails, and never with -L first.
   run:
-  - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy'}
+  - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy, unless it is a StatefulSet with whenScaled set to Delete'}
   - {changes: 'kubectl -n <namespace> scale <workload> --replicas=<former number>', if: 'when it is detached'}
   - {reads: 'dmesg -T | grep -iE "xfs|i/o error|rbd"', on: '{node}'}
   seen: 'XFS (rbd1): Log I/O Error Detected. Shutting down filesystem'

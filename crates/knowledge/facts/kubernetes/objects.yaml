@@ -19,13 +19,13 @@ objects:
   object: PriorityClass system-node-critical
   made_by: the API server itself
   needed_by: CSI node plugins and other pods that a node cannot do without
-  cure: Restart the API server, which recreates it.
+  cure: Restart one API server, which recreates it.
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/scheduling/v1/helpers.go
 - id: kubernetes-object-priorityclass-system-cluster-critical
   object: PriorityClass system-cluster-critical
   made_by: the API server itself
   needed_by: CSI controller pods
-  cure: Restart the API server, which recreates it.
+  cure: Restart one API server, which recreates it.
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/scheduling/v1/helpers.go
 - id: kubernetes-object-customresourcedefinition-prometheusrules-monitoring-coreos-com
   object: CustomResourceDefinition prometheusrules.monitoring.coreos.com

@@ -3,19 +3,19 @@ messages:
   says: 'cannot {verb} resource "{resource}" in API group'
   weak: true
   means: the ServiceAccount in the message has no permission to {verb} {resource}
-  cure: 'Apply common.yaml (and csi-operator.yaml) of the exact version that is running, or upgrade its Helm chart: new versions need new permissions. In namespaces other than rook-ceph correct the names in the RoleBindings.'
+  cure: 'Restore the roles of the program from the manifests or chart of the exact version that is running, with the same values: new versions need new permissions. For Rook they are in common.yaml and csi-operator.yaml; in namespaces other than rook-ceph correct the names in the RoleBindings.'
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there', hazard: loosen-security}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook or CSI, without Helm, in the namespace rook-ceph', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator was installed there from this file unchanged', hazard: loosen-security}
   seen: 'nodes is forbidden: User "system:serviceaccount:monitoring:exporter" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
 - id: kubernetes-create-session-key-disk-quota-exceeded
   says: 'create session key: disk quota exceeded'
   lasts: true
   means: 'the user as which containers run on this node has exhausted its kernel key quota: every container takes one, and 200 are allowed by default'
-  cure: 'Raise the limits on the node: sysctl -w kernel.keys.maxkeys=20000 kernel.keys.maxbytes=500000, and write them to /etc/sysctl.d. This has nothing to do with disks. For kind, rootless containers or LXC do it on the outermost host.'
+  cure: 'Raise the limits on the node: sysctl -w kernel.keys.maxkeys=20000 kernel.keys.maxbytes=500000, and write them to /etc/sysctl.d. This has nothing to do with disks. For kind, rootless containers or LXC do it on the outermost host. Keep values that are already higher.'
   run:
-  - {changes: 'printf ''kernel.keys.maxkeys=20000\nkernel.keys.maxbytes=500000\n'' > /etc/sysctl.d/90-keys.conf && sysctl -p /etc/sysctl.d/90-keys.conf', on: '{node}'}
+  - {changes: 'printf ''kernel.keys.maxkeys=20000\nkernel.keys.maxbytes=500000\n'' > /etc/sysctl.d/90-keys.conf && sysctl -p /etc/sysctl.d/90-keys.conf', on: '{node}', if: 'if the present values are lower'}
   seen: 'runc create failed: unable to start container process: error during container init: unable to join session keyring: unable to create session key: disk quota exceeded'
   source: https://github.com/kubernetes-sigs/kind/issues/3806
 - id: kubernetes-error-retrieving-resource-lock-unauthorized
@@ -40,7 +40,7 @@ messages:
   says: 'failed to fetch token: serviceaccounts "{account}" not found'
   lasts: true
   means: 'the ServiceAccount {account} was deleted, so pods that run under it cannot start again'
-  cure: Recreate it with the chart or manifest that created it (for Rook common.yaml or the chart), not by hand, as its role bindings belong to it. Waiting pods start automatically.
+  cure: Recreate it with the chart or manifest that created it (for Rook common.yaml or the chart), not by hand, as its role bindings belong to it. Waiting pods start automatically. Keep the installed version and all its values.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook, without Helm, in the namespace rook-ceph', hazard: loosen-security}
   seen: 'MountVolume.SetUp failed for volume "kube-api-access-lppj9" : failed to fetch token: serviceaccounts "rook-ceph-osd" not found'
@@ -49,7 +49,7 @@ messages:
   says: 'failed to list {type}: Unauthorized'
   lasts: true
   means: the API server rejects the service account token of this pod, as happens when the keys of the cluster were rotated
-  cure: 'Delete the pod: the new one gets a new token. If that fails as well, the API servers and kube-controller-manager have different keys: compare sa.pub and sa.key on all control-plane nodes.'
+  cure: 'Delete the pod: the new one gets a new token. If that fails as well, the API servers and kube-controller-manager have different keys: compare sa.pub and sa.key on all control-plane nodes. Restart Ceph pods one at a time, while all PGs are active+clean. Restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node.'
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {reads: 'sha256sum /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/sa.key', on: 'each control-plane node', if: 'if the new pod fails, too'}
@@ -58,7 +58,7 @@ messages:
 - id: kubernetes-failed-quota-must-specify
   says: 'failed quota: {quota}: must specify'
   means: ResourceQuota {quota} requires requests and limits for CPU or memory of every container, and this pod sets none
-  cure: Set spec.resources of the CephCluster for what the message names (cmd-reporter, prepareosd, mgr and others), or delete ResourceQuota {quota}.
+  cure: Set spec.resources of the CephCluster for what the message names (cmd-reporter, prepareosd, mgr and others), with memory limits well above what they use, or delete ResourceQuota {quota}.
   risky:
     interrupts: default limits apply to every new container without its own, and Ceph daemons are killed when they exceed them, so set theirs first
     advice: Alternatively, create a LimitRange with default requests and limits in the namespace.
@@ -70,10 +70,10 @@ messages:
 - id: kubernetes-leases-coordination-forbidden
   says: 'leases.coordination.k8s.io "{lease}" is forbidden'
   means: its ServiceAccount may not use the lease {lease}, so no pod becomes the leader and nothing does the work
-  cure: 'Apply common.yaml (and csi-operator.yaml) of the running Rook version, or upgrade its Helm chart: it restores Role and RoleBinding that allow leases. CSI sidecars then acquire the lease automatically.'
+  cure: Restore its Role and RoleBinding from the manifests or chart of the running version, with the same values; for Rook they are in common.yaml and csi-operator.yaml. The pods then acquire the lease automatically.
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there', hazard: loosen-security}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook or CSI, without Helm, in the namespace rook-ceph', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator was installed there from this file unchanged', hazard: loosen-security}
   seen: 'error retrieving resource lock rook-ceph/external-attacher-leader-rook-ceph-cephfs-csi-ceph-com: leases.coordination.k8s.io "external-attacher-leader-rook-ceph-cephfs-csi-ceph-com" is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot get resource "leases" in API group "coordination.k8s.io" in the namespace "rook-ceph"'
   source: https://github.com/rook/rook/issues/4814
 - id: kubernetes-node-requested-token-bound-pod-scheduled-different
@@ -91,7 +91,7 @@ messages:
   says: 'nodePort: Forbidden: may not be used when `type` is ''ClusterIP'''
   lasts: true
   means: the service is set back to ClusterIP but still specifies a node port
-  cure: 'Remove nodePort from its ports. If the manifest has none, the old one is still in the object: replace the service with "kubectl replace", which for services of your own alongside Rook''s is safe.'
+  cure: 'Remove nodePort from its ports. If the manifest has none, the old one is still in the object: remove it with "kubectl edit" as you change the type. Clients that use the node port lose access.'
   run:
   - {changes: 'kubectl replace -f <file>', if: 'for a service of your own, with a manifest without nodePort'}
   seen: 'Service "rook-ceph-mgr-dashboard-external-https" is invalid: spec.ports[0].nodePort: Forbidden: may not be used when `type` is ''ClusterIP'''
@@ -100,13 +100,13 @@ messages:
   says: 'privileged: Forbidden: disallowed by cluster policy'
   lasts: true
   means: 'the API server runs with --allow-privileged=false, and neither OSDs nor CSI drivers work without privileged containers'
-  cure: Start kube-apiserver with --allow-privileged=true on every control plane node. To keep other pods from using it, use Pod Security labels on their namespaces.
+  cure: Start kube-apiserver with --allow-privileged=true on every control plane node. To keep other pods from using it, use Pod Security labels on their namespaces. Restart one API server at a time.
   seen: 'Pod "csi-rbdplugin-x2x4z" is invalid: spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-quota-exceeded-limit-region
   says: 'Quota ''{quota}'' exceeded. Limit: {limit} in region'
   means: the Google Cloud project has exhausted its quota {quota} of {limit} in this region
-  cure: Request a higher quota {quota} in the Google Cloud console (IAM & Admin, Quotas), or free some of it. PVCs and nodes are retried automatically.
+  cure: Request a higher quota {quota} in the Google Cloud console (IAM & Admin, Quotas). PVCs and nodes are retried automatically.
   seen: 'Failed to provision volume with StorageClass "fast": googleapi: Error 403: Quota ''SSD_TOTAL_GB'' exceeded. Limit: 100.0 in region us-west1., quotaExceeded'
   source: https://github.com/googlecodelabs/feedback/issues/440
 - id: kubernetes-status-unknown-quota

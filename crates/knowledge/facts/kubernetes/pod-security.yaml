@@ -3,7 +3,7 @@ messages:
   says: 'apparmor: config provided but apparmor not supported'
   lasts: true
   means: the pod requests an AppArmor profile, and the kernel of this node runs without AppArmor
-  cure: 'Boot the node with AppArmor (apparmor=1 security=apparmor), or remove the profile from the pod.'
+  cure: Boot the node with AppArmor (apparmor=1 security=apparmor), or remove the profile from the pod. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {reads: 'cat /sys/module/apparmor/parameters/enabled', on: '{node}'}
   seen: 'unable to apply profile: apparmor: config provided but apparmor not supported'
@@ -21,7 +21,7 @@ messages:
   says: 'attr/exec: invalid argument'
   lasts: true
   means: another security module comes before AppArmor in the kernel of this node, so that containers cannot get their AppArmor profile
-  cure: Boot the node with security=apparmor, or with AppArmor as the first major module in lsm=. Then start the pods again.
+  cure: Boot the node with security=apparmor, or with AppArmor as the first major module in lsm=. Then start the pods again. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {reads: 'cat /sys/kernel/security/lsm /proc/cmdline', on: '{node}'}
   seen: 'apparmor failed to apply profile: write /proc/self/attr/exec: invalid argument: unknown'
@@ -40,10 +40,10 @@ messages:
   says: 'cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'
   lasts: true
   means: the ServiceAccount of the operator lacks permission to update finalizers, which OpenShift and some other clusters require of the owner of objects
-  cure: Apply the roles of your Rook version again (common.yaml and csi-operator.yaml, or the charts). If it persists, allow the verb update on the resource <kind>/finalizers of the owner in the ClusterRole of the operator.
+  cure: Apply the roles of your Rook version again (common.yaml and csi-operator.yaml, or the charts). If it persists, allow the verb update on the resource <kind>/finalizers of the owner in the ClusterRole of the operator. Keep the installed version and all its values.
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph', hazard: loosen-security}
-  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator runs there', hazard: loosen-security}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'for an account of Rook or CSI, without Helm, in the namespace rook-ceph', hazard: loosen-security}
+  - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'and, if the ceph-csi-operator was installed there from this file unchanged', hazard: loosen-security}
   seen: 'deployments.apps "rook-ceph.rbd.csi.ceph.com-ctrlplugin" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on: , <nil>'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/gc/gc_admission.go
 - id: kubernetes-cannot-set-blockownerdeletion-if-ownerreference-in-mgr
@@ -110,16 +110,16 @@ messages:
   says: 'error loading seccomp filter: errno 524'
   lasts: true
   means: 'the kernel of this node has no room left for compiled filters (net.core.bpf_jit_limit), so no further container starts'
-  cure: 'Raise net.core.bpf_jit_limit on the node, for example to 528482304, in a file under /etc/sysctl.d. Reboot it at the next opportunity and upgrade its kernel: some leak this memory.'
+  cure: 'Raise net.core.bpf_jit_limit on the node, to 528482304 if it is lower, in a file under /etc/sysctl.d. At the next opportunity drain it, upgrade its kernel and reboot: some kernels leak this memory.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'echo ''net.core.bpf_jit_limit=528482304'' > /etc/sysctl.d/90-bpf-jit.conf && sysctl -p /etc/sysctl.d/90-bpf-jit.conf', on: '{node}'}
+  - {changes: 'echo ''net.core.bpf_jit_limit=528482304'' > /etc/sysctl.d/90-bpf-jit.conf && sysctl -p /etc/sysctl.d/90-bpf-jit.conf', on: '{node}', if: 'if it is lower than that'}
   seen: 'runc create failed: unable to start container process: error during container init: unable to init seccomp: error loading seccomp filter into kernel: error loading seccomp filter: errno 524: unknown'
   source: https://github.com/awslabs/amazon-eks-ami/issues/1179
 - id: kubernetes-error-reserving-ctr-name
   says: 'error reserving ctr name'
   means: CRI-O is still busy with an earlier attempt to create this container, usually because it gives every file of a large volume its SELinux label
-  cure: 'Wait, if the volume has many files. To avoid it, give the pod a fixed seLinuxOptions.level and its PVC the access mode ReadWriteOncePod: Kubernetes then mounts the whole volume with the label, if the CSIDriver has seLinuxMount: true. If the volume is small, the disk of the node is too slow.'
+  cure: 'Wait, if the volume has many files. To avoid it, give the pod a fixed seLinuxOptions.level and its PVC the access mode ReadWriteOncePod: Kubernetes then mounts the whole volume with the label, if the CSIDriver has seLinuxMount: true. If the volume is small, the disk of the node is too slow. That is for new PVCs: do not recreate one that holds data.'
   look: ['Object spec.securityContext.seLinuxOptions']
   seen: 'Error: Kubelet may be retrying requests that are timing out in CRI-O due to system load: context deadline exceeded: error reserving ctr name k8s_app_app-0_default_1_0 for id 2: name is reserved'
   source: https://github.com/cri-o/cri-o/issues/6185
@@ -127,7 +127,7 @@ messages:
   says: 'forbidden sysctl: "{sysctl}" not allowed with host {namespace} enabled'
   lasts: true
   means: 'the pod shares the {namespace} namespace of its node, so it may not set {sysctl} for itself'
-  cure: Set {sysctl} on the nodes instead, in a file under /etc/sysctl.d, and remove it from securityContext.sysctls of the pod. Ceph daemons are such pods when spec.network.provider is host.
+  cure: Remove {sysctl} from securityContext.sysctls of the pod. Set it in /etc/sysctl.d only if the whole node needs it, as it then also applies to Ceph, and try it on one node first. Ceph daemons are such pods when spec.network.provider is host.
   look: ['Object spec.securityContext.sysctls']
   run:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
@@ -155,7 +155,7 @@ messages:
   says: 'fs.may_detach_mounts sysctl: expected 1'
   lasts: true
   means: 'the kernel of this node (RHEL or CentOS 7) keeps mounts busy in other containers, so volumes and containers cannot be removed'
-  cure: Run "sysctl -w fs.may_detach_mounts=1" on the node and write the line into a file under /etc/sysctl.d. What hangs now clears after a reboot of the node.
+  cure: Run "sysctl -w fs.may_detach_mounts=1" on the node and write the line into a file under /etc/sysctl.d. What hangs now clears after a reboot of the node. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {changes: 'echo ''fs.may_detach_mounts=1'' > /etc/sysctl.d/90-detach-mounts.conf && sysctl -p /etc/sysctl.d/90-detach-mounts.conf', on: '{node}'}
   seen: 'fs.may_detach_mounts sysctl: expected 1, got 0; this may result in "device or resource busy" errors while stopping or removing containers'
@@ -176,7 +176,7 @@ messages:
   says: 'get apparmor_parser version: exec: "apparmor_parser": executable file not found in $PATH'
   lasts: true
   means: the kernel of this node has AppArmor enabled, but the program apparmor_parser is not installed there
-  cure: Install the package apparmor (apparmor-parser on SUSE) on the node; or disable AppArmor with apparmor=0 in the kernel command line and reboot. disable_apparmor in the configuration of containerd did not help in 1.6.
+  cure: Install the package apparmor (apparmor-parser on SUSE) on the node; or disable AppArmor with apparmor=0 in the kernel command line and reboot. disable_apparmor in the configuration of containerd did not help in 1.6. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {changes: 'apt-get install apparmor', on: '{node}', if: 'on Debian or Ubuntu'}
   - {changes: 'zypper install apparmor-parser', on: '{node}', if: 'on SUSE'}
@@ -186,7 +186,7 @@ messages:
   says: 'ip_unprivileged_port_start file: reopen fd {fd}: permission denied'
   lasts: true
   means: 'this node runs inside an LXC container (Proxmox, LXD, Incus), whose AppArmor profile forbids what runc does since its security patch of November 2025'
-  cure: 'Update LXC or Incus and its profiles on the host, then restart the node. Until then set lxc.apparmor.profile: unconfined for it, or stay on containerd.io with runc 1.2.5. A virtual machine does not have this problem, and suits Ceph better.'
+  cure: 'Update LXC or Incus and its profiles on the host, then restart the node. Until then set lxc.apparmor.profile: unconfined for it, or stay on containerd.io with runc 1.2.5. A virtual machine does not have this problem, and suits Ceph better. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'runc create failed: unable to start container process: error during container init: open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd 8: permission denied: unknown'
   source: https://github.com/opencontainers/runc/issues/4972
@@ -202,7 +202,7 @@ messages:
   says: 'keycreate: permission denied'
   lasts: true
   means: the SELinux policy on this node is older than its container runtime, or the runtime starts containers without SELinux labels
-  cure: 'Update the package container-selinux on the node, and let containerd label its containers (enable_selinux = true in its configuration). Restart the container runtime afterwards.'
+  cure: Update the package container-selinux on the node, and let containerd label its containers (enable_selinux = true in its configuration). Restart the container runtime afterwards. With labels enforced, Ceph pods need ROOK_HOSTPATH_REQUIRES_PRIVILEGED set to true for the operator first.
   run:
   - {disrupts: 'dnf upgrade container-selinux && systemctl restart containerd', on: '{node}', if: 'on RHEL and its kin with containerd, after setting enable_selinux'}
   seen: 'OCI runtime create failed: container_linux.go:349: starting container process caused "process_linux.go:449: container init caused "write /proc/self/attr/keycreate: permission denied"": unknown'
@@ -229,7 +229,7 @@ messages:
   says: 'pthread_create failed: Operation not permitted'
   lasts: true
   means: 'the container runtime of this node is older than the image: its seccomp filter forbids the clone3 syscall, with which newer programs start threads'
-  cure: 'Upgrade containerd, runc and libseccomp of the node (Docker to 20.10.10 or later). Until then set seccompProfile of the pod to Unconfined.'
+  cure: Upgrade containerd, runc and libseccomp of the node (Docker to 20.10.10 or later). Until then set seccompProfile of the pod to Unconfined. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'runtime/cgo: pthread_create failed: Operation not permitted'
   source: https://github.com/containers/skopeo/issues/1501
@@ -266,7 +266,7 @@ messages:
   says: 'seccomp is not enabled, cannot run with custom profile'
   lasts: true
   means: the pod requests a seccomp profile, and the kernel of this node has no seccomp
-  cure: 'Boot a kernel with CONFIG_SECCOMP_FILTER, or set seccompProfile of the pod to Unconfined.'
+  cure: Boot a kernel with CONFIG_SECCOMP_FILTER, or set seccompProfile of the pod to Unconfined. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {reads: 'grep SECCOMP /boot/config-$(uname -r)', on: '{node}'}
   seen: 'Error: seccomp is not enabled, cannot run with custom profile'
@@ -275,7 +275,7 @@ messages:
   says: 'selinux label is specified in config, but selinux is disabled or not supported'
   lasts: true
   means: the container runtime gives containers SELinux labels, and SELinux is disabled in the kernel of this node
-  cure: Enable SELinux on the node and restart it; permissive is enough. Or set enable_selinux = false in the configuration of containerd and restart containerd. All nodes should match.
+  cure: Enable SELinux on the node and restart it; permissive is enough. Or set enable_selinux = false in the configuration of containerd and restart containerd. All nodes should match. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {reads: 'getenforce; cat /proc/cmdline', on: '{node}'}
   seen: 'runc create failed: selinux label is specified in config, but selinux is disabled or not supported: unknown'
@@ -328,7 +328,7 @@ messages:
   says: 'sysctl "{sysctl}" is not in a separate kernel namespace'
   lasts: true
   means: '{sysctl} applies to the whole node, so a container cannot set it for itself'
-  cure: Remove it from securityContext.sysctls of the pod and set it on the nodes in a file under /etc/sysctl.d. The same goes for fs.aio-max-nr and kernel.pid_max, which nodes with many OSDs need higher.
+  cure: Remove it from securityContext.sysctls of the pod. Set it in /etc/sysctl.d only if the whole node needs it, as it then also applies to Ceph, and never lower a limit such as fs.aio-max-nr or kernel.pid_max.
   look: ['Object spec.securityContext.sysctls']
   run:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
@@ -339,7 +339,7 @@ messages:
   says: 'unable to apply apparmor profile'
   lasts: true
   means: the AppArmor profile of this container is not loaded on the node, or AppArmor is only partly enabled there
-  cure: 'Install apparmor-parser (package apparmor) on the node and restart its container runtime, which then loads its profile. If AppArmor is not wanted, turn it off in the kernel command line (apparmor=0) and reboot.'
+  cure: Install apparmor-parser (package apparmor) on the node and restart its container runtime, which then loads its profile. If AppArmor is not wanted, turn it off in the kernel command line (apparmor=0) and reboot. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.
   run:
   - {disrupts: 'apt-get install apparmor && systemctl restart containerd', on: '{node}', if: 'on Debian or Ubuntu with containerd'}
   - {disrupts: 'zypper install apparmor-parser && systemctl restart containerd', on: '{node}', if: 'on SUSE with containerd'}

@@ -20,7 +20,7 @@ messages:
   says: 'cannot change roleRef'
   lasts: true
   means: an upgrade tries to bind accounts to another role, but the role of a role binding is immutable
-  cure: Delete the RoleBinding or ClusterRoleBinding that the message names, and let the chart, manifest or operator recreate it immediately. The permissions are missing only for that moment.
+  cure: Save and delete the RoleBinding or ClusterRoleBinding that the message names, and let the chart, manifest or operator recreate it immediately. Its accounts lack the permissions meanwhile, so do it as an administrator who does not depend on it.
   run:
   - {changes: 'kubectl -n <namespace> delete rolebinding <name>', if: 'for a RoleBinding, just before it is recreated'}
   - {changes: 'kubectl delete clusterrolebinding <name>', if: 'for a ClusterRoleBinding, just before it is recreated'}
@@ -46,7 +46,7 @@ messages:
 - id: kubernetes-detected-zone-see-https-coredns-plugins-loop
   says: 'detected for zone "{zone}", see https://coredns.io/plugins/loop'
   means: CoreDNS forwards queries to itself, so it stops, and no name is resolved in the cluster
-  cure: 'Give the kubelets a resolv.conf without 127.0.0.53: resolvConf: /run/systemd/resolve/resolv.conf. Or set a real name server at "forward ." in ConfigMap coredns of kube-system. Then restart CoreDNS.'
+  cure: 'Give the kubelets a resolv.conf without 127.0.0.53: resolvConf: /run/systemd/resolve/resolv.conf. Or set a real name server at "forward ." in ConfigMap coredns of kube-system. Then restart CoreDNS. Set resolvConf only on nodes that have this file.'
   run:
   - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to set a real name server at forward'}
   - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or after the change at the kubelets'}
@@ -71,7 +71,7 @@ messages:
 - id: kubernetes-job-active-longer-than-specified-deadline
   says: 'Job was active longer than specified deadline'
   means: the job was terminated because it ran longer than its activeDeadlineSeconds
-  cure: 'Give its pod what it waited for: correct an image that is not pulled, get its PVC bound, or make room on a node. If the work is just slow, raise activeDeadlineSeconds. Then start the job again. The operator recreates its own jobs at its next reconcile.'
+  cure: 'Give its pod what it waited for: correct an image that is not pulled, get its PVC bound, or make room on a node. If the work is just slow, raise activeDeadlineSeconds. Then start the job again. The operator recreates its own jobs at its next reconcile. First check what the job does: a cleanup or purge job of Rook erases disks or OSDs.'
   look: ['Pods {object_ns} job-name={object}']
   seen: 'DeadlineExceeded: Job was active longer than specified deadline'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/job/job_controller.go
@@ -79,7 +79,7 @@ messages:
   says: 'Job has reached the specified backoff limit'
   weak: true
   means: the pods of this job failed as often as it allows, so it does not retry
-  cure: 'Fix the error that stopped its last pod: correct the setting that it names, bring up the service that it cannot reach, or raise its memory limit after OOMKilled. Then delete the job; its operator or chart recreates it.'
+  cure: 'Fix the error that stopped its last pod: correct the setting that it names, bring up the service that it cannot reach, or raise its memory limit after OOMKilled. Then delete the job; its operator or chart recreates it. First check what the job does: a cleanup or purge job of Rook erases disks or OSDs.'
   look: ['Pods {object_ns} job-name={object}']
   run:
   - {changes: 'kubectl -n {object_ns} delete job <job>', if: 'when the cause is fixed, if an operator or chart recreates the job'}
@@ -105,7 +105,7 @@ messages:
   says: 'must be less than or equal to {resource} limit'
   lasts: true
   means: 'a container requests more {resource} than its own limit allows'
-  cure: 'Set both requests and limits at the source: spec.resources of the CephCluster, or of the object that the daemon belongs to. If only the request is set there, a LimitRange of the namespace adds a smaller limit.'
+  cure: 'Set both requests and limits at the source: spec.resources of the CephCluster, or of the object that the daemon belongs to. If only the request is set there, a LimitRange of the namespace adds a smaller limit. Raise the limit rather than lower the request.'
   look: ['CephCluster spec.resources']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
@@ -115,7 +115,7 @@ messages:
   says: 'no PriorityClass with name {class} was found'
   lasts: true
   means: the pod references the PriorityClass {class}, which does not exist
-  cure: 'Create it, or specify another at the source: spec.priorityClassNames of the CephCluster, or the CSI settings. system-node-critical and system-cluster-critical always exist.'
+  cure: 'Create it, or specify another at the source: spec.priorityClassNames of the CephCluster, or the CSI settings. system-node-critical and system-cluster-critical always exist. Changing the CSI settings restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts.'
   look: ['CephCluster spec.priorityClassNames']
   run:
   - {changes: 'kubectl create priorityclass {class} --value=<priority>', if: 'to create it'}
@@ -152,7 +152,7 @@ messages:
   says: 'timed out waiting for dependency graph builder sync during GC sync'
   lasts: true
   means: the Kubernetes garbage collector is stalled, since it cannot list some kind of object; so nothing that lost its owner is deleted any more
-  cure: 'Find the kind that cannot be listed: an APIService that is not Available, or a CRD whose conversion webhook is gone. Fix its service, or delete the APIService if its software was removed.'
+  cure: 'Find the kind that cannot be listed: an APIService that is not Available, or a CRD whose conversion webhook is gone. Fix its service, or delete the APIService if its software was removed. First check that no needed PVC or Rook Secret has lost its owner, as after a restore: the collector then deletes it.'
   risky:
     loses: deleting a CRD deletes all its objects and what they own, so never do it for Rook, CSI or snapshots
     advice: Delete the CRD only if nobody uses it.

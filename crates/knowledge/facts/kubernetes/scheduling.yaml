@@ -2,7 +2,7 @@ messages:
 - id: kubernetes-bound-non-existent-pv
   says: 'bound to non-existent pv'
   means: the volume of the PVC was deleted while the PVC still references it
-  cure: Recreate the PersistentVolume with the same name if its data still exists in the storage.
+  cure: 'If its data still exists in the storage, recreate the PersistentVolume with the same name and volumeHandle, persistentVolumeReclaimPolicy: Retain, and the uid of this PVC in claimRef.'
   risky:
     loses: a new PVC starts empty, and the old one is the last reference to the volume, so save its manifest first
     advice: Only if the data is gone, delete the PVC and restore a backup.
@@ -38,7 +38,7 @@ messages:
   says: 'didn''t match pod topology spread constraints (missing required label)'
   lasts: true
   means: the nodes lack the label over which the pods are to be spread (topologyKey), and a node without it accepts none of them
-  cure: 'Give every storage node the label that topologyKey names, for example topology.kubernetes.io/zone, or correct topologyKey in topologySpreadConstraints: for Ceph daemons these are set in spec.placement of the CephCluster or in its storageClassDeviceSets.'
+  cure: 'Give every storage node the label that topologyKey names, for example topology.kubernetes.io/zone, or correct topologyKey in topologySpreadConstraints: for Ceph daemons these are set in spec.placement of the CephCluster or in its storageClassDeviceSets. Use the real zones: Rook builds the CRUSH location of OSDs from these labels, which can move data.'
   look: ['Object spec.topologySpreadConstraints.*.topologyKey']
   run:
   - {changes: 'kubectl label node <node> <topology key>=<zone>', if: 'for each storage node'}
@@ -81,7 +81,7 @@ messages:
 - id: kubernetes-did-not-match-pod-topology-spread-constraints
   says: 'didn''t match pod topology spread constraints'
   means: the pods would be spread too unevenly over zones or nodes
-  cure: 'Add a node in the empty zone, label the nodes with the topology key, or set whenUnsatisfiable: ScheduleAnyway in the placement of the CephCluster or its device sets.'
+  cure: 'Add a node in the empty zone, label the nodes with the topology key, or set whenUnsatisfiable: ScheduleAnyway in the placement of the CephCluster or its device sets. Use the real zones: Rook builds the CRUSH location of OSDs from these labels, which can move data.'
   run:
   - {changes: 'kubectl label node <node> <topology key>=<zone>', if: 'if a node lacks the topology key'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to set whenUnsatisfiable to ScheduleAnyway in the placement'}
@@ -90,13 +90,13 @@ messages:
 - id: kubernetes-did-not-match-requested-node-name
   says: 'didn''t match the requested node name'
   means: the pod may run on one named node only, and that node is not there
-  cure: Bring that node back. If it is gone permanently, remove its name from the pod template of the owner, if it is there, and delete the pod.
+  cure: 'Bring that node back. If it is gone permanently, remove its name from the pod template of the owner, if it is there, and delete the pod. Not for mons, OSDs or other pods with data on that node: they would start without it.'
   seen: '0/3 nodes are available: 3 node(s) didn''t match the requested node name.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodename/node_name.go
 - id: kubernetes-did-not-satisfy-existing-pods-anti-affinity
   says: 'didn''t satisfy existing pods anti-affinity rules'
   means: pods that are already running keep this one off their nodes
-  cure: Add a node, or change the anti-affinity of the pods that run there.
+  cure: Add a node, or change the anti-affinity of the pods that run there. Keep that of the mons, so that one node cannot take the quorum with it.
   seen: '0/3 nodes are available: 3 node(s) didn''t satisfy existing pods anti-affinity rules.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 - id: kubernetes-error-processing-pvc-not-bound
@@ -130,7 +130,7 @@ messages:
 - id: kubernetes-insufficient-cpu
   says: 'Insufficient cpu'
   means: no free node has as much CPU left as this pod requests
-  cure: Lower the request at the source (spec.resources of the CephCluster, the CSI settings), free CPU on the node, or add a node. Requests count, not actual usage.
+  cure: Lower the request at the source (for Ceph daemons spec.resources of the CephCluster), free CPU on the node, or add a node. Requests count, not actual usage.
   look: ['Object spec.containers.*.resources.requests.cpu', 'Node status.allocatable.cpu']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to lower its request in spec.resources'}
@@ -162,10 +162,10 @@ messages:
 - id: kubernetes-insufficient-hugepages
   says: 'Insufficient hugepages-{size}'
   means: 'no free node has as many huge pages of {size} left as this pod requests'
-  cure: Reserve huge pages on the node (vm.nr_hugepages under /etc/sysctl.d) and restart its kubelet, which counts them only at startup.
+  cure: Reserve huge pages on the node (vm.nr_hugepages under /etc/sysctl.d) and restart its kubelet, which counts them only at startup. They are taken from the memory of all other pods, so reserve only what is free and not requested.
   look: ['Node status.allocatable.hugepages-{size}']
   run:
-  - {disrupts: 'echo ''vm.nr_hugepages=<number>'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'for pages of the default size'}
+  - {disrupts: 'echo ''vm.nr_hugepages=<number>'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'for pages of the default size, if the node can spare that memory'}
   seen: '0/3 nodes are available: 3 Insufficient hugepages-2Mi.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-memory
@@ -206,13 +206,13 @@ messages:
   says: 'kubelet has insufficient memory available'
   lasts: true
   means: the node is short of memory, so its kubelet evicts pods
-  cure: Check which pods use more than they request, and limit or move them. Give OSDs a memory request as high as their limit, so that they are evicted last.
+  cure: Check which applications use more than they request, and limit or move them. If the nodes have room, raise the memory request of OSDs to their limit, so that they are evicted last. Do not lower the limits of Ceph daemons.
   seen: 'kubelet has insufficient memory available'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/nodestatus/setters.go
 - id: kubernetes-kubelet-insufficient-pid-available
   says: 'kubelet has insufficient PID available'
   means: the node is near its process limit, so its kubelet evicts pods
-  cure: 'Look for the program that starts so many processes or threads ("ps -eLf"), and limit it with podPidsLimit of the kubelet. Raise kernel.pid_max if the node is large.'
+  cure: 'Look for the application that starts so many processes or threads ("ps -eLf"), and fix or move it. Raise kernel.pid_max if the node is large. Do not set podPidsLimit for that: it also applies to OSDs, which need many threads.'
   run:
   - {reads: 'ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
   seen: 'kubelet has insufficient PID available'
@@ -239,7 +239,7 @@ messages:
 - id: kubernetes-no-available-volume-zone
   says: 'had no available volume zone'
   means: the volume is in a zone with no free node
-  cure: Add a node in the zone of the volume, or label the nodes with their correct zone.
+  cure: 'Add a node in the zone of the volume, or label the nodes with their correct zone. Use the real zones: Rook builds the CRUSH location of OSDs from these labels, which can move data.'
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone>', if: 'if a node lacks the label of its zone'}
   seen: '0/3 nodes are available: 3 node(s) had no available volume zone.'
@@ -301,7 +301,7 @@ messages:
 - id: kubernetes-persistentvolumeclaim-not-found
   says: 'persistentvolumeclaim "{claim}" not found'
   means: PVC {claim}, which the pod uses, does not exist in its namespace
-  cure: 'Create the PVC in the namespace of the pod, or correct its name there. If it was deleted and its PersistentVolume is Released or was retained, bind that one again: the data is still there.'
+  cure: If the PVC was deleted and its PersistentVolume still exists, set that to reclaim policy Retain and bind it again, as a new volume would be empty. Otherwise create the PVC in the namespace of the pod, or correct its name there.
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new PVC of this name'}
   - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the PVC (for an old volume with its name in spec.volumeName)'}
@@ -311,7 +311,7 @@ messages:
   says: 'pod node label selector conflicts with its namespace node label selector'
   lasts: true
   means: the namespace restricts all its pods to certain nodes (annotation scheduler.alpha.kubernetes.io/node-selector), and this pod requests others
-  cure: Remove the annotation from the namespace, or make nodeSelector and placement in Rook consistent with it. On OpenShift the annotation is openshift.io/node-selector; an empty value lifts it.
+  cure: Remove the annotation from the namespace, or make nodeSelector and placement in Rook consistent with it. On OpenShift the annotation is openshift.io/node-selector; an empty value lifts it. With useAllNodes, Rook then takes the empty disks of these nodes, so limit spec.storage first.
   look:
   - 'Namespace/{object_ns} metadata.annotations.scheduler\.alpha\.kubernetes\.io/node-selector'
   - 'Namespace/{object_ns} metadata.annotations.openshift\.io/node-selector'
@@ -377,14 +377,14 @@ messages:
 - id: kubernetes-same-name-readwriteoncepod-access-mode
   says: 'with the same name and ReadWriteOncePod access mode'
   means: another pod already uses the PVC, which allows one pod only
-  cure: Delete the other pod, or use ReadWriteOnce if pods on the same node may share it.
+  cure: Wait for the other pod to end, or stop it if this one is to replace it. Otherwise give this pod a PVC of its own. Do not recreate the PVC to change its access mode.
   seen: '0/3 nodes are available: 1 node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go
 - id: kubernetes-taint-critical-addons-only
   says: 'taint {...}CriticalAddonsOnly'
   lasts: true
   means: the nodes with room are reserved for the system's own pods (taint CriticalAddonsOnly), as servers of K3s and RKE2 and system pools of AKS often are
-  cure: Add other nodes for storage and applications. If Ceph is to run on these, tolerate CriticalAddonsOnly in spec.placement.all of the CephCluster.
+  cure: Add other nodes for storage and applications. If Ceph is to run on these, tolerate CriticalAddonsOnly in spec.placement.all of the CephCluster. With useAllNodes, Rook then takes the empty disks of these nodes, so limit spec.storage first.
   risky:
     interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
     advice: 'If pods on these nodes use Ceph volumes, add the taint to nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
@@ -445,7 +445,7 @@ messages:
 - id: kubernetes-taint-node-kubernetes-disk-pressure
   says: 'taint {...}node.kubernetes.io/disk-pressure'
   means: the disk of the node with images and logs is nearly full
-  cure: Free space on the file system of /var/lib/kubelet and the container runtime, or make it larger. The taint clears a few minutes later. Do not delete anything under /var/lib/rook.
+  cure: Remove unused images and old logs from this disk, or make it larger. The taint clears a few minutes later. Delete nothing by hand under /var/lib/kubelet, where volumes are mounted, or /var/lib/rook, which holds the mon data.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if images can be pulled again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if old logs fill the disk'}
@@ -455,7 +455,7 @@ messages:
 - id: kubernetes-taint-node-kubernetes-memory-pressure
   says: 'taint {...}node.kubernetes.io/memory-pressure'
   means: 'the nodes that could take this pod are short of memory'
-  cure: Stop or limit what uses the memory of the node, or add memory. The taint clears a few minutes later.
+  cure: Stop or limit what uses the memory of the node, or add memory. The taint clears a few minutes later. Do not stop or limit Ceph daemons for that, although they often use the most.
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/memory-pressure: }.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
 - id: kubernetes-taint-node-kubernetes-network-unavailable
@@ -483,7 +483,7 @@ messages:
 - id: kubernetes-taint-node-kubernetes-pid-pressure
   says: 'taint {...}node.kubernetes.io/pid-pressure'
   means: the nodes that could take this pod are near their process limit
-  cure: Look for the program that starts so many processes or threads ("ps -eLf"), and stop it. The taint clears a few minutes later.
+  cure: Look for the program that starts so many processes or threads ("ps -eLf"), and stop it. The taint clears a few minutes later. Do not stop or limit Ceph daemons for that, although they often use the most.
   run:
   - {reads: 'ps -eo nlwp,pid,comm --sort=-nlwp | head', on: '{node}'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {node.kubernetes.io/pid-pressure: }.'
@@ -518,7 +518,7 @@ messages:
   says: 'taint {...}node-role.kubernetes.io/control-plane'
   lasts: true
   means: the only nodes with room run the control plane, which accepts no other pods
-  cure: 'Add worker nodes. In a small cluster let the control plane run workloads, too: remove the taint from its nodes, or tolerate it in spec.placement.all of the CephCluster and under controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_PROVISIONER_TOLERATIONS).'
+  cure: 'Add worker nodes. In a small cluster let the control plane run workloads, too: remove the taint from its nodes, or tolerate it in spec.placement.all of the CephCluster and under controllerPlugin of the Driver (Rook 1.19 and earlier: CSI_PROVISIONER_TOLERATIONS). With useAllNodes, Rook then takes the empty disks of these nodes, so limit spec.storage first.'
   risky:
     interrupts: the change restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use them first
     advice: 'If pods on these nodes use Ceph volumes, add the taint to nodePlugin.tolerations of the Driver (Rook 1.19 and earlier: CSI_PLUGIN_TOLERATIONS).'
@@ -554,7 +554,7 @@ messages:
 - id: kubernetes-taints-pod-did-not-tolerate
   says: 'had taints that the pod didn''t tolerate'
   means: the free nodes have taints that this pod does not tolerate
-  cure: Add a toleration at the source (spec.placement of the CephCluster, or the CSI settings), or remove the taint from the nodes.
+  cure: 'Add a toleration at the source (for Ceph daemons spec.placement of the CephCluster), or remove the taint if it is a leftover. With useAllNodes, Rook then takes the empty disks of these nodes. Do not remove or tolerate taints that begin with node.kubernetes.io/: fix the node instead.'
   look: ['Node spec.taints.*.key']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
@@ -581,7 +581,7 @@ messages:
 - id: kubernetes-untolerated-taint
   says: 'had untolerated taint'
   means: the free nodes have a taint that this pod does not tolerate
-  cure: 'Add a toleration for the taint in the message at the source: spec.placement of the CephCluster for its daemons, the CSI settings for CSI pods. Or remove the taint from the nodes if it is a leftover. Taints that begin with node.kubernetes.io/ clear automatically when the node is healthy again.'
+  cure: 'Add a toleration at the source (for Ceph daemons spec.placement of the CephCluster), or remove the taint if it is a leftover. With useAllNodes, Rook then takes the empty disks of these nodes. Do not remove or tolerate taints that begin with node.kubernetes.io/: fix the node instead.'
   look: ['Node spec.taints.*.key']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}

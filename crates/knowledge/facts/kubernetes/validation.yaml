@@ -39,7 +39,7 @@ messages:
   - 'strict decoding error: unknown field'
   lasts: true
   means: 'the object has a field that the installed definition (CRD) does not know'
-  cure: Apply crds.yaml of the version that knows the field, or correct its name or indentation.
+  cure: 'Correct the name or indentation of the field, or apply the CRDs of the version that runs. Never apply older ones: fields that they lack are dropped from the objects.'
   run:
   - {changes: 'kubectl apply --server-side --force-conflicts -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a Rook field that is spelled correctly, without Helm'}
   seen:
@@ -51,9 +51,9 @@ messages:
 - id: kubernetes-customresourcedefinitions-apiextensions-already
   says: 'customresourcedefinitions.apiextensions.k8s.io "{crd}" already exists'
   means: the definition {crd} is in the cluster already, and "kubectl create" only creates new objects
-  cure: 'To update it use "kubectl apply --server-side --force-conflicts". Do not delete the old one first: all objects of that kind would be deleted with it, for Rook the clusters and pools.'
+  cure: 'To update it use "kubectl apply --server-side --force-conflicts". Do not delete the old one first: all objects of that kind would be deleted with it, for Rook the clusters and pools. Never replace a CRD with an older one: fields that it lacks are dropped from the objects.'
   run:
-  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'with the file of the definitions'}
+  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'with the file of the definitions, if they are not older than those in the cluster'}
   seen: 'Error from server (AlreadyExists): error when creating "crds.yaml": customresourcedefinitions.apiextensions.k8s.io "cephclusters.ceph.rook.io" already exists'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/api/errors/errors.go
 - id: kubernetes-duplicate-value
@@ -61,7 +61,7 @@ messages:
   weak: true
   lasts: true
   means: 'two entries at {field} have the same name or number, where each must have its own'
-  cure: Remove or rename one of them. With Helm it often comes from a volume, port or device that the chart adds already and the values add again.
+  cure: Remove or rename one of them. With Helm it often comes from a volume, port or device that the chart adds already and the values add again. Change only the new entry, not one that is in use.
   seen: 'Deployment.apps "app" is invalid: spec.template.spec.containers[0].ports[1].name: Duplicate value: "http"'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-field-immutable
@@ -100,9 +100,9 @@ messages:
 - id: kubernetes-metadata-annotations-too-long
   says: 'metadata.annotations: Too long'
   means: kubectl apply cannot store the last version of a large object, such as a definition (CRD), in an annotation
-  cure: 'Use "kubectl apply --server-side --force-conflicts", or "kubectl replace" if the object exists. With Argo CD set the sync option ServerSideApply=true.'
+  cure: 'Use "kubectl apply --server-side --force-conflicts", or "kubectl replace" if the object exists. With Argo CD set the sync option ServerSideApply=true. Never replace a CRD with an older one: fields that it lacks are dropped from the objects.'
   run:
-  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'with the file that was refused'}
+  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'with the file that was refused, if it is not older than what is in the cluster'}
   seen: 'The CustomResourceDefinition "drivers.csi.ceph.io" is invalid: metadata.annotations: Too long: must have at most 262144 bytes'
   source: https://github.com/rook/rook/issues/11949
 - id: kubernetes-middleware-kubernetescrd-does-not-exist
@@ -115,7 +115,7 @@ messages:
 - id: kubernetes-no-matches-kind-version
   says: 'no matches for kind "{kind}" in version'
   means: 'the cluster does not know {kind}: its definition (CRD) is missing or has another version'
-  cure: Install the software that provides {kind} first. For ceph.rook.io apply crds.yaml of your version, for snapshot.storage.k8s.io the CRDs of external-snapshotter, for monitoring.coreos.com the Prometheus operator.
+  cure: 'Install the software that provides {kind} first. For ceph.rook.io apply crds.yaml of your version, for snapshot.storage.k8s.io the CRDs of external-snapshotter, for monitoring.coreos.com the Prometheus operator. If the CRD exists in a newer version, correct apiVersion instead: never apply an older CRD.'
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/crds.yaml', if: 'for a kind of ceph.rook.io, without Helm'}
   seen: 'no matches for kind "Widget" in version "example.com/v1"'
@@ -127,7 +127,7 @@ messages:
   means: '{field} must be set, and the manifest leaves it out'
   cure: Add it. If it is there, check whether it is indented wrongly or belongs to another version of the definitions (CRDs).
   run:
-  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'if the CRDs are of a different version than the program that writes the object'}
+  - {changes: 'kubectl apply --server-side --force-conflicts -f <file>', if: 'if the CRDs are older than the program that writes the object, with those of its version'}
   seen: 'The CephObjectStore "my-store" is invalid: spec.gateway.instances: Required value'
   source: https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/util/validation/field/errors.go
 - id: kubernetes-server-does-not-resource-type
@@ -144,9 +144,9 @@ messages:
   says: 'spec.preserveUnknownFields: Invalid value: true: must be false'
   lasts: true
   means: the definition (CRD) in the cluster dates from v1beta1 and has a setting that the new one does not allow
-  cure: 'Set the field to false with the command below, then apply the new CRD again. Objects stay as they are.'
+  cure: 'Save all objects of this kind and stop their operator: with the field set to false, what the schema lacks is dropped from them. Then set it with the command below, apply the new CRD at once, and compare the objects before you start the operator.'
   run:
-  - {changes: 'kubectl patch crd <name> --type merge -p ''{"spec":{"preserveUnknownFields":false}}''', if: 'with the CRD of the message'}
+  - {changes: 'kubectl patch crd <name> --type merge -p ''{"spec":{"preserveUnknownFields":false}}''', if: 'with the CRD of the message, when its objects are saved and their operator is stopped'}
   seen: 'The CustomResourceDefinition "objectbuckets.objectbucket.io" is invalid: spec.preserveUnknownFields: Invalid value: true: must be false in order to use defaults in the schema'
   source: https://github.com/kubernetes/apiextensions-apiserver/blob/v0.35.3/pkg/apis/apiextensions/validation/validation.go
 - id: kubernetes-status-storedversions-invalid-value-spec-versions

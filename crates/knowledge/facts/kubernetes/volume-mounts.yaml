@@ -3,9 +3,9 @@ messages:
   says: 'applyFSGroup failed for vol {volume}{...}input/output error'
   lasts: true
   means: the volume is mounted, but its storage does not respond or its file system is damaged
-  cure: 'Bring the storage behind it back to health first. Then scale the pod down until the VolumeAttachment is gone, and up again: the file system is checked when it is mounted.'
+  cure: 'Bring the storage behind it back to health first. Then scale the pod down until the VolumeAttachment is gone, and up again: the file system is checked when it is mounted. Scaling to 0 stops all replicas, and deletes the PVCs of a StatefulSet with whenScaled: Delete, so set that to Retain first.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'when the storage is healthy'}
+  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'when the storage is healthy, unless it is a StatefulSet with whenScaled set to Delete'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its VolumeAttachment is gone'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : applyFSGroup failed for vol 0001-0009-rook-ceph-1: lstat /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount/data: input/output error'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
@@ -53,9 +53,9 @@ messages:
   releases: 'kubernetes <1.28.3'
   lasts: true
   means: 'kube-controller-manager was restarted while the volume was being detached, and now waits for an attachment that no longer exists'
-  cure: Scale the workload down until its pods are gone, then up again. Kubernetes 1.26.10, 1.27.7 and 1.28.3 fix the bug.
+  cure: 'Scale the workload down until its pods are gone, then up again. Kubernetes 1.26.10, 1.27.7 and 1.28.3 fix the bug. Scaling to 0 stops all replicas, and deletes the PVCs of a StatefulSet with whenScaled: Delete, so set that to Retain first.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'to stop the workload'}
+  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'if all replicas may stop, and it is no StatefulSet with whenScaled set to Delete'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its pods are gone and the volume is detached from the node'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1": volumeattachments.storage.k8s.io "csi-1" is forbidden: User "system:node:node-a" cannot get resource "volumeattachments" in API group "storage.k8s.io" at the cluster scope: no relationship found between node ''node-a'' and this object'
   source: https://github.com/kubernetes/kubernetes/issues/120571
@@ -107,9 +107,9 @@ messages:
 - id: kubernetes-get-volume-attachment-volumeattachments-storage-not-found
   says: 'has GET error for volume attachment {attachment}: volumeattachments.storage.k8s.io "{again}" not found'
   means: Kubernetes considers the volume attached to this node, but the VolumeAttachment is gone, as after the node was restarted
-  cure: Scale the workload to zero and wait until the volume is no longer in status.volumesAttached of the node, then scale it up again; Kubernetes attaches the volume again. The data is not touched.
+  cure: 'Scale the workload to zero and wait until the volume is no longer in status.volumesAttached of the node, then scale it up again; Kubernetes attaches the volume again. Scaling to 0 stops all replicas, and deletes the PVCs of a StatefulSet with whenScaled: Delete, so set that to Retain first.'
   run:
-  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'to stop the workload'}
+  - {disrupts: 'kubectl -n {object_ns} scale {workload} --replicas=0', if: 'if all replicas may stop, and it is no StatefulSet with whenScaled set to Delete'}
   - {changes: 'kubectl -n {object_ns} scale {workload} --replicas=<former number>', if: 'when its pods are gone and the volume is detached from the node'}
   seen: 'MountVolume.WaitForAttach failed for volume "pvc-1" : volume pvc-1 has GET error for volume attachment csi-b21170: volumeattachments.storage.k8s.io "csi-b21170" not found'
   source: https://github.com/longhorn/longhorn/issues/4188
@@ -117,7 +117,7 @@ messages:
   says: 'maximum number of data disks allowed to be attached to a VM of this size is {count}'
   lasts: true
   means: 'the virtual machine of the node already has the {count} data disks that Azure allows for its size'
-  cure: 'Move pods with volumes to other nodes, or use a larger VM size. OSDs on PVCs count, too: spread them over more nodes.'
+  cure: 'Move pods with volumes to other nodes, or use a larger VM size. OSDs on PVCs count, too: spread them over more nodes. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : OperationNotAllowed: The maximum number of data disks allowed to be attached to a VM of this size is 8.'
   source: https://tech.tanaka733.net/entry/deploying-a-pod-with-a-lot-of-disks
 - id: kubernetes-multi-attach-error-volume
@@ -128,7 +128,7 @@ messages:
     loses: a node that still runs can corrupt the volumes that are taken from it, so make sure that it is powered off
     advice: Taint a dead node with node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; the volume moves automatically. Remove the taint only after the node has been rebooted.
   run:
-  - {disrupts: 'kubectl -n {object_ns} delete pod <other pod>', if: 'if the other pod still runs'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod <other pod>', if: 'if the other pod still runs and may stop'}
   - {destroys: 'kubectl taint node <dead node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', if: 'only if its node is dead and powered off'}
   seen: 'Multi-Attach error for volume "pvc-1" Volume is already exclusively attached to one node and can''t be attached to another'
   source: https://github.com/ceph/ceph-csi/issues/740
@@ -191,9 +191,9 @@ messages:
   says: 'Remounting filesystem read-only'
   lasts: true
   means: the kernel hit errors on a file system of this node and made it read-only
-  cure: For a volume (rbd) bring its storage or network back to health, then scale its pods down until it is detached, and up again; it is checked at the next mount. For a disk of the node check SMART and the kernel log, then drain the node and reboot it.
+  cure: 'For a volume (rbd) bring its storage or network back to health, then scale its pods down until it is detached, and up again; it is checked at the next mount. For a disk of the node check SMART and the kernel log, then drain the node and reboot it. Scaling to 0 stops all replicas, and deletes the PVCs of a StatefulSet with whenScaled: Delete, so set that to Retain first.'
   run:
-  - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy'}
+  - {disrupts: 'kubectl -n <namespace> scale <workload> --replicas=0', if: 'for a volume, when its storage is healthy, unless it is a StatefulSet with whenScaled set to Delete'}
   - {changes: 'kubectl -n <namespace> scale <workload> --replicas=<former number>', if: 'when it is detached'}
   - {reads: 'dmesg -T | grep -iE "ext4|i/o error|rbd"', on: '{node}'}
   seen: 'EXT4-fs (rbd0): Remounting filesystem read-only'
@@ -242,7 +242,7 @@ messages:
   says: 'User "system:node:{name}" cannot create resource "volumeattachments"'
   lasts: true
   means: 'the kubelet of {name} is set to attach volumes itself, which CSI volumes do not allow: that is the job of the controller'
-  cure: 'Set enableControllerAttachDetach: true in the kubelet configuration, which is the default, and restart the kubelet. Where the provider locks the setting, the ClusterRole system:node needs create, delete and update for volumeattachments.'
+  cure: 'Set enableControllerAttachDetach: true in the kubelet configuration, which is the default, and restart the kubelet. Where the provider locks the setting, the ClusterRole system:node needs create, delete and update for volumeattachments. Drain the node first.'
   look: ['Node metadata.annotations.volumes\.kubernetes\.io/controller-managed-attach-detach']
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{name}', if: 'after setting enableControllerAttachDetach to true'}

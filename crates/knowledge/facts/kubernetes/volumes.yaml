@@ -80,7 +80,7 @@ messages:
   says: 'the device is in use when it was no longer expected to be in use'
   lasts: true
   means: a program on the node itself still has the disk of this volume open, usually LVM or multipath that grabbed what it found on it
-  cure: Find the holder with lsblk and fuser on the node. Deactivate a volume group that belongs to the volume (vgchange -an NAME), and let a filter in /etc/lvm/lvm.conf and a blacklist in /etc/multipath.conf exclude rbd devices. The kubelet then continues automatically.
+  cure: Find the holder with lsblk and fuser on the node. Deactivate a volume group that belongs to the volume (vgchange -an NAME), and let a filter in /etc/lvm/lvm.conf and a blacklist in /etc/multipath.conf exclude rbd devices. The kubelet then continues automatically. The filter must still accept the disks of the system and of the OSDs.
   run:
   - {disrupts: 'vgchange -an <group>', on: '{node}', if: 'only for a volume group that lies on this volume', hazard: stop-io}
   - {reads: 'lsblk', on: '{node}'}
@@ -111,7 +111,7 @@ messages:
   says: 'failed to fetch PVC from API server: persistentvolumeclaims "{claim}" not found'
   lasts: true
   means: PVC {claim}, which the pod uses, was deleted after the pod was scheduled
-  cure: Recreate the PVC under this name. If its PersistentVolume still exists as Released, remove spec.claimRef.uid there and set the volume in spec.volumeName of the PVC, so that the old data comes back.
+  cure: If its PersistentVolume still exists, first set its reclaim policy to Retain and remove spec.claimRef.uid there. Then recreate the PVC under this name, with that volume in spec.volumeName; without it the PVC starts empty.
   run:
   - {changes: 'kubectl patch pv <volume> --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if its volume is Released, to keep it for a new PVC of this name'}
   - {changes: 'kubectl -n {object_ns} create -f <file>', if: 'with the manifest of the PVC (for an old volume with its name in spec.volumeName)'}
@@ -270,7 +270,7 @@ messages:
   refuted_by: ['PersistentVolume/{volume} status.phase = Bound']
   lasts: true
   means: PersistentVolume {volume} still belongs to another PVC, usually the deleted one of the same name
-  cure: If no other PVC uses the volume, set its reclaim policy to Retain and remove uid and resourceVersion from its spec.claimRef. The waiting PVC is then bound automatically, with the old data. If claimRef has another name, change that to the waiting PVC too.
+  cure: If no other PVC uses the volume, set its reclaim policy to Retain and remove uid and resourceVersion from its spec.claimRef. The waiting PVC is then bound automatically, with the old data. If claimRef has another name, change that to the waiting PVC too. Do that only if the old data is meant for this PVC, whose pods can overwrite it.
   look: ['PersistentVolume/{volume} spec.claimRef', 'PersistentVolume/{volume} status.phase']
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain","claimRef":{"uid":null,"resourceVersion":null}}}''', if: 'if no other PVC uses the volume'}

@@ -2,7 +2,7 @@ messages:
 - id: kubernetes-admission-webhook-denied-request
   says: 'admission webhook "{webhook}" denied the request'
   means: the policy of webhook {webhook} forbids this object; the rest of the message says why
-  cure: Exclude the namespaces of Rook and CSI from this policy (Kyverno, Gatekeeper and others), or change the field that it names at the source.
+  cure: Exclude the namespaces of Rook and CSI from this policy (Kyverno, Gatekeeper and others), or change the field that it names at the source. If it refused a deletion, first find out what it protects.
   seen: 'admission webhook "validate.kyverno.svc-fail" denied the request …'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go
 - id: kubernetes-admission-webhook-validation-gatekeeper-sh-denied
@@ -24,7 +24,7 @@ messages:
   says: 'was blocked due to the following policies'
   lasts: true
   means: a Kyverno policy forbids this object; the rest of the message names the policy and the rule
-  cure: 'Exempt the namespace of Rook from the policy: with spec.rules[*].exclude of the ClusterPolicy, or with a PolicyException. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods start automatically.'
+  cure: 'Exempt the namespace of Rook from the policy: with spec.rules[*].exclude of the ClusterPolicy, or with a PolicyException. Ceph daemons and CSI node plugins need host paths, and most of them privileged containers. The pods start automatically. If it refused a deletion, first find out what it protects.'
   run:
   - {changes: 'kubectl edit clusterpolicy <policy>', if: 'to exclude the namespace in the rule that the message names', hazard: loosen-security}
   seen: 'admission webhook "validate.kyverno.svc-fail" denied the request: resource Pod/rook-ceph/rook-ceph-osd-0-1 was blocked due to the following policies disallow-host-path: host-path: ''validation error: HostPath volumes are forbidden'''
@@ -113,7 +113,7 @@ messages:
   says: 'failed calling webhook "{webhook}"{...}no endpoints available for service "{service}"'
   lasts: true
   means: no pod behind the service {service} is running, and the webhook {webhook} must respond before objects are created or changed
-  cure: Bring the pods of that service back. If they cannot start because of this same webhook, or the program was removed, delete its webhook configuration; the program recreates it when it starts.
+  cure: Bring the pods of that service back. If they cannot start because of this same webhook, or the program was removed, save and delete its webhook configuration. Restore it when the pods run, as not every program recreates it.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good', hazard: loosen-security}
@@ -123,7 +123,7 @@ messages:
   says: 'failed calling webhook "{webhook}"{...}service "{service}" not found'
   lasts: true
   means: 'the webhook {webhook} is left over: its software was removed, and with it the service {service}'
-  cure: Delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names this webhook, if nobody needs the software any more. Otherwise reinstall it.
+  cure: Delete the ValidatingWebhookConfiguration or MutatingWebhookConfiguration that names this webhook, if nobody needs the software any more. Otherwise restore what is missing, with its former version and values. Do not uninstall it first, which can delete its CRDs and their objects.
   run:
   - {reads: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o json | jq -r ''.items[] | select(any(.webhooks[]?; .name == "{webhook}")) | .kind + "/" + .metadata.name'' | xargs kubectl get -o yaml > webhook.yaml'}
   - {changes: 'kubectl delete -f webhook.yaml', if: 'if that software is gone for good', hazard: loosen-security}
