@@ -18,7 +18,7 @@ messages:
   weak: true
   lasts: true
   means: Calico does not recognize the names of the NICs of this node, so it guesses an MTU of 1460, which is too large in a VPN and too small for jumbo frames
-  cure: 'Set mtuIfacePattern in FelixConfiguration default to a pattern that matches the NICs (for example ^((en|wl|ww|sl|ib)[opsx].*|eth.*|bond.*)), or set the MTU by hand: spec.calicoNetwork.mtu of Installation default, or veth_mtu in ConfigMap calico-config. Pods pick it up when they are recreated.'
+  cure: 'Set mtuIfacePattern in FelixConfiguration default to a pattern that matches the NICs of all nodes (for example ^((en|wl|ww|sl|ib)[opsx].*|eth.*|bond.*)). Or set the MTU by hand, to at most the smallest between any two nodes less the tunnel header: spec.calicoNetwork.mtu of Installation default, or veth_mtu in ConfigMap calico-config. Pods pick it up when they are recreated.'
   run:
   - {changes: 'kubectl edit felixconfigurations.crd.projectcalico.org default', if: 'to set mtuIfacePattern'}
   - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'or, to set spec.calicoNetwork.mtu with the Tigera operator'}
@@ -45,7 +45,7 @@ messages:
   says: 'BPF dataplane mode enabled but not supported by the kernel'
   lasts: true
   means: 'Calico is set to its eBPF mode, which the kernel of this node is too old for; without kube-proxy pods here reach no Service'
-  cure: Upgrade the kernel of this node to the version that the end of the line requires, or a later one. Until then keep pods off the node.
+  cure: Drain this node when Ceph can spare it, and upgrade its kernel to the version that the end of the line requires, or a later one. Until then keep new pods off the node.
   risky:
     interrupts: switching the dataplane restarts every calico-node pod and can break open connections, including those of Ceph, so do it in a maintenance window
     advice: 'To switch the whole cluster back instead, start kube-proxy again, then set linuxDataplane: Iptables in Installation default.'
@@ -94,7 +94,7 @@ messages:
 - id: multus-cannot-allocate-new-block-due-per-host
   says: 'cannot allocate new block due to per host block limit'
   means: this node has as many Calico address blocks as maxBlocksPerHost allows (20 where it is not set), and all are full
-  cure: 'Raise maxBlocksPerHost in IPAMConfig default; without it (or with 0) the limit is 20 blocks. Free leaked addresses with "calicoctl ipam check" first. With a blockSize of /30 to /32 twenty blocks are few addresses: use /26 in a new IPPool.'
+  cure: 'Raise maxBlocksPerHost in IPAMConfig default; without it (or with 0) the limit is 20 blocks. Look for leaked addresses with "calicoctl ipam check" first. With a blockSize of /30 to /32 twenty blocks are few addresses: use /26 in an additional IPPool, in an unused part of the pod range of the cluster.'
   run:
   - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
   - {changes: 'kubectl edit ipamconfigs.crd.projectcalico.org default', if: 'if the blocks are really full, to raise maxBlocksPerHost'}
@@ -138,7 +138,7 @@ messages:
   says: 'Connection to the datastore is unauthorized'
   in: ['calico-node', 'calico', 'canal', 'calico-system']
   means: 'the API server rejects calico-node: its ClusterRole is older than its image, or the token of its service account is no longer valid'
-  cure: Read error= at the end of the line. For "forbidden" apply the whole manifest or chart of the installed version again, not only its image. For "Unauthorized" delete the calico-node pod, which gets a new token.
+  cure: Read error= at the end of the line. For "forbidden" apply the ClusterRoles of the installed version, or its manifest or chart with your settings; a stock one resets MTU, encapsulation and address detection. For "Unauthorized" delete the calico-node pod, which gets a new token.
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'for "forbidden", without a chart', hazard: stop-io}
@@ -228,7 +228,7 @@ messages:
 - id: multus-environment-does-not-contain-valid-ipv-address
   says: 'Environment does not contain a valid IPv{version} address: {name}={value}'
   means: the variable {name} of calico-node is {value}, which is not an IPv{version} address
-  cure: 'Set {name} in DaemonSet calico-node to autodetect. A fixed address there would be the same for all nodes.'
+  cure: Set {name} in DaemonSet calico-node to autodetect, once its detection method picks the present address on every node. A fixed address there would be the same for all nodes.
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node {name}=autodetect', if: 'as it restarts every calico-node pod, when you are ready'}
   seen: '[WARNING][8] startup/startup.go: Environment does not contain a valid IPv4 address: IP=eth0'
@@ -246,7 +246,7 @@ messages:
 - id: multus-error-getting-clusterinformation-get
   says: 'error getting ClusterInformation: Get "{url}"'
   means: the Calico plugin on this node cannot reach the Kubernetes API
-  cure: 'Check the reason at the end: for x509 restart the calico-node pods, which write the new certificate; for timeout or "no route to host" check kube-proxy and the firewall of this node. Waiting pods start automatically.'
+  cure: 'Check the reason at the end: for x509 restart the calico-node pod of each affected node in turn, which writes the new certificate; for timeout or "no route to host" check kube-proxy and the firewall of this node. Waiting pods start automatically.'
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}', if: 'for x509, node by node'}
@@ -280,7 +280,7 @@ messages:
   says: 'Failed to program iptables, giving up after retries'
   weak: true
   means: calico-node cannot write its firewall rules on this node and restarts; the reason is in the preceding lines
-  cure: Look in the log of the last run for the output of iptables-restore. Usually a kernel module is missing after a kernel update, which a reboot fixes, or rules of another program are in the way.
+  cure: 'Look in the log of the last run for the output of iptables-restore. Usually a kernel module is missing after a kernel update: then drain and reboot the node, when Ceph can spare it. Or rules of another program are in the way.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'if the kernel was updated since the boot, when Ceph can spare the node and it is drained'}
@@ -291,7 +291,7 @@ messages:
   says: 'Failed to update IP sets after multiple retries'
   weak: true
   means: calico-node cannot write its address sets (ipset) on this node and restarts; the reason is in the preceding lines
-  cure: Look in the log of the last run for the output of ipset. After a kernel update reboot the node; if the kernel is newer than Calico supports, upgrade Calico.
+  cure: Look in the log of the last run for the output of ipset. After a kernel update drain and reboot the node, when Ceph can spare it; if the kernel is newer than Calico supports, upgrade Calico.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {disrupts: 'systemctl reboot', on: '{node}', if: 'if the kernel was updated since the boot, when Ceph can spare the node and it is drained'}
@@ -310,7 +310,7 @@ messages:
 - id: multus-felix-not-live
   says: 'Felix is not live'
   means: Felix, the part of calico-node that sets routes and rules, hangs or cannot start, so the kubelet restarts the pod
-  cure: Read the first error in the previous log of this calico-node pod. After an upgrade apply the whole manifest, since ClusterRole calico-node needs new permissions. If nothing is reported, raise the CPU request of calico-node.
+  cure: Read the first error in the previous log of this calico-node pod. After an upgrade apply the CRDs and ClusterRoles of the running release; its whole manifest only with your settings, as a stock one resets them. If nothing is reported, raise the CPU request of calico-node.
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'if only the image was upgraded, without the Tigera operator', hazard: stop-io}
@@ -319,7 +319,7 @@ messages:
 - id: multus-felix-not-ready
   says: 'felix is not ready'
   means: Felix, the part of calico-node that sets routes and rules, has not finished starting on this node
-  cure: 'Ignore it in the first minute. If it persists, read the first error in the log of this calico-node pod: forbidden or "not find the requested resource" means that only the image was upgraded, so apply the whole manifest; timeout means kube-proxy or port 5473 of Typha.'
+  cure: 'Ignore it in the first minute. If it persists, read the first error in the log of this calico-node pod: forbidden or "not find the requested resource" means that only the image was upgraded, so apply the CRDs and ClusterRoles of that release (its whole manifest only with your settings); timeout means kube-proxy or port 5473 of Typha.'
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'if only the image was upgraded, without the Tigera operator', hazard: stop-io}
@@ -339,7 +339,7 @@ messages:
   in: [calico, canal, install-cni]
   lasts: true
   means: Calico may not write its plugins to this node, as the directory is read-only or SELinux forbids it
-  cure: On systems with a read-only /opt set the plugin directory that the container runtime uses, in DaemonSet calico-node and in containerd (bin_dir). With SELinux the container install-cni must be privileged.
+  cure: On systems with a read-only /opt set the plugin directory that the container runtime uses, in DaemonSet calico-node and in containerd (bin_dir). The DaemonSet applies to all nodes, so each runtime must look there, and find the other plugins there too. With SELinux the container install-cni must be privileged.
   look: ['Object spec.volumes.*.hostPath.path']
   run:
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without the Tigera operator'}
@@ -350,7 +350,7 @@ messages:
   says: 'the given pool ({pool}) does not exist, or is not enabled'
   lasts: true
   means: the pod or its namespace requests addresses from Calico pool {pool}, which does not exist or is disabled
-  cure: 'Correct the annotation cni.projectcalico.org/ipv4pools (or ipv6pools) of the pod template or the namespace, or create and enable that IPPool.'
+  cure: Correct the annotation cni.projectcalico.org/ipv4pools (or ipv6pools) of the pod template or the namespace. Or enable that IPPool if it is not being retired, or create it in an unused part of the pod range of the cluster.
   look:
   - 'Object metadata.annotations.cni\.projectcalico\.org/ipv4pools'
   - 'Namespace/{object_ns} metadata.annotations.cni\.projectcalico\.org/ipv4pools'
@@ -417,7 +417,7 @@ messages:
 - id: multus-invalid-ip-autodetection-method
   says: 'Invalid IP autodetection method: {method}'
   means: the method Calico uses to detect the address of a node is {method}, which it does not know
-  cure: 'Set IP_AUTODETECTION_METHOD of DaemonSet calico-node to first-found, kubernetes-internal-ip, interface=..., skip-interface=..., cidr=... or can-reach=....'
+  cure: 'Set IP_AUTODETECTION_METHOD of DaemonSet calico-node to first-found, kubernetes-internal-ip, interface=..., skip-interface=..., cidr=... or can-reach=.... It must pick the present address on every node: a wrong one cuts off its pods.'
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node IP_AUTODETECTION_METHOD=<rule>', if: 'with a rule that fits all nodes (restarts every calico-node pod)', hazard: stop-io}
   seen: '[ERROR][8] startup/autodetection_methods.go: Invalid IP autodetection method: eth0'
@@ -461,13 +461,13 @@ messages:
   says: 'Max retries hit - excessive concurrent IPAM requests'
   restart_cures: true
   means: so many pods request an address from Calico at once that this request lost the race every time
-  cure: 'Wait: the kubelet retries, and it clears when the burst is over. If it persists, run "calicoctl ipam check", and add an IPPool with smaller blocks (/26) so that nodes do not share blocks.'
+  cure: 'Wait: the kubelet retries, and it clears when the burst is over. If it persists, run "calicoctl ipam check", and add an IPPool with smaller blocks (/26) in an unused part of the pod range of the cluster, so that nodes do not share blocks.'
   seen: 'plugin type="calico" failed (add): Max retries hit - excessive concurrent IPAM requests'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
 - id: multus-no-configured-calico-pools-node
   says: 'no configured Calico pools for node'
   means: no enabled IPPool of Calico covers this node
-  cure: Create an IPPool whose nodeSelector matches the node (all() for every node), or set disabled to false in the existing one. Waiting pods start automatically.
+  cure: Let the nodeSelector of an IPPool match this node too, or set disabled to false in it. A new pool must lie in an unused part of the pod range of the cluster, with the encapsulation of the others. Waiting pods start automatically.
   run:
   - {changes: 'kubectl edit ippools.crd.projectcalico.org <pool>', if: 'to correct nodeSelector or disabled of a pool'}
   - {changes: 'calicoctl apply -f <file with the new pool>', if: 'or, to add a pool'}
@@ -477,7 +477,7 @@ messages:
   says: 'No IPs available in pools: [{pool}'
   lasts: true
   means: all addresses of the Calico pool {pool} are allocated
-  cure: Run "calicoctl ipam check --show-problem-ips", and free the addresses that it reports as leaked. If they are all in use, create another IPPool; pods allocate from every enabled pool that matches their node.
+  cure: Run "calicoctl ipam check --show-problem-ips", and free the addresses that it reports as leaked and that no pod has. If they are all in use, create another IPPool in an unused part of the pod range of the cluster, with the same encapsulation; pods allocate from every enabled pool that matches their node.
   run:
   - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
   - {changes: 'calicoctl apply -f <file with another pool>', if: 'if all are in use'}
@@ -508,7 +508,7 @@ messages:
 - id: multus-no-more-free-affine-blocks-strict-affinity
   says: 'No more free affine blocks and strict affinity enabled'
   means: the address blocks that Calico assigned to this node are full, and it may not borrow from other nodes
-  cure: Add an IPPool, or set strictAffinity in IPAMConfig default to false. Free leaked addresses with calicoctl ipam check and calicoctl ipam release.
+  cure: Add an IPPool in an unused part of the pod range of the cluster, or, without Windows nodes, set strictAffinity in IPAMConfig default to false. Free leaked addresses that no pod has with calicoctl ipam check and calicoctl ipam release.
   run:
   - {changes: 'calicoctl apply -f <file with the new pool>', if: 'to add a pool'}
   - {changes: 'kubectl patch ipamconfigs.crd.projectcalico.org default --type merge -p ''{"spec":{"strictAffinity":false}}''', if: 'or, to let nodes borrow addresses (not with Windows nodes)'}
@@ -532,7 +532,7 @@ messages:
   says: 'Not enough mark bits available'
   in: ['calico-node', 'calico', 'canal', 'calico-system']
   means: iptablesMarkMask in FelixConfiguration leaves Calico too few bits to mark packets, so calico-node exits at startup
-  cure: 'Remove iptablesMarkMask (and nftablesMarkMask) from FelixConfiguration default, or widen it: the default is 0xffff0000.'
+  cure: 'Remove iptablesMarkMask (and nftablesMarkMask) from FelixConfiguration default, or widen it: the default is 0xffff0000. Leave out bits that another program uses, such as 0xc000 of kube-proxy.'
   run:
   - {changes: 'kubectl patch felixconfigurations.crd.projectcalico.org default --type merge -p ''{"spec":{"iptablesMarkMask":null,"nftablesMarkMask":null}}''', if: 'unless another program claims some of the default bits'}
   seen: '[PANIC][62] felix/driver.go 146: Not enough mark bits available. MarkMask=0x10000'
@@ -540,7 +540,7 @@ messages:
 - id: multus-number-specified-environment-not-valid
   says: 'The AS number specified in the environment (AS={number}) is not valid'
   means: the variable AS of calico-node is {number}, which is not a BGP AS number
-  cure: 'Correct AS in DaemonSet calico-node to a number such as 64512, or remove it and set the number in BGPConfiguration default.'
+  cure: Correct AS in DaemonSet calico-node to the number that the BGP peers expect (64512 by default), or remove it, so that the number in BGPConfiguration default applies. Another number ends the sessions and their routes.
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node AS=<number>', if: 'with the right number (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/startup.go: The AS number specified in the environment (AS=sixty) is not valid'
@@ -636,7 +636,7 @@ messages:
 - id: multus-typha-discovery-enabled-but-failed
   says: 'Typha discovery enabled but discovery failed'
   means: calico-node cannot query the Kubernetes API for where Typha runs, or Typha is not installed
-  cure: 'Read the end of the line: a timeout means that kube-proxy does not work on this node; not found means that Service calico-typha is missing, so apply the whole manifest again.'
+  cure: 'Read the end of the line: a timeout means that kube-proxy does not work on this node; not found means that Service calico-typha is missing, so create it from the manifest that was installed. Do not apply a stock manifest: it resets your settings.'
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
   - {disrupts: 'kubectl apply -f <calico manifest that was installed>', if: 'if Service calico-typha is missing, without the Tigera operator', hazard: stop-io}
@@ -654,7 +654,7 @@ messages:
   says: 'Unable to create token for CNI kubeconfig error=Unauthorized'
   lasts: true
   means: 'the API server rejects the service account token of calico-node: the signing key was rotated, or API servers have different ones'
-  cure: 'Compare --service-account-key-file, --service-account-signing-key-file and --service-account-issuer on all control-plane nodes: they must match (kubeadm: sa.pub and sa.key). Then delete the calico-node pods, which get new tokens.'
+  cure: 'Compare --service-account-key-file, --service-account-signing-key-file and --service-account-issuer on all control-plane nodes: they must match (kubeadm: sa.pub and sa.key). Correct one node at a time, and keep former public keys and issuers as additional ones, or their tokens fail. Then delete the failing calico-node pods, node by node.'
   run:
   - {reads: 'sha256sum /etc/kubernetes/pki/sa.pub', on: 'a control-plane node', if: 'with kubeadm, to compare on all control-plane nodes'}
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}', if: 'once keys and flags agree, node by node'}
@@ -665,7 +665,7 @@ messages:
   overrides: [csi-cannot-create-resource-serviceaccounts-token]
   lasts: true
   means: the Calico image is newer than its manifest, which does not give it permission to create a token for its plugin
-  cure: 'Apply the whole manifest of the running release, not only its image: it has ServiceAccount calico-cni-plugin and permission to create serviceaccounts/token.'
+  cure: 'Apply the ServiceAccounts, ClusterRoles and bindings of the running release: they have calico-cni-plugin and permission to create serviceaccounts/token. Apply its whole manifest only with your settings, as a stock one resets them.'
   look: ['Object spec.containers.*.image']
   run:
   - {disrupts: 'kubectl apply -f <calico.yaml of that release with your settings>', if: 'with the running version', hazard: stop-io}
@@ -683,7 +683,7 @@ messages:
 - id: multus-unrecognized-ipip-mode-specified-calico-ipv4pool
   says: 'Unrecognized IPIP mode specified in CALICO_IPV4POOL_IPIP ''{mode}'''
   means: 'the variable CALICO_IPV4POOL_IPIP of calico-node is {mode}, and only Always, CrossSubnet and Never exist'
-  cure: Correct it in DaemonSet calico-node. Where routers between the nodes have no routes to the pods, Always is safe.
+  cure: Correct it in DaemonSet calico-node, to the ipipMode of the IPPool if there is one. Always needs IP protocol 4 to pass between the nodes.
   run:
   - {disrupts: 'kubectl -n {object_ns} set env {workload} -c calico-node CALICO_IPV4POOL_IPIP=<mode>', if: 'with Always, CrossSubnet or Never (restarts every calico-node pod)'}
   seen: '[ERROR][8] startup/startup.go: Unrecognized IPIP mode specified in CALICO_IPV4POOL_IPIP ''on'''
@@ -700,7 +700,7 @@ messages:
   says: 'usePodCidr found but there is no IPv4 CIDR configured'
   lasts: true
   means: Calico takes the pod addresses from the range of the node, and this node has none for IPv4
-  cure: 'Give the cluster an IPv4 pod range (--cluster-cidr and --allocate-node-cidrs=true of kube-controller-manager), or use usePodCidrIPv6 in a cluster with IPv6 only.'
+  cure: Give the cluster an IPv4 pod range (--cluster-cidr and --allocate-node-cidrs=true of kube-controller-manager), or use usePodCidrIPv6 in a cluster with IPv6 only. Keep the ranges that nodes already have, in their order, or kube-controller-manager does not start.
   look: ['Node spec.podCIDRs']
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}

@@ -112,7 +112,7 @@ messages:
   if: ['PodDisruptionBudget/rook-ceph-rgw-{store} status.expectedPods = 1']
   releases: 'rook <1.19.7'
   means: the object store {store} had several gateways before and now has one, and this Rook version leaves the old budget, which forbids stopping it
-  cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
+  cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and S3 is down until the gateway has started on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
   - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}', hazard: lower-redundancy}
   seen: 'error when evicting pods/"rook-ceph-rgw-my-store-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
@@ -122,7 +122,7 @@ messages:
   if: ['PodDisruptionBudget/rook-ceph-rgw-{store} status.expectedPods = 1']
   releases: 'rook >=1.20.0, rook <1.20.1'
   means: the object store {store} had several gateways before and now has one, and this Rook version leaves the old budget, which forbids stopping it
-  cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and the gateway starts on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
+  cure: Delete the PodDisruptionBudget rook-ceph-rgw-{store}; the drain then continues, and S3 is down until the gateway has started on another node. Rook 1.19.7 and 1.20.1 delete it automatically.
   run:
   - {changes: 'kubectl -n {ns} delete pdb rook-ceph-rgw-{store}', hazard: lower-redundancy}
   seen: 'error when evicting pods/"rook-ceph-rgw-my-store-a-5d8f9c7b6-x2x4z" -n "rook-ceph" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
@@ -193,7 +193,7 @@ messages:
   says: 'failed to get Kubernetes secrets referring the TLS certificates: secrets "{secret}" not found'
   lasts: true
   means: 'spec.gateway of the CephObjectStore names the Secret {secret} (sslCertificateRef or caBundleRef), and it does not exist in the namespace of the store'
-  cure: Create the Secret {secret} there, check why cert-manager has not issued it yet, or remove the field from spec.gateway. The operator retries automatically.
+  cure: Create the Secret {secret} there, check why cert-manager has not issued it yet, or correct its name in spec.gateway. The operator retries automatically.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef', 'CephObjectStore/{store} spec.gateway.caBundleRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls {secret} --cert=<certificate file> --key=<key file>', if: 'for sslCertificateRef, without cert-manager'}
@@ -213,7 +213,7 @@ messages:
 - id: rook-get-tls-certificate-secret-unknown-type
   says: 'failed to get TLS certificate from secret, unknown secret type "{type}"'
   means: the Secret in spec.gateway.sslCertificateRef has the type {type}, which Rook does not read
-  cure: Recreate the Secret with the type kubernetes.io/tls or Opaque.
+  cure: Create a Secret of the type kubernetes.io/tls or Opaque under a new name, and set spec.gateway.sslCertificateRef to it.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <new-secret> --cert=<certificate file> --key=<key file>', if: 'with the certificate and its key in files'}
@@ -236,9 +236,9 @@ messages:
   says: 'ImplicitTenantSetting can only be ''swift'', ''s3'', ''true'' or ''false'', not "{value}"'
   lasts: true
   means: spec.auth.keystone.implicitTenants of the CephObjectStore is {value}, which the gateway does not support
-  cure: 'Set spec.auth.keystone.implicitTenants of the CephObjectStore to swift, s3, true or false.'
+  cure: 'Set spec.auth.keystone.implicitTenants of the CephObjectStore to swift, s3, true or false. If the store has buckets, take the value that it ran with (false if it had none): it decides in which tenant users find them.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"auth":{"keystone":{"implicitTenants":"<choice>"}}}}''', if: 'with swift, s3, true or false'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"auth":{"keystone":{"implicitTenants":"<choice>"}}}}''', if: 'with swift, s3, true or false, and the former value if the store has buckets'}
   seen: 'failed to create object store: ImplicitTenantSetting can only be ''swift'', ''s3'', ''true'' or ''false'', not "yes"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-insufficient-cpu
@@ -349,7 +349,7 @@ messages:
   says: 'The plain HTTP request was sent to HTTPS port'
   lasts: true
   means: Rook speaks plain HTTP to the gateway, and its port answers HTTPS only
-  cure: 'Tell Rook that the port uses HTTPS: in the CephObjectStore set gateway.securePort to it in place of gateway.port, and gateway.sslCertificateRef to a Secret with the certificate (cert) of the gateway or of its CA. Buckets and users are then created automatically.'
+  cure: Tell Rook that the port uses HTTPS. For an external gateway set gateway.securePort of the CephObjectStore to it in place of gateway.port, and gateway.sslCertificateRef to a Secret with the certificate (cert) of the gateway or of its CA. For gateways that Rook runs keep gateway.port, and check port and useTls of hosting.advertiseEndpoint.
   look: ['CephObjectStore/{store} spec.gateway.port']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -389,9 +389,9 @@ messages:
 - id: rook-rgw-rest-api-connection-url-name-service
   says: 'RGW REST API failed {method}, connection error (url={scheme}://{host}:{port}/{...}Name or service not known'
   means: the dashboard calls the gateway by the name {host}, usually that of its node, and the cluster DNS cannot resolve this name
-  cure: Make the cluster DNS resolve {host}, for example with a hosts entry in the ConfigMap coredns. Only the object pages of the dashboard need this; buckets work without it.
+  cure: 'Make the cluster DNS resolve {host}, for example with a hosts entry in the ConfigMap coredns. Use the hosts block that is there, or end a new one with fallthrough: without it no other name resolves. Only the object pages of the dashboard need this; buckets work without it.'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'with CoreDNS, for a hosts entry of {host}'}
+  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'with CoreDNS, for an entry of {host} in a single hosts block that has fallthrough'}
   seen: '[dashboard ERROR rest_client] RGW REST API failed GET, connection error (url=https://node05:443/admin/metadata/user?myself): [errno: -2] Name or service not known'
   source: https://github.com/rook/rook/issues/15336
 - id: rook-rgw-rest-api-failed-ssl-error
@@ -478,7 +478,7 @@ messages:
 - id: rook-x509-certificate-valid-not-rook-ceph-rgw
   says: 'x509: certificate is valid for {...}, not rook-ceph-rgw-{service}'
   means: the certificate of the object store lacks the name of its Service, by which the operator calls it
-  cure: 'Issue the certificate with rook-ceph-rgw-{service} among its names (SAN) too; or set spec.hosting.advertiseEndpoint to a name that the certificate has (Rook 1.15 or later).'
+  cure: 'Issue the certificate with rook-ceph-rgw-{service} among its names (SAN) too. Or set spec.hosting.advertiseEndpoint to a name that the certificate has (Rook 1.15 or later), and list every name that clients use in spec.hosting.dnsNames: the gateways then refuse all others.'
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'when its Secret has the new certificate'}

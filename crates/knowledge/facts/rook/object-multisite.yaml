@@ -59,7 +59,7 @@ messages:
   releases: 'rook <1.15.3'
   lasts: true
   means: the CRD of this Rook version requires metadataPool and dataPool in a CephObjectZone even if it uses existing pools through sharedPools
-  cure: 'Upgrade Rook with its CRDs to 1.15.3 or later. Until then let the zone have pools of its own.'
+  cure: Upgrade Rook with its CRDs to 1.15.3 or later. Until then a new zone can have pools of its own; do not switch one that holds data.
   seen: 'CephObjectZone.ceph.rook.io "zone-a" is invalid: [spec.dataPool: Required value, spec.metadataPool: Required value]'
   source: https://github.com/rook/rook/commit/76fa77679
 - id: rook-cephobjectzonegroup-ceph-rook-not-found
@@ -87,7 +87,7 @@ messages:
   says: 'defaultRealm must not be true when zone.name is set'
   lasts: true
   means: the CephObjectStore belongs to a CephObjectZone, which sets its realm, and also requests a default realm of its own
-  cure: 'Remove defaultRealm from the spec of the CephObjectStore, or remove zone, if the store does not take part in multisite.'
+  cure: Remove defaultRealm from the spec of the CephObjectStore. Remove zone instead only if the store is new and does not take part in multisite.
   seen: 'CephObjectStore.ceph.rook.io "media" is invalid: spec: Invalid value: "object": defaultRealm must not be true when zone.name is set (multisite configuration)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-failed-create-ceph-zonegroup
@@ -104,21 +104,21 @@ messages:
   says: 'failed to find realm for object-store "{store}"'
   lasts: true
   means: the CephObjectRealm of the store {store} does not exist in Kubernetes; usually it was deleted too early
-  cure: Create the CephObjectRealm again with the name set in spec.realm of the CephObjectZoneGroup. What exists in Ceph is adopted, and nothing is overwritten.
+  cure: Create the CephObjectRealm again as it was, with the name set in spec.realm of the CephObjectZoneGroup; the realm in Ceph is adopted. If the store is being deleted, that then continues, so copy the buckets that are needed first.
   seen: 'failed to find realm for object-store "my-store": cephobjectrealms.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-group-object-store
   says: 'failed to find zone group for object-store "{store}"'
   lasts: true
   means: the CephObjectZoneGroup of the store {store} does not exist in Kubernetes; usually it was deleted too early
-  cure: Create the CephObjectZoneGroup again with the name set in spec.zoneGroup of the CephObjectZone. What exists in Ceph is adopted, and nothing is overwritten.
+  cure: Create the CephObjectZoneGroup again as it was, with the name set in spec.zoneGroup of the CephObjectZone; the zone group in Ceph is adopted. If the store is being deleted, that then continues, so copy the buckets that are needed first.
   seen: 'failed to find zone group for object-store "my-store": cephobjectzonegroups.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-find-zone-object-store
   says: 'failed to find zone for object-store "{store}"'
   lasts: true
   means: the CephObjectZone of the store {store} does not exist in Kubernetes; usually it was deleted too early
-  cure: Create the CephObjectZone again with the name set in spec.zone.name of the CephObjectStore. What exists in Ceph is adopted, and nothing is overwritten.
+  cure: 'Create the CephObjectZone again with the name set in spec.zone.name of the CephObjectStore, and with its former pool settings: Rook applies them to the pools that exist. If the store is being deleted, that then continues, so copy the buckets that are needed first.'
   seen: 'failed to find zone for object-store "my-store": cephobjectzones.ceph.rook.io "a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-failed-get-object-context
@@ -126,9 +126,12 @@ messages:
   if: ['Object metadata.deletionTimestamp']
   releases: 'rook <1.19.3'
   means: the object store is to be deleted, but its realm, zone group or zone is already gone, and this Rook version then stops
-  cure: Upgrade Rook to 1.19.3 or later, which deletes it anyway. Or recreate the missing CephObjectRealm, CephObjectZoneGroup or CephObjectZone until the object store is gone.
+  cure: Decide first whether this store is really to go; if not, follow "Restoring CRDs After Deletion" of the disaster recovery guide.
+  risky:
+    loses: the deletion removes the gateways, and the buckets can go with the store, so copy those that are needed first
+    advice: Upgrade Rook to 1.19.3 or later, which deletes it anyway. Or recreate the missing CephObjectRealm, CephObjectZoneGroup or CephObjectZone until the object store is gone.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.3', if: 'on Rook 1.19, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.3', if: 'if the store is really to go, on Rook 1.19, without Helm'}
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to get object context: failed to get realm/zone group/zone for object store "rook-ceph/my-store"'
   source: https://github.com/rook/rook/commit/b47d2c2f7
 - id: rook-find-key-secret-data-user-likely-created

@@ -33,7 +33,7 @@ messages:
   in: ['cephcluster', 'cephblockpool', 'cephfilesystem', 'cephobjectstore']
   weak: true
   means: 'Ceph does not have what this step needs (ENOENT): a pool, a filesystem, a user or a rule'
-  cure: Correct the name in the resource if it is wrong. If someone removed that object in Ceph, or the step that creates it has failed, recreate it or fix that step; the operator retries automatically.
+  cure: Correct a misspelt name in the resource, but do not rename a pool or filesystem that holds data. If someone removed that object in Ceph, or the step that creates it has failed, create it in Ceph or fix that step; the operator retries automatically. Do not delete the resource.
   run:
   - {changes: 'kubectl -n {object_ns} edit {object_kind} {object}', if: 'if a name is wrong'}
   seen: 'failed to get filesystem "projects": exit status 2'
@@ -81,7 +81,7 @@ messages:
   says: 'invalid placement StorageClass "{class}": name must be unique'
   lasts: true
   means: 'a placement of the object store lists the storage class {class} twice'
-  cure: 'Give each entry of storageClasses in spec.sharedPools.poolPlacements a name of its own.'
+  cure: Give each entry of storageClasses in spec.sharedPools.poolPlacements a name of its own. Keep the name of the one that holds data.
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'invalidObjStorePoolConfig: invalid placement fast: invalid placement StorageClass "COLD": name must be unique'
@@ -109,7 +109,7 @@ messages:
   says: 'invalidObjStorePoolConfig: only one placement can be set as default'
   lasts: true
   means: several placements of the object store are marked as the default
-  cure: 'Leave default: true on one entry of spec.sharedPools.poolPlacements of the CephObjectStore only.'
+  cure: 'Leave default: true on one entry of spec.sharedPools.poolPlacements of the CephObjectStore only: in a store with buckets, on the one that was the default so far.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -154,10 +154,10 @@ messages:
   says: 'has a non-CephFS application enabled'
   lasts: true
   means: the CephFilesystem is set to use a pool that is tagged for another use, such as RBD or RGW
-  cure: 'Give the CephFilesystem pools of its own: choose names in spec.dataPools that no CephBlockPool has. Only for an empty pool that nothing uses remove the tag with "ceph osd pool application disable".'
+  cure: Give the refused entry of spec.dataPools a name that no other pool has; leave the entries that the filesystem already uses as they are. Only for an empty pool that nothing uses remove the tag with "ceph osd pool application disable".
   look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'to give its pools other names'}
+  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'to give only the refused pool another name'}
   seen: 'Error EINVAL: pool ''myfs-data0'' (id ''5'') has a non-CephFS application enabled.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: rook-object-store-shared-pool-immutable
@@ -233,7 +233,7 @@ messages:
   says: 'spec.name: Unsupported value: "{name}": supported values: ".rgw.root"'
   lasts: true
   means: spec.name of the CephBlockPool is {name}, but this field is only for the pools that Ceph creates itself
-  cure: 'Remove spec.name, and give the pool its name in metadata.name.'
+  cure: Remove spec.name. A new pool gets its name from metadata.name; do not change that of a pool that exists, as Helm or GitOps would delete it.
   seen: 'CephBlockPool.ceph.rook.io "replicapool" is invalid: spec.name: Unsupported value: "replicapool": supported values: ".rgw.root", ".nfs", ".mgr", ".nvmeof"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-waiting-process-radosgw-admin-return

@@ -128,10 +128,10 @@ messages:
   says: 'http://{host}:443/'
   lasts: true
   means: Rook speaks plain HTTP to port 443 of the object store, which expects HTTPS
-  cure: 'In the CephObjectStore name the port as gateway.securePort: 443 in place of gateway.port, and give gateway.sslCertificateRef a Secret with the certificate of its CA. Rook speaks HTTPS only to the port in securePort; hosting.advertiseEndpoint.useTls alone is not enough.'
+  cure: 'In the CephObjectStore set gateway.securePort: 443, and give gateway.sslCertificateRef a Secret with the certificate of its CA; gateways that Rook runs need their own certificate and key there. Remove gateway.port only if it is 443. Rook speaks HTTPS only to the port in securePort; hosting.advertiseEndpoint.useTls alone is not enough.'
   look: ['CephObjectStore/{store} spec.gateway.port']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"port":null,"securePort":443,"sslCertificateRef":"<secret>"}}}''', if: 'with a Secret that holds the certificate of its CA'}
+  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"port":null,"securePort":443,"sslCertificateRef":"<secret>"}}}''', if: 'if the gateway is external and gateway.port is 443, with a Secret that holds the certificate of its CA'}
   seen: 'failed to get user "app": Get "http://s3.example.com:443/admin/user?format=json&uid=app": EOF'
   source: https://github.com/rook/rook/issues/17454
 - id: rook-missing-empty-os
@@ -168,7 +168,7 @@ messages:
 - id: rook-object-store-name-cannot-longer-than-38
   says: 'object store name cannot be longer than 38 characters'
   means: the name of the CephObjectStore is too long for the objects that Rook derives from it
-  cure: Create the CephObjectStore under a name of at most 38 characters; with the chart rook-ceph-cluster set cephObjectStores[].name.
+  cure: 'Create the CephObjectStore under a name of at most 38 characters; with the chart rook-ceph-cluster set cephObjectStores[].name. If the store already has buckets, add the new one beside it: Helm deletes a store that is renamed.'
   seen: 'invalid object store "a-very-long-name-of-an-object-store-in-test" arguments: object store name cannot be longer than 38 characters'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-parsed-endpoint-invalid-colon-placement
@@ -212,7 +212,7 @@ messages:
   says: 'status.endpoints.{field}: Invalid value: "null"'
   lasts: true
   means: the CRDs of Rook are already from a newer version than the operator, which cannot record the state of the object store in them
-  cure: Upgrade the operator to the version of the CRDs. The object store itself keeps working.
+  cure: Upgrade the operator to the version of the CRDs, one minor version at a time. The object store itself keeps working.
   seen: 'CephObjectStore.ceph.rook.io "my-store" is invalid: status.endpoints.insecure: Invalid value: "null": status.endpoints.insecure in body must be of type array: "null"'
   source: https://github.com/rook/rook/pull/11283
 - id: rook-waiting-process-radosgw-admin-return-osd-full-settings

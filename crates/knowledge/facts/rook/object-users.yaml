@@ -72,10 +72,10 @@ messages:
   says: 'failed to generate UserKeySpec for "{user}"'
   lasts: true
   means: 'a Secret or a key in it, which spec.keys of the CephObjectStoreUser names for its credentials, is missing'
-  cure: 'Create the Secret in the namespace of the CephObjectStoreUser with both the access key and the secret key, under the names that accessKeyRef and secretKeyRef give.'
+  cure: 'Create the Secret in the namespace of the CephObjectStoreUser with both the access key and the secret key, under the names that accessKeyRef and secretKeyRef give. For a user that exists take the keys that its clients use: Rook removes all others.'
   look: ['Object spec.keys']
   run:
-  - {changes: 'kubectl -n <namespace> create secret generic <secret> --from-file=<access entry>=<file> --from-file=<secret entry>=<file>', if: 'with the names that accessKeyRef and secretKeyRef give'}
+  - {changes: 'kubectl -n <namespace> create secret generic <secret> --from-file=<access entry>=<file> --from-file=<secret entry>=<file>', if: 'with the names that accessKeyRef and secretKeyRef give, and the present keys if the user exists'}
   seen: 'failed to generate UserKeySpec for "app": failed to get secret "rook-ceph/app-keys": Secret "app-keys" not found'
   source: https://github.com/rook/rook/pull/16038
 - id: rook-failed-update-ceph-object-user-capabilities

@@ -137,7 +137,7 @@ objects:
   object: ServiceAccount rook-ceph-system
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the Rook operator'
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster with their installed version and present values. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -145,7 +145,7 @@ objects:
   object: ServiceAccount rook-ceph-osd
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the OSD pods and their prepare jobs'
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster with their installed version and present values. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -153,7 +153,7 @@ objects:
   object: ServiceAccount rook-ceph-mgr
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the mgr pods'
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster with their installed version and present values. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -161,7 +161,7 @@ objects:
   object: ServiceAccount rook-ceph-cmd-reporter
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the version job and the tests of Multus networks'
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster with their installed version and present values. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -169,7 +169,7 @@ objects:
   object: ServiceAccount rook-ceph-default
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'mons, metadata servers and most other Ceph pods'
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster with their installed version and present values. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -177,7 +177,7 @@ objects:
   object: ServiceAccount rook-ceph-rgw
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the gateways of object stores'
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster with their installed version and present values. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -185,7 +185,7 @@ objects:
   object: ServiceAccount rook-ceph-purge-osd
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the job that removes an OSD'
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. The pods then appear automatically.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster with their installed version and present values. The pods then appear automatically.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -193,7 +193,7 @@ objects:
   object: ServiceAccount objectstorage-provisioner
   made_by: 'common.yaml or the chart rook-ceph'
   needed_by: 'the Ceph COSI driver'
-  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph.
+  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph with its installed version and present values.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -201,7 +201,7 @@ objects:
   object: 'ServiceAccount rook-csi-*-sa'
   made_by: 'common.yaml or the chart rook-ceph, in Rook releases before 1.20'
   needed_by: 'the CSI pods that the Rook operator runs itself (csi-rbdplugin, csi-cephfsplugin)'
-  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph.
+  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph with its installed version and present values.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.19.10/deploy/examples/common.yaml
@@ -244,7 +244,7 @@ objects:
   object: 'ClusterRole rook-ceph-*'
   made_by: 'common.yaml or the Rook charts'
   needed_by: 'the operator and its pods, for their rights'
-  cure: Apply common.yaml of the running Rook version, or upgrade the charts.
+  cure: Apply common.yaml of the running Rook version, or upgrade the charts with their installed version and present values.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -252,7 +252,7 @@ objects:
   object: StorageClass ceph-bucket
   made_by: 'the chart rook-ceph-cluster'
   needed_by: 'claims that ask for this class'
-  cure: Set storageClass.enabled to true below cephObjectStores in the values of the chart rook-ceph-cluster. Clusters created from the example manifests call this class rook-ceph-bucket; an OBC must use the name that exists.
+  cure: Set storageClass.enabled to true below cephObjectStores in the values of the chart rook-ceph-cluster; keep the whole list, as Helm deletes a store that it lacks. Clusters created from the example manifests call this class rook-ceph-bucket; an OBC must use the name that exists.
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/charts/rook-ceph-cluster/values.yaml
 - id: rook-object-secret-rook-ceph-osd-encryption-key
   object: 'Secret rook-ceph-osd-encryption-key-*'
@@ -272,7 +272,7 @@ objects:
   object: 'Secret rook-ceph-client-*'
   made_by: 'the Rook operator, for each CephClient'
   needed_by: 'applications that reach Ceph with the key of that CephClient'
-  cure: Restart the operator; it writes the key of the CephClient into the Secret again. If no CephClient of that name exists, create it first.
+  cure: 'Restart the operator; it writes the key of the CephClient into the Secret again. If no CephClient of that name exists, create it first, with the present caps if Ceph has that user: Rook replaces them.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/client/controller.go

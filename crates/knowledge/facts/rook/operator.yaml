@@ -33,7 +33,7 @@ messages:
   says: 'cannot detect the pod name{...}Please provide it using the downward API'
   lasts: true
   means: the Deployment of the operator lacks the variables POD_NAME and POD_NAMESPACE, usually because its manifest is older or was written by hand
-  cure: Apply operator.yaml of the running Rook version, or install the chart rook-ceph; both set POD_NAME and POD_NAMESPACE from metadata.name and metadata.namespace.
+  cure: 'Add the variables POD_NAME and POD_NAMESPACE to the Deployment rook-ceph-operator, from the fields metadata.name and metadata.namespace, as in operator.yaml. Do not apply that whole file: it resets the settings of the operator.'
   seen: 'failed to run operator: cannot detect the pod name. Please provide it using the downward API in the manifest file'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pod.go
 - id: rook-cannot-expand-pvc-storage-class-does-not-allow
@@ -50,7 +50,7 @@ messages:
   says: 'cannot unmarshal affinity:'
   lasts: true
   means: a node affinity in the settings of the operator is written as YAML or JSON, but is not a valid node affinity
-  cure: Write it as labels, for example "role=storage-node; storage=rook,ceph", or as the object that goes under nodeAffinity in a pod, beginning with requiredDuringSchedulingIgnoredDuringExecution.
+  cure: Write it as labels, for example "role=storage-node; storage=rook,ceph", or as the object that goes under nodeAffinity in a pod, beginning with requiredDuringSchedulingIgnoredDuringExecution. An affinity of the CSI plugins must match every node that mounts volumes.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'failed to parse DISCOVER_AGENT_NODE_AFFINITY. cannot unmarshal affinity: json: cannot unmarshal string into Go value of type v1.NodeAffinity'
@@ -96,7 +96,7 @@ messages:
   says: 'client "{client}" exists, failed to update client caps{...}exit status 22'
   lasts: true
   means: Ceph does not understand the new caps that spec.caps gives the user {client}; it keeps the old ones
-  cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". The operator then creates the user automatically.'
+  cure: 'Correct spec.caps of the CephClient: one line each for mon, mgr, osd and mds, for example osd: "profile rbd pool=replicapool". They replace the present caps, so keep all that its clients need.'
   look: ['Object spec.caps']
   run:
   - {changes: 'kubectl -n {ns} edit cephclient {client}', hazard: loosen-security}
@@ -168,7 +168,7 @@ messages:
   says: 'exists but cap {cap} does not match'
   lasts: true
   means: the Ceph user already exists with different caps, so it is not recreated
-  cure: 'External cluster: run create-external-cluster-resources.py of the running Rook version with --upgrade and the former --run-as-user, which gives the users their new caps. For a user of your own set the caps with "ceph auth caps".'
+  cure: 'External cluster: run create-external-cluster-resources.py of the running Rook version with --upgrade and the former --run-as-user, which gives the users their new caps. For a user of your own set the caps with "ceph auth caps", and name the present ones too: it replaces them all.'
   run:
   - {changes: 'python3 create-external-cluster-resources.py --upgrade --run-as-user <former user>', on: 'external-ceph', if: 'for an external cluster', hazard: loosen-security}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps <user> mon ''<caps>'' osd ''<caps>''', if: 'for a user of your own, with all caps that it should have'}
@@ -292,7 +292,7 @@ messages:
   weak: true
   overrides: [kubernetes-443-i-o-timeout]
   means: the operator could not read its settings when it started, and exited
-  cure: Check what follows this in the line. With "forbidden", apply common.yaml of this Rook version, or the chart, once more. With a timeout, fix the path from the pods to the Kubernetes API server.
+  cure: Check what follows this in the line. With "forbidden", apply common.yaml of this Rook version once more, or the chart with its installed version and present values. With a timeout, fix the path from the pods to the Kubernetes API server.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'if it says forbidden, without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'panic: failed to load operator settings configmap. Get "https://10.96.0.1:443/api/v1/namespaces/rook-ceph/configmaps/rook-ceph-operator-config": dial tcp 10.96.0.1:443: i/o timeout'
@@ -323,7 +323,7 @@ messages:
   says: 'failed to process YAML node affinity input'
   lasts: true
   means: 'a node affinity in the settings of the operator is written in a form that it cannot read'
-  cure: 'Write it in the ConfigMap rook-ceph-operator-config as one line, like role=storage-node; storage=rook, ceph, or as the YAML of a nodeAffinity with requiredDuringSchedulingIgnoredDuringExecution. Then restart the operator.'
+  cure: Write it in the ConfigMap rook-ceph-operator-config as one line, like role=storage-node; storage=rook, ceph, or as the YAML of a nodeAffinity with requiredDuringSchedulingIgnoredDuringExecution. An affinity of the CSI plugins must match every node that mounts volumes. Then restart the operator.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -334,9 +334,9 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   means: the ConfigMap {map} is missing in the namespace of the operator
-  cure: Create the ConfigMap; for rook-ceph-operator-config an empty one is enough, since the operator only needs it to exist.
+  cure: 'Restore the ConfigMap from your manifests, chart values or a backup. An empty rook-ceph-operator-config is enough only if it never had settings: the defaults can replace the CSI plugins and change their network and kubelet directory.'
   run:
-  - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-operator-config', if: 'if it is rook-ceph-operator-config that is missing'}
+  - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-operator-config', if: 'if it is rook-ceph-operator-config that is missing, and it never had settings'}
   seen: 'failed to retrieve "rook-ceph-operator-config" configmap. configmaps "rook-ceph-operator-config" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: rook-fatal-error-concurrent-map
@@ -352,7 +352,7 @@ messages:
   in: [rook-ceph-operator]
   lasts: true
   means: the former job {job} does not go away, usually because its pod hangs on a node that does not answer, and so no new one starts
-  cure: Bring the node of that pod back. If it is gone for good, delete its Node object or force the deletion of the pod; the operator then starts the job again. The disks are not affected by this.
+  cure: Bring the node of that pod back. If it is switched off for good, force the deletion of the pod; the operator then starts the job again.
   look: ['Pods {ns} job-name={job}']
   run:
   - {disrupts: 'kubectl -n {ns} delete pods -l job-name={job} --force --grace-period=0', if: 'only if the node of that pod is gone for good'}
@@ -362,7 +362,7 @@ messages:
   says: 'gave up waiting for deployment "{deployment}" to update'
   weak: true
   means: the new pod of {deployment} did not become ready in time, so the operator stops here and tries again later
-  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
+  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that, but never to an older Ceph than any daemon runs. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to start ceph mgr: gave up waiting for deployment "rook-ceph-mgr-a" to update because "ProgressDeadlineExceeded"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
@@ -409,7 +409,7 @@ messages:
   says: 'invalid label key: {key} err:'
   lasts: true
   means: '{key} in a node affinity of the operator is not a valid label name'
-  cure: 'Write the affinity as LABEL=VALUE,VALUE; LABEL=VALUE without quotes inside, for example "role=storage-node; topology.kubernetes.io/zone=a,b".'
+  cure: Write the affinity as LABEL=VALUE,VALUE; LABEL=VALUE without quotes inside, for example "role=storage-node; topology.kubernetes.io/zone=a,b". An affinity of the CSI plugins must match every node that mounts volumes.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
   seen: 'failed to parse DISCOVER_AGENT_NODE_AFFINITY. invalid label key: role: err: [name part must consist of alphanumeric characters]'
@@ -460,7 +460,7 @@ messages:
   if: ['Node status.nodeInfo.osImage has Container-Optimized']
   lasts: true
   means: Google's Container-Optimized OS on {node} has no rbd module, which maps Ceph volumes
-  cure: 'Use a node pool with the image type Ubuntu (ubuntu_containerd) for all nodes that mount RBD volumes. CephFS is an alternative only if its module loads there.'
+  cure: Add a node pool with the image type Ubuntu (ubuntu_containerd) for the pods that mount RBD volumes; do not change the image of a pool that runs mons or OSDs. CephFS is an alternative only if its module loads there.
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.10.147+'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md
 - id: rook-module-rbd-not-found-directory-lib-modules
@@ -468,7 +468,7 @@ messages:
   if: ['Node status.nodeInfo.kernelVersion has rpi']
   lasts: true
   means: the kernel {kernel} of Raspberry Pi OS was built without the module rbd, which maps Ceph volumes
-  cure: 'Update the kernel of {node} and try "modprobe rbd" there. If it is still missing, install Debian or Ubuntu for the Raspberry Pi, whose kernels have it. CephFS and the object store need no rbd.'
+  cure: Drain {node}, update its kernel and try "modprobe rbd" there. If it is still missing, run pods with RBD volumes on nodes with Debian or Ubuntu for the Raspberry Pi, whose kernels have it. Do not reinstall a node that holds a mon or OSD for this. CephFS and the object store need no rbd.
   run:
   - {changes: 'modprobe rbd', on: '{node}', if: 'after the update of the kernel'}
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/6.6.31+rpt-rpi-v8'
@@ -488,7 +488,7 @@ messages:
   - 'must not be used, conflicts with "{path}" internal path'
   - 'dataDirHostPath (given: "{path}") must not be used'
   means: spec.dataDirHostPath is {path}, a directory that the containers need for themselves
-  cure: If the cluster never had a mon, recreate the CephCluster with spec.dataDirHostPath /var/lib/rook, as the field cannot be changed later. If it has run before, put the former path back, and do not delete it.
+  cure: If the cluster never had a mon, recreate the CephCluster without cleanupPolicy, and with a spec.dataDirHostPath that no other cluster uses (usually /var/lib/rook), as the field cannot be changed later. If it has run before, put the former path back, and do not delete it.
   seen:
   - 'dataDirHostPath (given: "/etc/ceph") must not be used, conflicts with "/etc/ceph" internal path'
   - 'dataDirHostPath (given: "/var/lib/ceph") must not be used, conflicts with "/var/lib/ceph" internal path'
@@ -500,9 +500,9 @@ messages:
   if: ['CephCluster spec.storage.devicePathFilter', 'CephCluster no spec.storage.nodes']
   lasts: true
   means: no empty disk of this node has a path that matches devicePathFilter "{value}"
-  cure: Compare the links below /dev/disk on the node with spec.storage.devicePathFilter; it is a regular expression for the full path. The lines "skipping device" above show why a matching disk was skipped.
+  cure: Compare the links below /dev/disk on the node with spec.storage.devicePathFilter; it is a regular expression for the full path. Rook overwrites every match without a filesystem, on all nodes, so let it match only disks meant for Ceph. The lines "skipping device" above show why a matching disk was skipped.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"devicePathFilter":"<expression>"}}}''', if: 'if the filter misses the disk'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"devicePathFilter":"<expression>"}}}''', if: 'if the filter misses the disk, with one that matches only disks meant for Ceph on all nodes'}
   - {reads: 'ls -l /dev/disk/by-id /dev/disk/by-path', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
@@ -541,7 +541,7 @@ messages:
   says: 'rook operator namespace is not provided. expose it via downward API'
   lasts: true
   means: 'the Deployment of the operator lacks the variable POD_NAMESPACE, as it was written by hand or shortened'
-  cure: Use the Deployment from operator.yaml of your version, or install the chart rook-ceph; both set POD_NAMESPACE and POD_NAME from the pod itself.
+  cure: 'Add the variables POD_NAME and POD_NAMESPACE to the Deployment rook-ceph-operator, from the fields metadata.name and metadata.namespace, as in operator.yaml. Do not apply that whole file: it resets the settings of the operator.'
   seen: 'rookcmd: rook operator namespace is not provided. expose it via downward API in the rook operator manifest file using environment variable "POD_NAMESPACE"'
   source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/operator.go
 - id: rook-panic-runtime-error
@@ -576,7 +576,7 @@ messages:
   says: 'progress deadline exceeded on deployment "{deployment}"'
   weak: true
   means: Kubernetes gave up on the update of {deployment}, because its new pod did not become ready
-  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
+  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that, but never to an older Ceph than any daemon runs. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": progress deadline exceeded on deployment "rook-ceph-osd-3"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
@@ -651,7 +651,7 @@ messages:
   says: 'timed out waiting on deployment "{deployment}"'
   weak: true
   means: the new pod of {deployment} did not become ready in time after an update
-  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
+  cure: Get the pod of {deployment} ready. If it is Pending, make room on its node or lower its requests; if OOMKilled, raise its memory limit; if its image is not pulled, correct that, but never to an older Ceph than any daemon runs. Change these in the Rook resource, not the Deployment. After a crash fix the fault in its log. The reconcile continues once it is ready.
   look: ['Pods {ns} rook_cluster={ns}']
   seen: 'failed to update OSD deployment "rook-ceph-osd-3": timed out waiting on deployment "rook-ceph-osd-3"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/deployment.go
@@ -702,7 +702,7 @@ messages:
   says: 'unsupported ceph version {version} {name}, need at least {least}'
   lasts: true
   means: Ceph {version} ({name}) is too old for this Rook version, which needs {least} or later
-  cure: 'Upgrade Ceph to {least} or a later version first: on the provider side for an external cluster, otherwise through spec.cephVersion.image. Or go back to a version of Rook that still supports {name}. Do not delete anything, whatever the message says.'
+  cure: 'Upgrade Ceph to {least} or a later version that Rook supports, by at most two major versions at once: on the provider side for an external cluster, otherwise through spec.cephVersion.image. Or go back to the version of Rook that ran before. Do not delete anything, whatever the message says.'
   look: ['CephCluster spec.cephVersion.image']
   seen: 'failed to validate ceph version between external and local: unsupported ceph version 17.2.7-0 quincy, need at least reef, delete your cluster CR and create a new one with a correct ceph version'
   source: https://github.com/rook/rook/blob/v1.18.11/pkg/operator/ceph/cluster/version.go

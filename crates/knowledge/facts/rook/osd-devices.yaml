@@ -36,9 +36,9 @@ messages:
   if: ['Ceph health.checks.OSD_OUT_OF_ORDER_FULL']
   lasts: true
   means: 'the limits nearfull, backfillfull and full are not in ascending order, so Rook creates and changes nothing meanwhile'
-  cure: Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to ascending values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio.
+  cure: Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to ascending values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio. Keep the last two above the use of the fullest OSD (ceph osd df), or backfill and writes stop.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'for the usual limits'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'for the usual limits, if every OSD is less than 90% full'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-backfillfull-ratio 0.9', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-nearfull-ratio 0.85', if: 'and'}
@@ -118,7 +118,7 @@ messages:
   releases: 'rook >=1.14.0, rook <1.14.8'
   lasts: true
   means: the disk of this OSD got a different name when the node restarted, and this Rook version gives up when the old name {device} is gone
-  cure: 'Delete the Deployment of this OSD and restart the operator: it recreates the Deployment with the current name of the disk. Rook 1.14.8 and later find the disk by its content. The data is intact: do not purge or wipe anything.'
+  cure: 'If lsblk shows the disk under another name, delete the Deployment of this OSD and restart the operator: it recreates the Deployment with the current name. Rook 1.14.8 and later find the disk by its content. Do not purge or wipe anything.'
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if the disk is there under another name'}
@@ -131,7 +131,7 @@ messages:
   releases: 'rook <1.13.10'
   lasts: true
   means: the disk of this OSD got a different name when the node restarted, and this Rook version gives up when the old name {device} is gone
-  cure: 'Delete the Deployment of this OSD and restart the operator: it recreates the Deployment with the current name of the disk. Rook 1.13.10 and later find the disk by its content. The data is intact: do not purge or wipe anything.'
+  cure: 'If lsblk shows the disk under another name, delete the Deployment of this OSD and restart the operator: it recreates the Deployment with the current name. Rook 1.13.10 and later find the disk by its content. Do not purge or wipe anything.'
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if the disk is there under another name'}
@@ -143,9 +143,9 @@ messages:
   if: ['CephCluster spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']
   lasts: true
   means: no empty disk of this node has a name that matches deviceFilter "{value}"
-  cure: Compare the names that "lsblk" shows on the node with spec.storage.deviceFilter; it is a regular expression for short names such as sdb. Use devicePathFilter for paths below /dev/disk. The lines "skipping device" above show why a matching disk was skipped.
+  cure: Compare the names that "lsblk" shows on the node with spec.storage.deviceFilter; it is a regular expression for short names such as sdb. Use devicePathFilter for paths below /dev/disk. Rook overwrites every match without a filesystem, on all nodes, so match only disks meant for Ceph. The lines "skipping device" above show why a matching disk was skipped.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if the filter misses the disk'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if the filter misses the disk, with one that matches only disks meant for Ceph on all nodes'}
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'W | cephosd: skipping OSD configuration as no devices matched the storage settings for this node "worker-1"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
@@ -193,7 +193,7 @@ messages:
   releases: 'rook >=1.15.0, rook <1.15.5'
   lasts: true
   means: this Ceph version queries udev of the node about its disks, and this Rook version does not let the pod of the OSD reach it
-  cure: 'Upgrade Rook to 1.14.12, 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk.'
+  cure: 'Upgrade Rook to 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.5', if: 'on Rook 1.15, without Helm'}
   seen: 'RuntimeError: No udev data could be retrieved for /sys/block/sdb'
@@ -229,11 +229,11 @@ messages:
   says: 'skipping creation of OSDs on nodes [{...}]: placement settings do not match'
   lasts: true
   means: these nodes have a taint that spec.placement of the CephCluster does not tolerate, or lack a label it requires, so Rook neither creates nor updates OSDs there
-  cure: 'Compare the taints and labels of the nodes with spec.placement.all and spec.placement.osd. Tolerate the taint there, or remove it: tools that upgrade the nodes set one and wait for HEALTH_OK to remove it. Running OSDs keep running.'
+  cure: 'Compare the taints and labels of the nodes with spec.placement.all and spec.placement.osd. Only for nodes that are meant for OSDs tolerate the taint there, or remove it: Rook then takes their selected disks. Tools that upgrade the nodes set a taint and wait for HEALTH_OK to remove it.'
   look: ['CephCluster spec.placement.osd', 'CephCluster spec.placement.all']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to tolerate the taint in spec.placement'}
-  - {changes: 'kubectl taint node <node> <key>-', if: 'instead, if the taint is no longer needed'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if all nodes with the taint are meant for OSDs, to tolerate it in spec.placement'}
+  - {changes: 'kubectl taint node <node> <key>-', if: 'instead, if the node is meant for OSDs and the taint is no longer needed'}
   seen: 'op-k8sutil: skipping creation of OSDs on nodes [node1 node2]: placement settings do not match'
   source: https://github.com/axeII/home-ops/issues/3866
 - id: rook-skipping-device-because-contains-filesystem
@@ -303,16 +303,16 @@ messages:
   in: ['rook-ceph-osd-prepare']
   if: ['CephCluster spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']
   means: the disk {device} is free, but deviceFilter "{value}" does not match its name
-  cure: 'To use it, widen spec.storage.deviceFilter of the CephCluster; it is a regular expression for short names such as sdb. Use devicePathFilter for paths below /dev/disk, which stay the same after a restart of the node.'
+  cure: 'To use it, widen spec.storage.deviceFilter of the CephCluster, a regular expression for short names such as sdb. Check its matches on all nodes first: Rook overwrites each that has no filesystem, even if it is used raw. Use devicePathFilter for paths below /dev/disk, which stay the same after a restart of the node.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if the disk is meant for Ceph'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"deviceFilter":"<expression>"}}}''', if: 'if every disk that the new filter matches on any node is meant for Ceph'}
   seen: 'I | cephosd: skipping device "zd0" that does not match the device filter/list ([{^sd. 1 false true}]). <nil>'
   source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go'
 - id: rook-skipping-device-does-not-match-filter-list
   says: 'skipping device "{device}" that does not match the device filter/list'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is free, but neither the devices nor the filters in spec.storage name it
-  cure: To use it, add its name to spec.storage.nodes[].devices or widen deviceFilter. deviceFilter sees only the short name (sdb), devicePathFilter the paths below /dev; prefer /dev/disk/by-id, since short names change when the node restarts.
+  cure: 'If nothing uses the disk raw, add it to spec.storage.nodes[].devices; prefer /dev/disk/by-id, since short names change when the node restarts. Widen deviceFilter (short names) or devicePathFilter (paths) only if all matches on all nodes are meant for Ceph: Rook overwrites them.'
   look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.nodes.*.devices.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk is meant for Ceph', hazard: new-osds}
@@ -401,7 +401,7 @@ messages:
 - id: rook-skipping-osd-configuration-no-devices-matched
   says: 'skipping OSD configuration as no devices matched the storage settings for this node'
   means: the prepare job found no device on this node that spec.storage selects and that is empty
-  cure: Correct devices, deviceFilter or useAllDevices in spec.storage of the CephCluster, or give the node an empty disk, then restart the operator. The lines "skipping device" above name the reason for each disk.
+  cure: 'Name the disks that are meant for Ceph in spec.storage of the CephCluster, or give the node an empty disk, then restart the operator. Select no others: Rook overwrites each selected disk without a filesystem. The lines "skipping device" above name the reason for each disk.'
   risky:
     loses: wiping a disk destroys all that it holds, so check its serial number and copy what is needed first
     advice: If the disk is meant for Ceph and nobody needs its content, wipe it, then restart the operator.
@@ -415,7 +415,7 @@ messages:
 - id: rook-skipping-reconcile-because-label-set-cephcluster
   says: 'Skipping reconcile because label "{label}" is set on the CephCluster'
   means: the CephCluster has the label {label}, so changes of its spec and upgrades have no effect
-  cure: Remove the label once the maintenance is over.
+  cure: 'Remove the label once the maintenance is over. Check the spec first: all changes made meanwhile then take effect, and changes made by hand to the Deployments are reverted.'
   run:
   - {changes: 'kubectl -n {ns} label cephcluster {cluster} {label}-', if: 'when the maintenance is over'}
   seen: 'Skipping reconcile because label "ceph.rook.io/do-not-reconcile" is set on the CephCluster'
@@ -430,7 +430,7 @@ messages:
 - id: rook-skipping-reconcile-cephcluster-label
   says: 'skipping reconcile of CephCluster "{name}" since label'
   means: the CephCluster has the label ceph.rook.io/do-not-reconcile, so changes of its spec and upgrades have no effect
-  cure: Remove the label once the maintenance is over.
+  cure: 'Remove the label once the maintenance is over. Check the spec first: all changes made meanwhile then take effect, and changes made by hand to the Deployments are reverted.'
   run:
   - {changes: 'kubectl -n {ns} label cephcluster {cluster} ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
   seen: 'skipping reconcile of CephCluster "rook-ceph" since label "ceph.rook.io/do-not-reconcile" is set'

@@ -14,7 +14,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the encrypted disk of this OSD was opened before and not closed: {device} is still there on the node, so it cannot be opened again'
-  cure: 'Close the old mapping {device} on {node}, then delete the failed job and restart the operator. Rebooting the node closes it, too, and Rook 1.10.7 and later do it themselves. The data is intact: do not purge or wipe anything.'
+  cure: 'If nobody has the old mapping {device} on {node} open, close it, then delete the failed job and restart the operator. Draining and rebooting the node closes it, too, and Rook 1.10.7 and later do it themselves. The data is intact: do not purge or wipe anything.'
   run:
   - {disrupts: 'dmsetup remove {device}', on: '{node}', if: 'if dmsetup info shows that nobody has it open'}
   - {changes: 'kubectl -n {ns} delete job <failed job>', if: 'afterwards, if a prepare job has failed'}
@@ -49,7 +49,7 @@ messages:
   says: 'encrypted disk "{disk}" is part of a different ceph cluster "{fsid}"'
   lasts: true
   means: 'the disk {disk} holds an encrypted OSD of another Ceph cluster, with the fsid {fsid}'
-  cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, the disk holds your data: restore the former Secret as the disaster recovery guide says, and the OSD comes back.'
+  cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, the disk holds your data: restore the former Secret as the disaster recovery guide says, but only if the present cluster has no OSDs with data, as they would no longer start.'
   risky:
     loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
     advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
@@ -96,7 +96,7 @@ messages:
   says: 'failed to open encrypted device "{device}": exit status 5'
   lasts: true
   means: 'the disk of this encrypted OSD is still open on the node from an earlier start'
-  cure: Make sure that no other pod of this OSD runs, then close the mapping on the node with "cryptsetup luksClose", or reboot the node. The data is intact.
+  cure: Make sure that no other pod of this OSD runs, then close the mapping on the node with "cryptsetup luksClose", or drain and reboot the node. Do not wipe the disk.
   run:
   - {disrupts: 'cryptsetup luksClose <mapping>', on: '{node}', if: 'if no other pod of this OSD runs'}
   - {reads: 'dmsetup ls', on: '{node}'}
@@ -135,7 +135,7 @@ messages:
 - id: rook-failed-start-migration-due-unhealthy-pgs
   says: 'failed to start migration due to unhealthy PGs'
   means: a change of store type or encryption replaces OSDs one by one, and that starts only while all placement groups are clean
-  cure: Fix the placement groups first; the migration then starts automatically. Remove spec.storage.migration.confirmation to cancel it.
+  cure: Fix the placement groups first; the migration then starts automatically and wipes each OSD in turn, so no pool may have a single replica. Remove spec.storage.migration.confirmation to cancel it.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null}}}}''', if: 'to call the migration off'}
   seen: 'failed to start OSD migration: failed to start migration due to unhealthy PGs'
@@ -145,7 +145,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: ceph-volume crashes on a logical volume where it expects a whole disk, usually one that is a metadataDevice or is to be encrypted
-  cure: 'Use a whole disk or a partition as metadataDevice, and leave out encryptedDevice for OSDs on logical volumes, in spec.storage. Then restart the operator.'
+  cure: Use an empty disk or partition as metadataDevice in spec.storage. Encrypted OSDs need whole disks; leave out encryptedDevice only for a logical volume that need not be encrypted. Then restart the operator.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -191,10 +191,10 @@ messages:
 - id: rook-not-picked-because-encrypted-osd-partition
   says: 'is not picked because encrypted OSD on partition is not allowed'
   means: encryptedDevice is on, and Rook encrypts whole disks only, not partitions
-  cure: Give the node a whole disk for Ceph, or set encryptedDevice to "false" in spec.storage.config.
+  cure: Give the node a whole disk for Ceph. If this OSD need not be encrypted, set encryptedDevice to "false" for its node in spec.storage.
   look: ['CephCluster spec.storage.config.encryptedDevice']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"encryptedDevice":"false"}}}}''', if: 'if new OSDs need not be encrypted'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"encryptedDevice":"false"}}}}''', if: 'if no new OSD on any node needs to be encrypted'}
   seen: 'I | cephosd: partition "sdb1" is not picked because encrypted OSD on partition is not allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-not-valid-luks-device
@@ -241,9 +241,12 @@ messages:
   says: 'skipping migration of OSD.{id} labeled with'
   lasts: true
   means: 'the Deployment of osd.{id} has the label ceph.rook.io/do-not-reconcile, so it does not move to the new store or encryption'
-  cure: 'Remove the label once the maintenance of osd.{id} is over.'
+  cure: 'Keep the label until the maintenance of osd.{id} is over and all PGs are active+clean: without it Rook wipes and recreates this OSD.'
+  risky:
+    loses: the migration wipes the OSD, so check that every pool on it has replicas on other OSDs
+    advice: Then remove the label.
   run:
-  - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{id} ceph.rook.io/do-not-reconcile-', if: 'when the maintenance is over'}
+  - {destroys: 'kubectl -n {ns} label deployment rook-ceph-osd-{id} ceph.rook.io/do-not-reconcile-', if: 'if Rook may wipe this OSD, when the maintenance is over and all its data has replicas elsewhere'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'I | op-osd: skipping migration of OSD.3 labeled with "ceph.rook.io/do-not-reconcile"'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/osd/osd.go

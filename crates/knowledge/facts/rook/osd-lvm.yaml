@@ -21,7 +21,7 @@ messages:
 - id: rook-can-not-specified-metadatadevice-global-osd
   says: 'can not be specified as metadataDevice in the global OSD configuration'
   means: metadataDevice is a partition, and Rook accepts partitions for that only per device
-  cure: Name a whole disk as metadataDevice, or move the setting to spec.storage.nodes[].devices[].config of the one device that should use the partition.
+  cure: Name another whole, empty disk as metadataDevice, or move the setting to spec.storage.nodes[].devices[].config of the one device that should use the partition.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: 'Partition device /dev/nvme0n1p3 can not be specified as metadataDevice in the global OSD configuration or in the node level OSD configuration'
@@ -123,7 +123,7 @@ messages:
 - id: rook-metadata-device-not-found
   says: 'metadata device {device} is not found'
   means: the metadataDevice {device} of spec.storage does not exist on this node
-  cure: Name the metadataDevice per node in spec.storage.nodes[].config, as a path below /dev/disk/by-id that exists on that node; then restart the operator.
+  cure: Name the metadataDevice per node in spec.storage.nodes[].config, by the path below /dev/disk/by-id of the disk that is meant for it, as Rook writes to it; then restart the operator.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -222,9 +222,9 @@ messages:
   says: 'skipping device "{device}" because it contains a filesystem "LVM2_member"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is an LVM physical volume, perhaps of an OSD created by an old version
-  cure: Check with "lvs" on the node what uses its volume group. To use a logical volume for an OSD, name it in spec.storage.nodes[].devices as /dev/vg/lv. Free the disk only if the volume group is empty.
+  cure: Check with "lvs" on the node what uses its volume group. To use an empty logical volume that nothing else uses for an OSD, name it in spec.storage.nodes[].devices as /dev/vg/lv; Rook overwrites it. Free the disk only if the volume group is empty.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes', hazard: new-osds}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name an empty, unused logical volume in spec.storage.nodes', hazard: new-osds}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sde3" because it contains a filesystem "LVM2_member"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
@@ -246,9 +246,9 @@ messages:
   says: 'skipping device "{device}": ["LVM detected"'
   in: [rook-ceph-osd-prepare]
   means: the disk {device} belongs to an LVM volume group
-  cure: 'Check with "lvs" on the node what uses it. A group named ceph-* is an OSD, perhaps of a former cluster: compare its fsid before anything else. To put an OSD on a logical volume, name /dev/vg/lv in spec.storage.nodes[].devices.'
+  cure: 'Check with "lvs" on the node what uses it. A group named ceph-* is an OSD, perhaps of a former cluster: compare its fsid before anything else. To put an OSD on an empty logical volume that nothing else uses, name /dev/vg/lv in spec.storage.nodes[].devices; Rook overwrites it.'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a logical volume in spec.storage.nodes', hazard: new-osds}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name an empty, unused logical volume in spec.storage.nodes', hazard: new-osds}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
@@ -256,10 +256,10 @@ messages:
   says: 'Unable to proceed with non-existing device: {device}'
   lasts: true
   means: '{device} does not exist on the node: the disk is gone, has another name since a reboot, or its logical volume is not active'
-  cure: 'Check with lsblk on the node what the disk is called now. Name disks by /dev/disk/by-id in spec.storage of the CephCluster, as these names are stable. For a logical volume run vgchange -ay. The data is intact: do not wipe anything.'
+  cure: Check with lsblk on the node what the disk is called now. Name disks by /dev/disk/by-id in spec.storage of the CephCluster, as these names are stable. For a logical volume run vgchange -ay with its volume group. Do not wipe anything.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk has another name now', hazard: new-osds}
-  - {changes: 'vgchange -ay', on: '{node}', if: 'for a logical volume'}
+  - {changes: 'vgchange -ay <volume group>', on: '{node}', if: 'for a logical volume'}
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE', on: '{node}'}
   seen: 'RuntimeError: Unable to proceed with non-existing device: /dev/sdd'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py

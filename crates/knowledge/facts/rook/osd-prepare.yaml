@@ -50,9 +50,9 @@ messages:
   releases: 'rook >=1.12.4, rook <1.13.2'
   lasts: true
   means: osd.{id} is to be recreated with another store, and the prepare job of this Rook version queries Ceph before it has written the settings to reach it
-  cure: 'Upgrade Rook to 1.13.2 or later: the job then continues automatically. Nothing on the disk of osd.{id} was changed so far; do not wipe it by hand. Do not start another OSD replacement before that.'
+  cure: 'Check that all PGs are active+clean and that no pool has a single replica. Then upgrade Rook to 1.13.2 or later: the job wipes and recreates osd.{id} automatically. Do not wipe it by hand, or start another OSD replacement before that.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.2', if: 'on Rook 1.13, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.2', if: 'if Rook may wipe osd.{id}, on Rook 1.13, without Helm'}
   seen: 'failed to destroy OSD 3.: failed to destroy osd.3.: exit status 1'
   source: https://github.com/rook/rook/commit/1b09e3678
 - id: rook-failed-provision-osd
@@ -97,7 +97,7 @@ messages:
 - id: rook-get-create-auth-key-client-bootstrap-osd
   says: 'failed to get or create auth key for client.bootstrap-osd'
   means: 'the prepare job got no key from the mons: it cannot reach them from this node, or they have no quorum'
-  cure: 'Bring the mons back to quorum if they have none. If they have quorum, open ports 3300 and 6789 from this node to them: fix the interface that the CNI chose, the firewall or the MTU. Then restart the operator.'
+  cure: 'Bring the mons back to quorum if they have none. If they have quorum, open ports 3300 and 6789 from this node to them: make its firewall, MTU and CNI interface match those of the nodes that work. Then restart the operator.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node reaches the mons'}
@@ -119,7 +119,7 @@ messages:
 - id: rook-loop-device-not-picked
   says: 'loop device "{device}" is not picked by'
   means: Rook accepts loop devices only by name, never by useAllDevices or a filter
-  cure: Add the device as /dev/loop0 to spec.storage.nodes[].devices, and set ROOK_CEPH_ALLOW_LOOP_DEVICES to "true" in the ConfigMap rook-ceph-operator-config. For tests only.
+  cure: 'For tests only, and if {device} was created for Ceph: add its path to spec.storage.nodes[].devices, and set ROOK_CEPH_ALLOW_LOOP_DEVICES to "true" in the ConfigMap rook-ceph-operator-config.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CEPH_ALLOW_LOOP_DEVICES":"true"}}''', if: 'only for a test cluster'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'then, to name the device in spec.storage.nodes', hazard: new-osds}
@@ -163,7 +163,7 @@ messages:
   says: 'an OSD was prepared on device "{device}", but ceph-volume does not report it'
   releases: 'rook >=1.20.4'
   means: the new OSD on {device} is written, but ceph-volume cannot list it, so Rook cannot start it yet
-  cure: Let the job try again. If it persists, make sure that udev runs on the node (/run/udev/data is not empty) and set spec.cephVersion.image to Ceph 20.2.2 or later, which lists devices again where udev data is late.
+  cure: Let the job try again. If it persists, make sure that udev runs on the node (/run/udev/data is not empty). On Ceph 20.2.0 or 20.2.1 set spec.cephVersion.image to 20.2.2 or later, which lists devices again where udev data is late.
   seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-osd-running-different-ceph-cluster
@@ -171,7 +171,7 @@ messages:
   - 'osd{id}: "{uuid}" running on a different ceph cluster "{fsid}"'
   - 'osd.{id}: "{uuid}" belonging to a different ceph cluster "{fsid}"'
   means: a disk of this node holds an OSD of another Ceph cluster, with the fsid {fsid}
-  cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, the disk holds your data: restore the former Secret as the disaster recovery guide says, and the OSD comes back.'
+  cure: 'Compare {fsid} with the fsid of this cluster. If the Secret rook-ceph-mon was lost and recreated, the disk holds your data: restore the former Secret as the disaster recovery guide says, but only if the present cluster has no OSDs with data, as they would no longer start.'
   risky:
     loses: wiping the disk destroys the OSD on it, which may hold the last replica of data, so make sure that its cluster is abandoned for good
     advice: If it belongs to a former cluster that nobody needs, wipe the disk as Rook's teardown guide says, then restart the operator.
@@ -186,7 +186,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   lasts: true
   means: the device filter {filter} in spec.storage is not a regular expression, so it selects no disk
-  cure: 'Write it as a regular expression: .* instead of *, ^sd[b-d]$ instead of sd[b-d]*, and test it against the names that "lsblk" shows. The operator then starts the prepare jobs again.'
+  cure: 'Write it as a regular expression, such as ^sd[b-d]$, and test it against the names that "lsblk" shows on all nodes. It must match only disks meant for Ceph: the prepare jobs then start again, and overwrite each match without a filesystem.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   - {reads: 'lsblk', on: '{node}'}
@@ -210,7 +210,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: ceph-volume failed to create an OSD and found nothing to roll back; the reason is above this line
-  cure: 'Read the first line with "stderr" or "Traceback" above: usually an LVM program is missing on the node, the disk is held by another process, or the metadataDevice is full. The disk was not changed.'
+  cure: 'Read the first line with "stderr" or "Traceback" above: usually an LVM program is missing on the node, the disk is held by another process, or the metadataDevice is full.'
   seen: 'RuntimeError: Unable to find any LV for zapping OSD: 0'
   source: https://github.com/rook/rook/issues/14120
 - id: rook-unsupported-disktype-raid

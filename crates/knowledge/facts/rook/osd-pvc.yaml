@@ -25,7 +25,7 @@ messages:
   releases: rook >=1.14.0, rook <1.14.3
   lasts: true
   means: this Rook version starts OSDs of the old LVM type on PVCs with a wrong command, so that expanding them fails
-  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which skip that step. The data is intact: do not purge the OSD.'
+  cure: 'Upgrade Rook to 1.14.3 or later, which skips that step. The data is intact: do not purge the OSD.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.9', if: 'on Rook 1.13 before 1.13.9, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
@@ -70,7 +70,7 @@ messages:
   says: 'found duplicate volume claim template "{template}" for device set "{set}"'
   lasts: true
   means: two volumeClaimTemplates of the device set {set} have the name {template}, and Rook creates a volume only for the first
-  cure: 'Give each template in spec.storage.storageClassDeviceSets a name of its own: data, metadata or wal. A template without a name counts as data.'
+  cure: 'If the set has OSDs, remove the second template, and rename none: they would get empty volumes. In a new set give each template a name of its own: data, metadata or wal. A template without a name counts as data.'
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -99,10 +99,10 @@ messages:
   in: [rook-ceph-osd-prepare]
   lasts: true
   means: 'no node matches the placement of this job: Rook merges the placement of the device set with spec.placement.all and osd, and one node must satisfy all of it at once'
-  cure: Set onlyApplyOSDPlacement to true in spec.storage of the CephCluster, so that only the placement of the device set applies, or remove the conflicting conditions from spec.placement.all, osd and prepareosd. Then restart the operator.
+  cure: Correct the placement of this device set, or the condition in spec.placement.all, osd or prepareosd that conflicts with it; then restart the operator. spec.storage.onlyApplyOSDPlacement drops spec.placement.all for every OSD, so set it only if none needs its tolerations or affinity.
   look: ['Object spec.affinity.nodeAffinity']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"onlyApplyOSDPlacement":true}}}''', if: 'if only the placement of the device set shall count'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"onlyApplyOSDPlacement":true}}}''', if: 'if no OSD needs the tolerations or the affinity of spec.placement.all'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to correct spec.placement'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: '0/6 nodes are available: 6 node(s) didn''t match Pod''s node affinity/selector.'
@@ -143,7 +143,7 @@ messages:
 - id: rook-storageclassdeviceset-missing-data-template
   says: 'for storageClassDeviceSet "{set}". missing the data template'
   means: no volumeClaimTemplate of the device set {set} has the name data
-  cure: Name the template of the main volume data; metadata and wal are the only other names that Rook knows.
+  cure: 'In a new set name the template of the main volume data; metadata and wal are the only other names that Rook knows. If the set has OSDs, put its former templates back: another name gets empty volumes.'
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -154,7 +154,7 @@ messages:
   - 'for storageClassDeviceSet "{set}". no volumeClaimTemplate is specified'
   - 'no volumeClaimTemplate specified for device set "{set}"'
   means: the device set {set} has no volumeClaimTemplates, so Rook cannot request its volumes
-  cure: Add volumeClaimTemplates with metadata.name data, volumeMode Block, a size and a storageClassName to the device set {set} of the CephCluster.
+  cure: Add volumeClaimTemplates with metadata.name data, volumeMode Block, a size and a storageClassName to the device set {set} of the CephCluster. If the set has OSDs, put its former templates back instead, with the same names.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen:

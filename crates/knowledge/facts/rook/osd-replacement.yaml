@@ -84,7 +84,7 @@ messages:
   says: 'failed to provision replacement for destroyed osd.{id} on device "{device}"'
   lasts: true
   means: the new disk {device} could not be set up for osd.{id}, usually because it is faulty itself
-  cure: Read the error that follows in this line, test the disk, and put in another one if it is faulty. Rook adds the good disk as a new OSD, perhaps with another number, and Ceph moves the data there automatically; nothing is lost.
+  cure: Read the error that follows in this line, test the disk, and put in another one if it is faulty. Rook adds the good disk as a new OSD, perhaps with another number, and Ceph moves the data there automatically.
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   seen: 'failed to provision replacement for destroyed osd.3 on device "/dev/sdb", skipping. the destroyed slot may not have survived the failure. exit status 1'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/daemon/ceph/osd/replace.go

@@ -2,7 +2,7 @@ messages:
 - id: rook-both-cr-device-class-node-label-set
   says: 'has both CR device class "{class}" and node label "{label}" set'
   means: the device class of this node is set twice, as {class} in spec.storage and as {label} in the node label osd.rook.io/device-class
-  cure: Remove one of the two; the operator then continues automatically.
+  cure: Remove one of the two, and keep the class that the OSDs of the node have in "ceph osd tree"; the operator then continues automatically.
   run:
   - {changes: 'kubectl label node <node> osd.rook.io/device-class-', if: 'to keep the class {class}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to keep {label} and take deviceClass out of spec.storage'}
@@ -161,7 +161,7 @@ messages:
   if: ['Node/{name} spec.taints']
   lasts: true
   means: '{name} carries a taint, and Rook treats a node with any taint that the OSDs do not tolerate, even PreferNoSchedule, as ineligible: osd.{id} is not updated'
-  cure: 'Remove the taint from {name}, once what set it is finished; the operator then updates osd.{id}. If the taint is there for good, add a toleration for it to spec.placement.osd or spec.placement.all of the CephCluster.'
+  cure: Remove the taint from {name}, once what set it is finished; the operator then updates osd.{id}. If the taint is there for good, add a toleration for it to spec.placement.osd of the CephCluster; with useAllNodes Rook then also takes the disks of other nodes with that taint, so check those first.
   look: ['Node/{name} spec.taints']
   run:
   - {changes: 'kubectl taint node {name} <key>-', if: 'when what set the taint is finished'}
@@ -172,7 +172,7 @@ messages:
   says: 'only one of --data-devices, --data-device-filter and --data-device-path-filter can be specified'
   lasts: true
   means: 'the CephCluster selects the disks of this node in two ways at once'
-  cure: 'Keep only one of devices, deviceFilter and devicePathFilter for the node in spec.storage. Existing OSDs stay as they are.'
+  cure: 'Keep only one of devices, deviceFilter and devicePathFilter for the node in spec.storage: one that selects only disks meant for Ceph, as Rook overwrites them. Existing OSDs stay as they are.'
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'Error: only one of --data-devices, --data-device-filter and --data-device-path-filter can be specified'
@@ -233,9 +233,9 @@ messages:
   - 'try increasing /proc/sys/fs/aio-max-nr'
   - 'io_setup(2) failed with EAGAIN'
   means: the kernel setting fs.aio-max-nr of the node is too small for its number of OSDs
-  cure: Set fs.aio-max-nr to 1048576 on each node, persistently in /etc/sysctl.d. The OSD or its prepare job then starts on the next attempt.
+  cure: Raise fs.aio-max-nr on this node to 1048576, or double it if it is that high already, persistently in /etc/sysctl.d. The OSD or its prepare job then starts on the next attempt.
   run:
-  - {changes: 'echo ''fs.aio-max-nr = 1048576'' > /etc/sysctl.d/90-ceph-aio.conf && sysctl -p /etc/sysctl.d/90-ceph-aio.conf', on: '{node}'}
+  - {changes: 'echo ''fs.aio-max-nr = 1048576'' > /etc/sysctl.d/90-ceph-aio.conf && sysctl -p /etc/sysctl.d/90-ceph-aio.conf', on: '{node}', if: 'if sysctl fs.aio-max-nr shows less than 1048576'}
   seen:
   - 'stderr: _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr'
   - 'bdev(0x56212de88700 /var/lib/ceph/osd/ceph-0//block) _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr'
@@ -245,11 +245,11 @@ messages:
 - id: rook-user-specified-valid-nodes-storage
   says: 'user has specified valid nodes for storage, but dataDirHostPath is empty'
   means: spec.dataDirHostPath of the CephCluster is empty, and OSDs on disks of nodes need it
-  cure: For a new cluster without data, set spec.dataDirHostPath of the CephCluster to /var/lib/rook. In a cluster with data, check first where the mons keep their stores.
+  cure: For a new cluster without data, set spec.dataDirHostPath of the CephCluster to a path that no other cluster uses, usually /var/lib/rook. In a cluster with data, check first where the mons keep their stores.
   risky:
     loses: mons without a PVC restart with an empty directory, and the cluster is lost if no other mon has the store, so back up the store of one first
     advice: Set it there only with three mons or more in quorum; they must restart one at a time.
   run:
-  - {destroys: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'for a new cluster, or with three monitors or more in quorum (they restart with an empty directory, and the path can never change)'}
+  - {destroys: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'if no other cluster uses that path, for a new cluster, or with three monitors or more in quorum (they restart with an empty directory, and the path can never change)'}
   seen: 'failed to provision OSDs on nodes. user has specified valid nodes for storage, but dataDirHostPath is empty. user must set CephCluster dataDirHostPath'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go

@@ -111,7 +111,7 @@ messages:
   if: ['CephCluster spec.storage.allowDeviceClassUpdate = true']
   releases: 'rook <1.19.6'
   means: allowDeviceClassUpdate is on, and this Rook version then puts OSDs back into the class of their disk if their own class is set on an individual device in spec.storage
-  cure: 'Upgrade Rook to 1.19.6 or later. Or set allowDeviceClassUpdate to false, then give each OSD its class back with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class {class}". Data moves then.'
+  cure: Upgrade Rook to 1.19.6 or later. Or set allowDeviceClassUpdate to false, then give only the OSDs that had the class {class} that class back, one at a time, with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class". Data moves then.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.6', if: 'on Rook 1.19, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"allowDeviceClassUpdate":false}}}''', if: 'instead'}

@@ -3,7 +3,7 @@ messages:
   says: 'endpoint address {ip} is not allowed'
   lasts: true
   means: OpenShift lets only accounts with a special permission write addresses of pods into a Service by hand, and the operator lacks it
-  cure: Apply common.yaml of the running Rook version (or upgrade its chart), which gives the operator endpointslices/restricted. Then restart the operator.
+  cure: Apply common.yaml of the running Rook version (or upgrade its chart with that version and the present values), which gives the operator endpointslices/restricted. Then restart the operator.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
@@ -13,7 +13,7 @@ messages:
   says: 'failed to save command output to ConfigMap{...}is forbidden'
   overrides: [rook-user-system-serviceaccount-rook-ceph]
   means: the ServiceAccount rook-ceph-cmd-reporter may not write ConfigMaps here, so the result of the job is lost
-  cure: 'Apply common.yaml of the running Rook version, with the namespace of this CephCluster in it, or upgrade the chart rook-ceph-cluster: it creates Role and RoleBinding rook-ceph-cmd-reporter.'
+  cure: 'Apply common.yaml of the running Rook version, with the namespace of this CephCluster in it, or upgrade the chart rook-ceph-cluster with its installed version and present values: it creates Role and RoleBinding rook-ceph-cmd-reporter.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. configmaps "rook-ceph-detect-version" is forbidden: User "system:serviceaccount:storage:rook-ceph-cmd-reporter" cannot get resource "configmaps" in API group "" in the namespace "storage"'
@@ -33,7 +33,7 @@ messages:
   refuted_by: ['ServiceAccount/{where}/rook-ceph-{account} metadata.name']
   lasts: true
   means: the ServiceAccount rook-ceph-{account} does not exist in the namespace {where}
-  cure: 'If only this ServiceAccount was deleted, create it again. For a second cluster, create all accounts and roles in {where}: with common-second-cluster.yaml of the running Rook version, after you fill in the namespaces of cluster and operator, or by installing the chart rook-ceph-cluster there. The jobs and pods then start automatically.'
+  cure: If only this ServiceAccount was deleted, create it again. For a second cluster, create all accounts and roles in {where} with common-second-cluster.yaml of the running Rook version, after you fill in the namespaces of cluster and operator. The jobs and pods then start automatically.
   run:
   - {changes: 'kubectl -n {where} create serviceaccount rook-ceph-{account}', if: 'if it was deleted, and its RoleBindings are still there'}
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common-second-cluster.yaml | sed -e ''s/[a-z-]* # namespace:operator/{operator_ns}/'' -e ''s/[a-z-]* # namespace:cluster/{where}/'' | kubectl apply -f -', if: 'without Helm, for a second cluster', hazard: loosen-security}

@@ -14,7 +14,7 @@ messages:
   - 'both replication and erasure code settings cannot be specified'
   - 'both erasurecoded and replicated fields cannot be set at the same time'
   means: the pool has replicated and erasureCoded settings at once
-  cure: Remove one of the two. An existing pool cannot change from one kind to the other; create a new pool for that.
+  cure: Remove one of the two; for a pool that exists, keep the kind that it has. It cannot change from one kind to the other; create a new pool for that.
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -57,7 +57,7 @@ messages:
   releases: 'rook >=1.18'
   lasts: true
   means: Ceph wants more settings for the algorithm {value} than Rook can provide
-  cure: 'Set spec.erasureCoded.algorithm of the pool to isa or jerasure, or leave it out. No data is in the pool yet.'
+  cure: Set spec.erasureCoded.algorithm of a new pool to isa or jerasure, or leave it out. If the pool exists, put its former algorithm back.
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"algorithm":null}}}''', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -110,9 +110,9 @@ messages:
 - id: rook-either-erasurecoded-replicated-fields-should-set
   says: 'either of erasurecoded or replicated fields should be set'
   means: the pool has neither replicated.size nor erasureCoded settings
-  cure: Set replicated.size of the pool to 3, or give dataChunks and codingChunks under erasureCoded.
+  cure: Set replicated.size of a new pool to 3, or give dataChunks and codingChunks under erasureCoded. If the pool exists, write what "ceph osd pool ls detail" shows for it.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a replicated CephBlockPool'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a replicated CephBlockPool that is new or has size 3 in Ceph'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool spec: either of erasurecoded or replicated fields should be set'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
@@ -165,7 +165,7 @@ messages:
 - id: rook-failed-create-crush-rule-exit-status-2
   says: 'failed to create crush rule {rule}: exit status 2'
   means: Ceph rejects the CRUSH rule {rule}, because the crushRoot of the pool does not exist
-  cure: Correct crushRoot in the spec of the pool to a root that "ceph osd tree" shows, usually default, or remove it. Rook then creates the pool automatically.
+  cure: Correct crushRoot in the spec of the pool to a root that "ceph osd tree" shows, usually default, or remove it. For a pool with data take the root that it uses now, or all of it moves. Rook then continues automatically.
   look: ['CephBlockPool/{pool} spec.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
@@ -175,7 +175,7 @@ messages:
 - id: rook-failed-create-crush-rule-exit-status-22
   says: 'failed to create crush rule {rule}: exit status 22'
   means: 'Ceph rejects the CRUSH rule {rule}: no OSD has the deviceClass of the pool, or the cluster does not know its failureDomain'
-  cure: Correct deviceClass (hdd, ssd, nvme) in the spec of the pool to a class that "ceph osd crush class ls" shows, and failureDomain to one that "ceph osd tree" has, such as host. Rook then creates the pool automatically.
+  cure: Correct deviceClass (hdd, ssd, nvme) in the spec of the pool to a class that "ceph osd crush class ls" shows, and failureDomain to one that "ceph osd tree" has, such as host. For a pool with data put the former values back, or all of it moves. Rook then continues automatically.
   look: ['CephBlockPool/{pool} spec.deviceClass']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -201,10 +201,10 @@ messages:
   unless: 'must be greater than 0'
   lasts: true
   means: 'with the pool {pool} each OSD would hold more placement groups than mon_max_pg_per_osd allows'
-  cure: Add OSDs. Or, if the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster, for example to "500". The operator then creates the pool automatically.
+  cure: Add OSDs. Or, if the OSDs have memory to spare, raise mon_max_pg_per_osd in spec.cephConfig.global of the CephCluster above its present value, for example from 250 to "500". The operator then creates the pool automatically.
   look: ['Setting mon_max_pg_per_osd']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"mon_max_pg_per_osd":"500"}}}}''', if: 'if the OSDs have memory to spare'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"mon_max_pg_per_osd":"500"}}}}''', if: 'if the limit is below 500 and the OSDs have memory to spare'}
   seen:
   - 'failed to create pool "store.rgw.log": failed to create replicated pool store.rgw.log. : exit status 34'
   - 'failed to create pool "store.rgw.log": failed to create EC pool store.rgw.log. : exit status 34'
@@ -391,7 +391,7 @@ messages:
 - id: rook-must-factor-replica-count
   says: 'must be a factor of the replica count'
   means: replicated.size of the pool cannot be divided by replicasPerFailureDomain
-  cure: Choose both so that the division is even, for example size 4 with replicasPerFailureDomain 2.
+  cure: Choose both so that the division is even, for example size 4 with replicasPerFailureDomain 2. Do not lower the size of a pool that holds data.
   look: ['CephBlockPool/{pool} spec.replicated']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -401,7 +401,7 @@ messages:
 - id: rook-no-osds-available-device-class
   says: 'no osds available for the device class "{class}"'
   means: the pool requires OSDs of the device class {class}, and there are none
-  cure: Correct deviceClass of the pool to one that "ceph osd crush class ls" shows, or set deviceClass {class} for some disks in spec.storage of the CephCluster.
+  cure: Correct deviceClass of the pool to one that "ceph osd crush class ls" shows; for a pool with data, to the one that it had. Or add new disks with deviceClass {class} in spec.storage of the CephCluster. Do not change the class of OSDs that other pools use.
   look: ['CephBlockPool/{pool} spec.deviceClass']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -414,10 +414,10 @@ messages:
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
   means: a pool keeps only one replica of its data, and part of it is on osd.{id} alone, which is down
-  cure: 'Start osd.{id} again, if its disk still works: scale its Deployment to 1. Then set replicated.size of the pools to 3, wait for active+clean, and restart the removal. If the disk is dead, this data is lost; only a backup brings it back.'
+  cure: 'Start osd.{id} again, if its disk still works: scale its Deployment to 1. If three hosts have room for it, set replicated.size of the pools with one replica to 3; their I/O can wait until a second replica exists. Wait for active+clean, and restart the removal. If the disk is dead, this data is lost; only a backup brings it back.'
   run:
   - {changes: 'kubectl -n {ns} scale deployment rook-ceph-osd-{id} --replicas=1', if: 'if its disk still works'}
-  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'then, for each CephBlockPool with a single replica'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'then, for each CephBlockPool with a single replica, if three hosts have room for its data'}
   seen: 'W | cephosd: osd.3 is NOT ok to destroy, retrying in 15s until success'
   source: https://github.com/rook/rook/issues/12122
 - id: rook-pgp-num-must-greater-than-0-lower
@@ -459,7 +459,7 @@ messages:
   says: pool "{pool}" type is not defined as replicated or erasure coded
   lasts: true
   means: the pool {pool} is neither replicated nor erasure coded in the resource that creates it
-  cure: Set replicated.size, or erasureCoded, in its spec. For a CephObjectStore fill in both metadataPool and dataPool, or use sharedPools; Rook before 1.15.3 needs them even if the pools exist.
+  cure: 'Set replicated.size, or erasureCoded, in its spec. For a CephObjectStore fill in both metadataPool and dataPool, or for a new one use sharedPools. Rook before 1.15.3 needs them even if the pools exist: write what "ceph osd pool ls detail" shows then, as Rook applies it.'
   run:
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'to set replicated.size or erasureCoded in the resource that creates the pool'}
   seen: 'failed to create metadata pools: failed to create pool "test1.rgw.control": pool "test1.rgw.control" type is not defined as replicated or erasure coded'
@@ -504,7 +504,7 @@ messages:
   says: 'quotas.maxSize in body should match'
   lasts: true
   means: quotas.maxSize of the pool is not a size that Rook can read
-  cure: 'Write it as a number with a unit of one or two letters, like 10Gi or 500G, without B and without a space.'
+  cure: Write it as a number with a unit of one or two letters, like 10Gi or 500G, without B and without a space. It must be more than the pool holds, or writes stop.
   seen: 'CephBlockPool.ceph.rook.io "replicapool" is invalid: spec.quotas.maxSize: Invalid value: "10GB": spec.quotas.maxSize in body should match ''^[0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?$'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-radosnamespace-reconcile-ceph-block-pool-rados
@@ -541,7 +541,7 @@ messages:
   releases: 'rook >=1.20'
   lasts: true
   means: the CRUSH rule {rule} does not exist; since 1.20 Rook deletes rules that no pool uses when it starts, including those that you created yourself
-  cure: 'Recreate the rule {rule} and assign it to the pool at once. To keep rules that wait for a pool, set ROOK_DELETE_UNUSED_CRUSH_RULES: "false" in the ConfigMap rook-ceph-operator-config first.'
+  cure: 'Recreate the rule {rule} as it was, with its root, failure domain and device class, and assign it to the pool at once; a different rule moves its data. To keep rules that wait for a pool, set ROOK_DELETE_UNUSED_CRUSH_RULES: "false" in the ConfigMap rook-ceph-operator-config first.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_DELETE_UNUSED_CRUSH_RULES":"false"}}''', if: 'first, to keep rules that wait for a pool'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rule create-replicated {rule} <root> <failure domain>', if: 'for a plain replicated rule'}
@@ -561,7 +561,7 @@ messages:
   says: 'successfully blocklisted client IP "{ip}" in pool "{pool}"'
   releases: 'rook >=1.17.5, rook <1.18.3'
   means: the job that empties {pool} blocklisted the whole address {ip} instead of a single client, so other volumes of that node lose access to the cluster for 20 minutes, and so does the job if it runs there
-  cure: Wait 20 minutes, or remove the entries of {ip} with ceph osd blocklist rm. Then restart the pods whose volumes still give errors. Rook 1.17.9, 1.18.3 and later blocklist only the client in question.
+  cure: Wait 20 minutes, or remove the entry {ip}:0/0 with ceph osd blocklist rm; leave other entries, which fence old clients. Then restart the pods whose volumes still give errors. Rook 1.17.9, 1.18.3 and later blocklist only the client in question.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm {ip}:0/0', if: 'for the entry of the whole address, unless you wait 20 minutes'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
@@ -581,10 +581,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'two locations of this OSD have the same name in the CRUSH map: two topology labels of its node have the same value, as rack and room, or a zone or region is called default, like the root'
-  cure: Change the topology labels of the nodes so that each value stands for one location only, and none is default. If the labels cannot change and the cluster has no data yet, set crushRoot in spec.storage.config of the CephCluster to another name, such as ceph-root. Then restart the operator.
+  cure: Change the topology labels so that each value stands for one location only, and none is default; keep those that running OSDs or the node affinity of volumes use. If the labels cannot change and the cluster has no data yet, set crushRoot in spec.storage.config of the CephCluster to another name, such as ceph-root. Then restart the operator.
   look: ['Node metadata.labels.topology\.kubernetes\.io/zone', 'Node metadata.labels.topology\.kubernetes\.io/region']
   run:
-  - {changes: 'kubectl label node {node} <label>=<new value> --overwrite', if: 'for the label whose value is used twice or is default'}
+  - {changes: 'kubectl label node {node} <label>=<new value> --overwrite', if: 'for the label whose value is used twice or is default, if no running OSD or volume depends on it'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"crushRoot":"ceph-root"}}}}''', if: 'instead, only for a cluster without data'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: '-1 osd.0 0 init unable to update_crush_location: (22) Invalid argument'
@@ -602,7 +602,7 @@ messages:
 - id: rook-unrecognized-crush-root
   says: 'unrecognized crush root {root}'
   means: crushRoot of the pool is {root}, and the CRUSH map has no such root
-  cure: Correct crushRoot, or leave it out to use the root default. "ceph osd crush tree" lists the roots; a root of your own must be created with Ceph commands in the toolbox first.
+  cure: Correct crushRoot, or leave it out to use the root default; for a pool with data take the root that it uses now. "ceph osd crush tree" lists the roots; a root of your own must be created with Ceph commands in the toolbox first.
   look: ['CephBlockPool/{pool} spec.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
@@ -622,10 +622,10 @@ messages:
 - id: rook-unrecognized-failure-domain
   says: 'unrecognized failure domain'
   means: failureDomain of the pool is a value that the CRUSH map does not know as a bucket type
-  cure: Set failureDomain to osd, host, rack, zone or another type that "ceph osd crush dump" lists under types.
+  cure: Set failureDomain to host, rack, zone or another type of which "ceph osd tree" shows one for each replica or chunk. For a pool with data put the former value back.
   look: ['CephBlockPool/{pool} spec.failureDomain']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"<kind>"}}''', if: 'for a CephBlockPool, with host, rack, zone or another kind'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"<kind>"}}''', if: 'for a CephBlockPool, with its former value, or for a new pool a kind that the cluster has enough of'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized failure domain node'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
@@ -671,7 +671,7 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   means: 'the operator serves only its own namespace {watched}, so it leaves a CephCluster and its pools in any other namespace alone'
-  cure: 'If no other Rook operator serves the other namespaces, set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator. Or create a new CephCluster in the namespace {watched}.'
+  cure: 'If no other Rook operator serves the other namespaces, set ROOK_CURRENT_NAMESPACE_ONLY to "false" in the ConfigMap rook-ceph-operator-config (chart rook-ceph: currentNamespaceOnly), and restart the operator.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CURRENT_NAMESPACE_ONLY":"false"}}''', if: 'if no other Rook operator serves the other namespaces'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}

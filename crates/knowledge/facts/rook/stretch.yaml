@@ -35,9 +35,9 @@ messages:
   says: 'failed to enable stretch cluster election strategy: exit status 22'
   lasts: true
   means: since Squid, Ceph refuses to set the election strategy of a cluster that is in stretch mode already, and this Rook version sets it in every reconcile
-  cure: Upgrade Rook to 1.20.7 or later, which leaves that step out. Until then Ceph serves as before, but no change of the CephCluster takes effect; do not switch stretch mode off for it.
+  cure: Upgrade Rook to 1.20.7 or later, one minor version at a time; it leaves that step out. Until then Ceph serves as before, but no change of the CephCluster takes effect; do not switch stretch mode off for it.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'with 1.20.7 or later, after its crds.yaml and common.yaml'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'from Rook 1.19 or 1.20, with 1.20.7 or a later patch release, after its crds.yaml and common.yaml'}
   seen: 'failed to configure stretch mons: failed to enable stretch cluster: failed to enable stretch cluster election strategy: exit status 22'
   source: https://github.com/rook/rook/issues/18287
 - id: rook-erasure-coded-pools-not-supported-stretch-clusters
@@ -142,7 +142,7 @@ messages:
   releases: 'rook =1.15.0'
   lasts: true
   means: spec.mon of the CephCluster has zones and a failureDomainLabel, and this Rook version looks for that label in stretchCluster, which does not exist here
-  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.14.11, 1.15.1 or later.
+  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.15.1 or later.
   look: ['CephCluster spec.mon.failureDomainLabel']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"failureDomainLabel":null}}}''', if: 'if the label is topology.kubernetes.io/zone'}
@@ -194,7 +194,7 @@ messages:
   says: 'stretch mode failed to be enabled{...}exit status 22'
   lasts: true
   means: 'Ceph does not accept the locations of mons and OSDs for a stretch cluster: it wants OSDs in exactly two zones, and a zone for each mon'
-  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of the nodes, and restart the OSD pods that are in the wrong location, one at a time.'
+  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of the nodes, and restart the OSD pods that are in the wrong location, one at a time, each when "ceph osd ok-to-stop" agrees.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'for each node in a wrong zone'}
@@ -240,9 +240,9 @@ messages:
   says: 'zone not found on mon "{mon}"'
   lasts: true
   means: 'spec.mon.zones or spec.mon.stretchCluster was added to a cluster that already had mons, and Rook gives a zone only to new mons'
-  cure: Remove spec.mon.zones or spec.mon.stretchCluster from the CephCluster again, and set mon.count back to what it was. The operator then continues. Rook cannot turn an existing cluster into a stretch cluster; create a new one for that.
+  cure: If spec.mon.zones or spec.mon.stretchCluster was added afterwards, remove it from the CephCluster again, and set mon.count back to what it was; keep it if "ceph mon dump" shows stretch mode. Rook cannot turn an existing cluster into a stretch cluster.
   look: ['CephCluster spec.mon.count']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take zones or stretchCluster out of spec.mon and set count back', hazard: lower-redundancy}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if Ceph is not in stretch mode, to take zones or stretchCluster out of spec.mon and set count back', hazard: lower-redundancy}
   seen: 'failed to start ceph monitors: failed to init mon config: zone not available: zone not found on mon "a"'
   source: https://github.com/rook/rook/issues/10773

@@ -2,10 +2,10 @@ messages:
 - id: rook-allowunsupported-must-set-true-run-version
   says: 'allowUnsupported must be set to true to run with this version "{version} {name}"'
   means: the Ceph image is from a major version that this Rook version does not support yet
-  cure: 'Upgrade the Rook operator first: Ceph 19 needs Rook 1.15 or later, Ceph 20 needs Rook 1.18.8 or later. Or set spec.cephVersion.image back to a supported version, if no daemon runs the new one yet. Use allowUnsupported only on test clusters.'
+  cure: 'Upgrade the Rook operator first: Ceph 19 needs Rook 1.15 or later, Ceph 20 needs Rook 1.18.8 or later. Or, if no daemon runs the new version yet, set spec.cephVersion.image back to the one that they run. Use allowUnsupported only on test clusters.'
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs the new version yet'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs the new version yet, with the one that they run'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"allowUnsupported":true}}}''', if: 'only on a test cluster'}
   seen: 'failed the ceph version check: allowUnsupported must be set to true to run with this version "19.2.1-0 squid"'
   source: https://github.com/rook/rook/issues/15630
@@ -43,7 +43,7 @@ messages:
   says: 'failed to complete ceph version job'
   weak: true
   means: the Job rook-ceph-detect-version, which queries the Ceph image for its version, did not finish
-  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, fix the pod network of its node. The operator then reruns the Job automatically.
+  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster, but never to an older Ceph than any daemon runs. If the pod is Pending, correct spec.placement.mon, which this Job uses too; it must still allow the nodes of the mons. If it is stuck in ContainerCreating, fix the pod network of its node. The operator then reruns the Job automatically.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   seen: 'failed to reconcile CephCluster "rook-ceph/rook-ceph". failed the ceph version check: failed to complete ceph version job: context canceled'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
@@ -186,12 +186,12 @@ messages:
   if: ['Ceph health.checks.POOL_NO_REDUNDANCY']
   lasts: true
   means: a pool keeps a single replica of its data, so no OSD can be stopped without making some of it unavailable
-  cure: Set replicated.size of that pool to 3 (2 at least) and wait until all placement groups are active+clean; the update then continues.
+  cure: If each replica has a host with room for it, set replicated.size of that pool to 3 (2 at least); its I/O can wait until a second replica exists. The update continues when all placement groups are active+clean.
   risky:
     interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
     advice: If the data may be unavailable for a moment, set spec.skipUpgradeChecks to true instead, until the update is done.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool with a single replica'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool with a single replica, if three hosts have room for its data'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'instead, if the data may be away for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the update'}
@@ -204,7 +204,7 @@ messages:
 - id: rook-osd-not-ok-stop-will-try-updating
   says: 'OSD {id} is not ok-to-stop. will try updating it again later'
   means: stopping osd.{id} now would make data unavailable, so its update waits
-  cure: 'Bring OSDs that are down back and wait until the placement groups are active+clean; then it continues automatically. If a pool has size 1 or min_size equal to its size, no OSD is ever ok to stop: correct the pool.'
+  cure: 'Bring OSDs that are down back and wait until the placement groups are active+clean; then it continues automatically. If a pool has size 1 or min_size equal to its size, no OSD is ever ok to stop: raise its size if hosts and space allow. Do not lower min_size below 2, or below dataChunks plus 1.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'I | op-osd: OSD 3 is not ok-to-stop. will try updating it again later'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
@@ -212,7 +212,7 @@ messages:
   says: 'RBAC: clusterrole.rbac.authorization.k8s.io "{role}" not found'
   lasts: true
   means: 'a binding grants the ClusterRole {role}, which does not exist: an upgrade removed it, or only a part of the manifests was applied'
-  cure: Apply common.yaml of the running Rook version, or upgrade the Helm release of Rook again, so that roles and bindings match. A binding that only old versions needed (psp in its name) may be deleted.
+  cure: Apply common.yaml of the running Rook version, or upgrade the Helm release of Rook again with that version and its present values, so that roles and bindings match. A binding that only old versions needed (psp in its name) may be deleted.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'servicemonitors.monitoring.coreos.com "rook-ceph-mgr" is forbidden: User "system:serviceaccount:rook-ceph:rook-ceph-system" cannot get it: RBAC: clusterrole.rbac.authorization.k8s.io "rook-ceph-system-psp-user" not found'
@@ -291,9 +291,9 @@ messages:
   if: ['Ceph health.checks.OSD_OUT_OF_ORDER_FULL']
   lasts: true
   means: 'the limits nearfull, backfillfull and full are not in ascending order, and Rook starts no upgrade in that state'
-  cure: Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to ascending values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio.
+  cure: Set spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster to ascending values, for example 0.85, 0.90 and 0.95, and set the same with ceph osd set-nearfull-ratio, set-backfillfull-ratio and set-full-ratio. Keep the last two above the use of the fullest OSD (ceph osd df), or backfill and writes stop.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'for the usual limits'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'for the usual limits, if every OSD is less than 90% full'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-backfillfull-ratio 0.9', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-nearfull-ratio 0.85', if: 'and'}
@@ -344,7 +344,7 @@ messages:
   says: 'results ConfigMap rook-ceph-detect-version. timed out waiting for results ConfigMap'
   weak: true
   means: the pod of the Job rook-ceph-detect-version did not complete within 15 minutes, so Rook does not know the Ceph version of the image
-  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster. If the pod is Pending, correct spec.placement.mon, which this Job uses too. If it is stuck in ContainerCreating, fix the pod network of its node. The operator then reruns the Job automatically.
+  cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster, but never to an older Ceph than any daemon runs. If the pod is Pending, correct spec.placement.mon, which this Job uses too; it must still allow the nodes of the mons. If it is stuck in ContainerCreating, fix the pod network of its node. The operator then reruns the Job automatically.
   look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the image or spec.placement.mon is wrong'}
@@ -391,7 +391,7 @@ messages:
 - id: rook-upgrade-orchestration-completed-but-somehow-we-still
   says: 'upgrade orchestration completed but somehow we still have more than one Ceph version running'
   means: the upgrade finished, but some daemons still run the former Ceph version
-  cure: Remove the label ceph.rook.io/do-not-reconcile from the deployments that still have the old image, or fix their pods, then restart the operator.
+  cure: Once no repair by hand goes on, remove the label ceph.rook.io/do-not-reconcile from the deployments that still have the old image, or fix their pods, then restart the operator.
   run:
   - {changes: 'kubectl -n {ns} label deployment -l ceph.rook.io/do-not-reconcile ceph.rook.io/do-not-reconcile-', if: 'when no repair by hand goes on'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
@@ -400,7 +400,7 @@ messages:
 - id: rook-user-system-serviceaccount-rook-ceph
   says: 'User "system:serviceaccount:{namespace}:rook-ceph-{account}" cannot'
   means: the permissions of rook-ceph-{account} are older than the operator, or name another namespace
-  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster. Then restart the operator.
+  cure: Apply common.yaml of the running Rook version, with the namespaces of this cluster filled in; with Helm upgrade the charts rook-ceph and rook-ceph-cluster to that version, with their present values and Ceph image. Then restart the operator.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
@@ -409,10 +409,10 @@ messages:
 - id: rook-version-does-not-meet-minimum
   says: 'the version does not meet the minimum version "{min} {name}"'
   means: the Ceph image of the CephCluster is older than this Rook version accepts
-  cure: Set spec.cephVersion.image to a Ceph version of at least {min}. If the running daemons are older, first go back to the former Rook version, upgrade Ceph there, then upgrade Rook. Rook 1.13 to 1.15 needs Ceph 17.2, 1.16 to 1.18 needs 18.2, 1.19 and later needs 19.2.
+  cure: Set spec.cephVersion.image to a Ceph version of at least {min}, and not older than any daemon runs. If the running daemons are older than that minimum, first go back to the former Rook version, upgrade Ceph there, then upgrade Rook. Rook 1.13 to 1.15 needs Ceph 17.2, 1.16 to 1.18 needs 18.2, 1.19 and later needs 19.2.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs a version before {min}, with {min} or later'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs a version before {min}, with the newest version that a daemon runs, or {min} in a new cluster'}
   seen: 'failed the ceph version check: the version does not meet the minimum version "19.2.0-0 squid"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-waiting-ceph-monitors-upgrade-finish
@@ -420,7 +420,7 @@ messages:
   if: ['Ceph health.checks.MON_DOWN']
   refuted_by: ['Pods {ns} app=rook-ceph-mon ready']
   means: a monitor is down, so the operator does not continue with the upgrade of the others
-  cure: 'Bring the missing monitor back first: start its node, or uncordon it once the maintenance is over; free space if the disk there is full; correct spec.cephVersion.image of the CephCluster if the image is not pulled. The upgrade then continues automatically.'
+  cure: 'Bring the missing monitor back first: start its node, or uncordon it once the maintenance is over; free space if the disk there is full, but not in its store.db; correct spec.cephVersion.image of the CephCluster if the image is not pulled, never to an older Ceph than any daemon runs. The upgrade then continues automatically.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'kubectl uncordon <node of the mon>', if: 'if its node is cordoned and the maintenance is over'}
