@@ -169,7 +169,7 @@ messages:
   says: 'Port {port} not free on'
   lasts: true
   means: another program on the node already uses port {port}, which the dashboard or a module of the mgr wants; this happens when the mgr uses the host network
-  cure: Stop the other program, or give the dashboard a free port in spec.dashboard.port of the CephCluster.
+  cure: Give the dashboard a free port in spec.dashboard.port of the CephCluster. Stop the other program only if nobody needs it.
   look: ['CephCluster spec.dashboard.port']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dashboard":{"port":8444}}}''', if: 'if it is the dashboard, and 8444 is free'}

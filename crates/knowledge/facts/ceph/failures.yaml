@@ -84,10 +84,10 @@ failures:
   step: osd-start
   says: ['_lock_fsid failed to lock']
   means: another process still holds its disk
-  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older of the two with its ID), or drain and reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts automatically; no data is lost
+  cure: kill the old ceph-osd process of this OSD on its node (pgrep -af ceph-osd, then kill the older of the two with the same --id and --fsid), or drain and reboot the node. It belongs to a deleted pod, or to a container that the runtime lost at its restart. The new pod then starts automatically
   run:
   - {reads: 'ps -o pid,lstart,args -C ceph-osd', on: '{node}'}
-  - {disrupts: 'kill <pid>', on: '{node}', if: 'for the older of two processes of osd.{osd}'}
+  - {disrupts: 'kill <pid>', on: '{node}', if: 'for the older of two processes of osd.{osd} with the same --fsid'}
   lacks: []
   alone: true
   seen: bluestore(/var/lib/ceph/osd/ceph-1) _lock_fsid failed to lock /var/lib/ceph/osd/ceph-1/fsid (is another ceph-osd still running?)(11) Resource temporarily unavailable
@@ -200,9 +200,9 @@ failures:
   step: osd-ports
   says: ['6.0.16-', '6.0.17-', '6.0.18-']
   means: lets several sockets of an OSD have the same port, so replies get lost
-  cure: 'Boot the nodes, one by one, with another kernel: go back to the one before the last update, or on to a later version. Linux 6.0.16 to 6.0.18 have this bug. No OSD has to be recreated'
+  cure: 'Drain and boot one node at a time with another kernel, and wait until its OSDs and monitor are back and the PGs have recovered: go back to the kernel before the last update, or on to a later version. Linux 6.0.16 to 6.0.18 have this bug. No OSD has to be recreated'
   run:
-  - {disrupts: 'rpm-ostree rollback --reboot', on: 'each node with this kernel', if: 'with CoreOS, for one drained node at a time'}
+  - {disrupts: 'rpm-ostree rollback --reboot', on: 'each node with this kernel', if: 'with CoreOS, for one drained node at a time, when Ceph has recovered from the last'}
   seen: '6.0.18-300.fc37.x86_64'
   source: https://github.com/coreos/fedora-coreos-tracker/issues/1393
 - id: ceph-gateway-start-failed-use-ssl-certificate
@@ -316,7 +316,7 @@ failures:
   step: device-choice
   says: ['encrypted OSD on partition']
   means: an encrypted OSD needs a whole disk
-  cure: name a disk, or set encryptedDevice of spec.storage to false
+  cure: name an empty whole disk, or, if its new OSDs may be unencrypted, set encryptedDevice to false for that node alone
   seen: 'I | cephosd: partition "sdb1" is not picked because encrypted OSD on partition is not allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: ceph-device-choice-used-ceph-disk
@@ -359,7 +359,7 @@ failures:
   says: ['Input/output error']
   name: store
   means: its disk is failing
-  cure: repair or replace the disk that holds its data; while the others hold the quorum Rook can replace it with a monitor on another node
+  cure: while the others hold the quorum Rook can replace it with a monitor on another node; replace the disk only after that. Without quorum leave its data alone and copy the disk first, as it may hold the last good store
   seen: 'error opening mon data directory at ''/var/lib/ceph/mon/ceph-a'': (5) Input/output error'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_mon.cc
 - id: ceph-mon-start-bind
@@ -387,7 +387,7 @@ failures:
   name: bind
   weak: true
   means: it cannot bind its address
-  cure: free ports 3300 and 6789 on its node, and give its pod the address that the monitor is known by; do not delete any monitor
+  cure: give its pod the address that the monitor is known by, and see what holds ports 3300 and 6789 on its node; stop that only if nobody needs it, as it may be a monitor of another cluster; do not delete any monitor
   seen: unable to bind monitor to [v2:10.0.0.7:3300/0,v1:10.0.0.7:6789/0]
   source: https://github.com/rook/rook/issues/6206
 - id: ceph-mon-placement-persistent-volume-claim

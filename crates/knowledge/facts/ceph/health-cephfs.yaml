@@ -72,13 +72,13 @@ messages:
 - id: ceph-mds-client-oldest-tid
   says: 'MDS_CLIENT_OLDEST_TID'
   means: a CephFS client does not tell the MDS which requests are finished, usually a bug in its kernel
-  cure: Remount the named client, that is restart its pods on that node, and update the kernel of the node.
+  cure: Remount the named client, that is restart its pods on that node. Later drain the node and update its kernel.
   seen: '[WRN] MDS_CLIENT_OLDEST_TID: 1 clients failing to advance oldest client/flush tid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-oldest-tid-many
   says: 'MDS_CLIENT_OLDEST_TID_MANY'
   means: many CephFS clients do not tell the MDS which requests are finished, usually a bug in their kernel
-  cure: Update the kernel of the nodes, one at a time, draining each; that remounts the volumes.
+  cure: Update the kernel of the nodes, one at a time, draining each and waiting until all PGs are active+clean again; that remounts the volumes.
   seen: '[WRN] MDS_CLIENT_OLDEST_TID_MANY: 1 MDSs have clients failing to advance oldest client/flush tid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-client-recall
@@ -99,7 +99,7 @@ messages:
 - id: ceph-mds-clients-broken-rootsquash
   says: 'MDS_CLIENTS_BROKEN_ROOTSQUASH'
   means: a client with the cap root_squash is so old that it may lose its writes
-  cure: Upgrade the named client (kernel or libcephfs), or remove root_squash from its caps.
+  cure: Upgrade the named client (kernel or libcephfs). Only if it may write as root, remove root_squash from its caps, and repeat all its other caps, as `ceph auth caps` replaces them.
   seen: '[ERR] MDS_CLIENTS_BROKEN_ROOTSQUASH: 1 MDS report clients with broken root_squash implementation'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-clients-laggy
@@ -139,7 +139,7 @@ messages:
 - id: ceph-mds-slow-metadata
   says: 'MDS_SLOW_METADATA_IO'
   means: the OSDs backing the metadata pool answer the MDS too slowly or not at all; the MDS itself is healthy
-  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears on its own when they answer. Put the metadata pool on SSDs.'
+  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears on its own when they answer. Once Ceph is healthy, put the metadata pool on SSDs, if each replica has a failure domain with one.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -195,7 +195,7 @@ messages:
   - 'MDS_SLOW_REQUEST:'
   if: ['Ceph health.checks.MDS_SLOW_METADATA_IO']
   means: the OSDs backing the metadata pool answer too slowly or not at all, and the MDS waits for them
-  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears on its own when they answer. Put the metadata pool on SSDs.'
+  cure: 'Bring back the OSDs and PGs of the metadata pool: those that are down, full, inactive or slow hold the MDS up. The warning clears on its own when they answer. Once Ceph is healthy, put the metadata pool on SSDs, if each replica has a failure domain with one.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -207,10 +207,10 @@ messages:
   says: 'MDS_UP_LESS_THAN_MAX'
   weak: true
   means: fewer MDS are active than the file system expects
-  cure: Start the missing MDS pods, or set spec.metadataServer.activeCount of the CephFilesystem to the number that you need.
+  cure: Start the missing MDS pods, or, if no rank is failed or replaying, set spec.metadataServer.activeCount of the CephFilesystem to the number that you need.
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.activeCount']
   run:
-  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeCount":1}}}''', if: 'if one active MDS is enough'}
+  - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeCount":1}}}''', if: 'if one active MDS is enough, and no rank is failed or replaying'}
   seen: '[WRN] MDS_UP_LESS_THAN_MAX: 1 filesystem is online with fewer MDS than max_mds'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-report-damaged-metadata

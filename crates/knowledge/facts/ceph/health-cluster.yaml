@@ -22,7 +22,7 @@ messages:
 - id: ceph-auth-emergency-ciphers-set
   says: 'AUTH_EMERGENCY_CIPHERS_SET'
   means: 'the monitors still accept key types that were allowed for an emergency only'
-  cure: Give all clients and daemons keys of an allowed type, then remove the setting. Rook passes it to the mons as long as spec.security.cephx.daemon.keyType of the CephCluster is set, so remove that. Verify with "ceph health detail" that no AUTH_INSECURE warning names a user in use.
+  cure: 'Remove the setting only when all clients and daemons have keys of an allowed type: verify with "ceph health detail" that no AUTH_INSECURE warning names a user in use. Leave the CSI keys at type aes, and that type allowed, until all nodes run Linux 7.0 or newer. Rook passes the setting to the mons as long as spec.security.cephx.daemon.keyType of the CephCluster is set.'
   look: ['CephCluster spec.security.cephx.daemon.keyType', 'Setting mon_auth_emergency_allowed_ciphers']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":null}}}}}''', if: 'when all keys are of an allowed type, if keyType is set'}
@@ -83,7 +83,7 @@ messages:
   says: 'AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE'
   releases: 'ceph >=19.2.6'
   means: the rotating service keys are still of the old type aes; they switch over automatically
-  cure: Wait two to three hours after the daemon keys were rotated; the warning then clears on its own. If the keys were never rotated, raise spec.security.cephx.daemon.keyGeneration of the CephCluster first.
+  cure: Wait two to three hours after the daemon keys were rotated; the warning then clears on its own. If the keys were never rotated, raise spec.security.cephx.daemon.keyGeneration of the CephCluster first, but only with Rook v1.19.10, v1.20.6 or newer and all daemons on the new Ceph.
   look: ['CephCluster spec.security.cephx.daemon']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'if the keys were never rotated, with Rook 1.19.10, 1.20.6 or newer and all daemons on the new Ceph'}
@@ -103,7 +103,7 @@ messages:
   says: 'AUTH_INSECURE_SERVICE_TICKETS'
   releases: 'ceph >=19.2.6'
   means: the mons still issue tickets of the old type aes, because the keys of the daemons were not rotated after the upgrade
-  cure: Rotate the daemon keys with Rook v1.19.10, v1.20.6 or newer; set spec.security.cephx.daemon.keyRotationPolicy to KeyGeneration and raise keyGeneration. Client and CSI keys may stay as they are.
+  cure: Rotate the daemon keys with Rook v1.19.10, v1.20.6 or newer, once all daemons run the new Ceph version; set spec.security.cephx.daemon.keyRotationPolicy to KeyGeneration and raise keyGeneration. Client and CSI keys may stay as they are.
   look: ['CephCluster spec.security.cephx.daemon']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'with Rook 1.19.10, 1.20.6 or newer and all daemons on the new Ceph (a higher number if status.cephx has 2 already)'}
@@ -134,10 +134,10 @@ messages:
 - id: ceph-daemon-old-version
   says: 'DAEMON_OLD_VERSION'
   means: 'some daemons have run an older Ceph version than the others for longer than mon_warn_older_version_delay'
-  cure: Finish the upgrade. See which Deployment still carries the old ceph-version label, and what stops the operator from updating it (HEALTH_ERR, an OSD that is not ok-to-stop, the label ceph.rook.io/do-not-reconcile).
+  cure: Finish the upgrade. See which Deployment still carries the old ceph-version label, and what stops the operator from updating it (HEALTH_ERR, an OSD that is not ok-to-stop, the label ceph.rook.io/do-not-reconcile). Do not skip the upgrade checks, and leave the label while someone works on that daemon.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {changes: 'kubectl -n {ns} label deployment <name> ceph.rook.io/do-not-reconcile-', if: 'if the Deployment carries that label without need'}
+  - {changes: 'kubectl -n {ns} label deployment <name> ceph.rook.io/do-not-reconcile-', if: 'if the Deployment carries that label, and the work that it was set for is over'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: '[WRN] DAEMON_OLD_VERSION: There are daemons running an older version of ceph'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -165,10 +165,10 @@ messages:
 - id: ceph-incorrect-num-buckets-stretch-mode
   says: 'INCORRECT_NUM_BUCKETS_STRETCH_MODE'
   means: a stretch cluster has OSDs in more or fewer than two sites; mons may crash because of it
-  cure: Put all OSDs under exactly two zones; correct the zone label of a node that is in a third location.
+  cure: All OSDs must be under exactly two zones. Correct the zone label of a node only if it really is in one of the two sites, and no mon or PV is bound to its present label. Leave the node of the arbiter as it is.
   look: ['CephCluster spec.mon.stretchCluster.zones.*.name']
   run:
-  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone'}
+  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone, if no mon or PV is bound to its present label'}
   seen: '[WRN] INCORRECT_NUM_BUCKETS_STRETCH_MODE: Stretch mode buckets != 2'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-mgr-down
@@ -234,7 +234,7 @@ messages:
   means: 'free space on the file system that holds a mon''s store has dropped to mon_data_avail_crit or below, where the mon shuts down'
   cure: Free space at once on the node of the named mon, or enlarge its PVC. Do not delete anything under dataDirHostPath; container images, logs and core dumps are what usually fills the disk. The mon starts again when there is room.
   run:
-  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
+  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: '[ERR] MON_DISK_CRIT: mon a is very low on available space'
@@ -242,9 +242,9 @@ messages:
 - id: ceph-mon-disk-low
   says: 'MON_DISK_LOW'
   means: 'free space on the file system that holds a mon''s store has dropped to mon_data_avail_warn or below'
-  cure: Free space on the node of the named mon; container images, logs and core dumps usually fill it. If the mon's store is itself large, bring all PGs to active+clean first, because the store shrinks only then.
+  cure: Free space on the node of the named mon; container images, logs and core dumps usually fill it. Delete nothing in the mon and OSD directories under dataDirHostPath. If the mon's store is itself large, bring all PGs to active+clean first, because the store shrinks only then.
   run:
-  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
+  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: '[WRN] MON_DISK_LOW: mon a is low on available space'
@@ -280,11 +280,14 @@ messages:
 - id: ceph-nonexistent-mon-crush-loc-stretch-mode
   says: 'NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE'
   means: a mon of the stretch cluster is in a zone that the CRUSH map does not have, so Ceph cannot tell its site
-  cure: Compare the zone in the detail with the zones of "ceph osd tree". Correct the label topology.kubernetes.io/zone of the node of that mon, or spec.mon.stretchCluster.zones, so that both have the same names.
+  cure: Compare the zone in the detail with the zones of "ceph osd tree", the label topology.kubernetes.io/zone of the node of that mon, and spec.mon.stretchCluster.zones. All must have the same names.
+  risky:
+    interrupts: mons, OSDs and PVs that are bound to the old zone name no longer find a node, so change one zone only, while all mons are in quorum
+    advice: Correct the label or spec.mon.stretchCluster.zones, whichever differs from the CRUSH map.
   look: ['CephCluster spec.mon.stretchCluster.zones.*.name']
   run:
-  - {changes: 'kubectl label node {node} topology.kubernetes.io/zone=<zone> --overwrite', if: 'if the label is wrong'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mon.stretchCluster.zones is wrong'}
+  - {changes: 'kubectl label node {node} topology.kubernetes.io/zone=<zone> --overwrite', if: 'if the label is wrong, and all mons are in quorum', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mon.stretchCluster.zones is wrong, and all mons are in quorum', hazard: stop-io}
   seen: '[WRN] NONEXISTENT_MON_CRUSH_LOC_STRETCH_MODE: 1 monitor(s) have nonexistent CRUSH location'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/HealthMonitor.cc
 - id: ceph-nvmeof-gateway-deleting
@@ -333,7 +336,7 @@ messages:
   says: 'PENDING_CREATING_PGS'
   lasts: true
   means: the OSDs that the detail names carry so many PGs that they refuse to create more, so these PGs stay unknown or activating
-  cure: Bring back OSDs that are down or out, or add some; the limit is three times mon_max_pg_per_osd on each OSD. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 temporarily and restart the named OSDs one by one. Lower pg_num of large pools afterwards.
+  cure: Bring back OSDs that are down or out, or add some; the limit is three times mon_max_pg_per_osd on each OSD. To get the data back first, if the OSDs have the memory for more PGs, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 temporarily and restart the named OSDs one by one, each when the last is up and its PGs are active. Lower pg_num of large pools afterwards.
   look: ['Setting osd_max_pg_per_osd_hard_ratio']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10', if: 'if no OSD can be brought back or added, and the OSDs have the memory for more PGs'}

@@ -2,7 +2,7 @@ messages:
 - id: ceph-all-osds-running-later-but-require-osd
   says: all OSDs are running {release} or later but require_osd_release
   means: all OSDs run {release}, but require_osd_release still names the previous release
-  cure: Run "ceph osd require-osd-release {release}". Rook does it at the end of an upgrade, but misses OSDs that had just started, and Rook 1.9.0 does it only for octopus.
+  cure: Run "ceph osd require-osd-release {release}" if no OSD that is down still has the previous release; this cannot be undone. Rook does it at the end of an upgrade, but misses OSDs that had just started, and Rook 1.9.0 does it only for octopus.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd require-osd-release {release}', if: 'if no OSD that is down still has the previous release (this cannot be undone)', hazard: irreversible}
   seen: '[WRN] OSD_UPGRADE_FINISHED: all OSDs are running tentacle or later but require_osd_release < tentacle'
@@ -90,7 +90,7 @@ messages:
 - id: ceph-bluestore-no-compression
   says: 'BLUESTORE_NO_COMPRESSION'
   means: an OSD cannot load the compressor that a pool requires, as its image lacks the library
-  cure: Use the official image quay.io/ceph/ceph, or set compression_mode of the pool to none. Restart an OSD that still runs the old image.
+  cure: Use the official image quay.io/ceph/ceph of the running version, or set compression_mode of the pool to none. Rook then restarts the OSDs that still run the old image.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
@@ -116,7 +116,7 @@ messages:
 - id: ceph-bluestore-slow-op-alert
   says: 'BLUESTORE_SLOW_OP_ALERT'
   means: an OSD recently had slow operations on its disk (bluestore_slow_ops_warn_threshold); the warning stays for bluestore_slow_ops_warn_lifetime
-  cure: Wait a day, or restart the OSD, if it was a single spike. Replace the disk if its latency in "ceph osd perf" is always above that of the others. On slow disks raise bluestore_slow_ops_warn_threshold. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
+  cure: If it was a single spike, wait a day, or restart one OSD at a time while all PGs are active+clean. Replace the disk if its latency in "ceph osd perf" is always above that of the others. On slow disks raise bluestore_slow_ops_warn_threshold. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if it was a single peak, and all PGs are active+clean'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd bluestore_slow_ops_warn_threshold 10', if: 'on slow disks'}
@@ -148,7 +148,7 @@ messages:
   says: 'DEVICE_HEALTH'
   unless: 'device_health_metrics'
   means: the SMART values of a disk indicate that it will fail soon
-  cure: Mark the named OSD out, wait until all PGs are active+clean, then replace the disk.
+  cure: Mark the named OSD out if the others have room for its data, and replace the disk only when `ceph osd safe-to-destroy` agrees. Never do two at a time.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.{osd}', if: 'if the other OSDs have room for its data', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'before the disk is taken out'}
@@ -203,7 +203,7 @@ messages:
 - id: ceph-osd-full
   says: 'OSD_FULL'
   means: 'an OSD has reached the cluster''s full_ratio, so Ceph blocks all writes to the pools that use it'
-  cure: 'Enlarge the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data. If other OSDs are far emptier, the pool has too few placement groups: raise its pg_num or switch pg_autoscale_mode on. To get that done, raise the full ratio to 0.96 at most, and set it back to 0.95 afterwards.'
+  cure: 'Enlarge the disks or PVCs of the full OSDs and restart their pods one at a time, each when `ceph osd ok-to-stop` agrees; or add OSDs, or delete data that nobody needs. If other OSDs are far emptier, the pool has too few placement groups: raise its pg_num or switch pg_autoscale_mode on. To get that done, raise the full ratio to 0.96 at most, and set it back to 0.95 afterwards.'
   look: ['CephCluster spec.storage.fullRatio']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.96', if: 'to let writes and deletions through while you make room'}
@@ -233,9 +233,9 @@ messages:
 - id: ceph-osd-no-down-out-interval
   says: 'OSD_NO_DOWN_OUT_INTERVAL'
   means: mon_osd_down_out_interval is 0, so data of a dead OSD is never copied elsewhere automatically
-  cure: Remove the setting, so that the default of 10 minutes applies again. Look in rook-config-override and spec.cephConfig, too.
+  cure: Remove the setting when all OSDs are up, or the others have room for the data of those that are down; the default of 10 minutes then applies again. Look in rook-config-override and spec.cephConfig, too.
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_osd_down_out_interval'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_osd_down_out_interval', if: 'if all OSDs are up, or the others have room for the data of those that are down'}
   seen: '[WRN] OSD_NO_DOWN_OUT_INTERVAL: mon a has mon_osd_down_out_interval set to 0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-no-sortbitwise
@@ -255,9 +255,9 @@ messages:
 - id: ceph-osd-out-order-full
   says: 'OSD_OUT_OF_ORDER_FULL'
   means: the full ratios are in the wrong order, so writes may stop before the warning comes
-  cure: Set them in ascending order, for example nearfull 0.85, backfillfull 0.90, full 0.95. Correct spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster, if they are set there.
+  cure: Set them in ascending order, for example nearfull 0.85, backfillfull 0.90, full 0.95, but never the full ratio below the usage of the fullest OSD (`ceph osd df`). Correct spec.storage.nearFullRatio, backfillFullRatio and fullRatio of the CephCluster, if they are set there.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'if the CephCluster sets the ratios'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nearFullRatio":0.85,"backfillFullRatio":0.9,"fullRatio":0.95}}}''', if: 'if the CephCluster sets the ratios, and no OSD is above 95 %'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-full-ratio 0.95', if: 'otherwise, if no OSD is above 95 %'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-backfillfull-ratio 0.90', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd set-nearfull-ratio 0.85', if: 'and'}
@@ -266,16 +266,16 @@ messages:
 - id: ceph-osd-rack-down
   says: 'OSD_RACK_DOWN'
   means: all OSDs of a rack are down together, so the rack lost its power or its network
-  cure: Restore power and network of the rack that the detail names, or correct the label topology.rook.io/rack if nodes are in the wrong rack.
+  cure: Restore power and network of the rack that the detail names.
   seen: '[WRN] OSD_RACK_DOWN: 1 rack (6 osds) down'
   source: https://github.com/ceph/ceph/blob/main/doc/rados/operations/health-checks.rst
 - id: ceph-osd-root-down
   says: 'OSD_ROOT_DOWN'
   means: all OSDs of the cluster are down; a network that all of them need has failed, or they were all stopped
-  cure: Restore the network between the OSD pods (with Multus, its network attachment), or start the OSDs if someone scaled them down. Unset the flag noup if it is set.
+  cure: Restore the network between the OSD pods (with Multus, its network attachment). If someone scaled the OSDs down or set the flag noup, undo that when their work is over.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'kubectl -n {ns} scale deployment -l app=rook-ceph-osd --replicas=1', if: 'if they were scaled to 0'}
+  - {changes: 'kubectl -n {ns} scale deployment -l app=rook-ceph-osd --replicas=1', if: 'if they were scaled to 0, and the maintenance is over'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset noup', if: 'if the flag is set, and the maintenance is over'}
   seen: '[WRN] OSD_ROOT_DOWN: 1 root (18 osds) down'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
@@ -396,7 +396,7 @@ messages:
 - id: ceph-slow-ops
   says: 'SLOW_OPS'
   means: 'requests wait longer than osd_op_complaint_time; a slow or dying disk, a hung OSD or the network holds them up'
-  cure: Restart the OSD that the message names, if it alone is named; the requests then proceed. Replace its disk if that comes back. If many OSDs are named, the common peer that is not named is the slow one, or the network. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
+  cure: Restart the OSD that the message names, if it alone is named and `ceph osd ok-to-stop` agrees. Replace its disk if that comes back. If many OSDs are named, the common peer that is not named is the slow one, or the network. Before you replace a disk, mark its OSD out and wait until `ceph osd safe-to-destroy` agrees.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if this OSD alone is named, and the others with its data are up'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}

@@ -2,7 +2,7 @@ messages:
 - id: ceph-cache-pool-near-full
   says: 'CACHE_POOL_NEAR_FULL'
   means: a cache tier has reached its target size, so writes wait until data is flushed
-  cure: Raise target_max_bytes of the cache pool, or fix the slow pool behind it. Cache tiers are deprecated; plan to remove it.
+  cure: Raise target_max_bytes of the cache pool as far as its disks have room, or fix the slow pool behind it. Cache tiers are deprecated, but never remove one before it is flushed.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <cache-pool> target_max_bytes <bytes>', if: 'with a size that its disks hold'}
   seen: '[WRN] CACHE_POOL_NEAR_FULL: 1 cache pools at or near target size'
@@ -13,7 +13,7 @@ messages:
   - 'CACHE_POOL_NO_HIT_SET'
   lasts: true
   means: 'a cache tier was set up without the statistics that it needs to move objects'
-  cure: 'Set hit_set_type of the cache pool to bloom. Cache tiers are deprecated; plan to remove it.'
+  cure: Set hit_set_type of the cache pool to bloom. Cache tiers are deprecated, but never remove one before it is flushed.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set <cache-pool> hit_set_type bloom', if: 'with the pool that is named'}
   seen:
@@ -191,7 +191,7 @@ messages:
 - id: ceph-pool-full
   says: 'POOL_FULL'
   means: a pool reached its quota, or the OSDs backing it are full; writes to it hang
-  cure: 'Raise spec.quotas.maxSize or maxObjects of the CephBlockPool if the detail says "running out of quota", or delete data. If it says "no space", the OSDs are full: add OSDs or delete data.'
+  cure: 'If the detail says "running out of quota", raise spec.quotas.maxSize or maxObjects of the CephBlockPool as far as `ceph df` shows room, or delete data that nobody needs. If it says "no space", the OSDs are full: add OSDs or delete such data.'
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if it has run out of quota, to raise spec.quotas'}
@@ -201,7 +201,7 @@ messages:
   says: 'POOL_NEAR_FULL'
   unless: 'CACHE_POOL_NEAR_FULL'
   means: a pool is nearing its quota; writes hang when it is reached
-  cure: Raise spec.quotas.maxSize or maxObjects of the CephBlockPool, or delete data.
+  cure: Raise spec.quotas.maxSize or maxObjects of the CephBlockPool as far as `ceph df` shows room, or delete data that nobody needs.
   look: ['CephBlockPool/{pool} spec.quotas']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
@@ -219,9 +219,12 @@ messages:
 - id: ceph-pool-no-redundancy
   says: 'POOL_NO_REDUNDANCY'
   means: a pool keeps only one replica; the loss of one disk loses data
-  cure: Set spec.replicated.size of the pool to 3, if there are enough hosts. For a test cluster mute the warning.
+  cure: Check that there are three hosts with OSDs, and room for three times the data of the pool (`ceph df`). For a test cluster mute the warning.
+  risky:
+    interrupts: min_size rises to 2 with the size, so I/O to a PG can wait until its second replica is written; choose a quiet time
+    advice: Then set spec.replicated.size of the pool to 3.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, with three hosts or more'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, with three hosts or more and room for three times its data, when its I/O may pause'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute POOL_NO_REDUNDANCY --sticky', if: 'for a test cluster'}
   seen: '[WRN] POOL_NO_REDUNDANCY: 1 pool(s) have no replicas configured'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
@@ -286,7 +289,7 @@ messages:
 - id: ceph-too-few-osds
   says: 'TOO_FEW_OSDS'
   means: there are fewer OSDs than configured replicas; in a new cluster the prepare jobs found no usable disk
-  cure: Correct spec.storage of the CephCluster so that it selects empty disks, then restart the operator. The log of the rook-ceph-osd-prepare pods names each disk that was skipped, and why.
+  cure: 'Name the empty disks that are meant for Ceph in spec.storage of the CephCluster, then restart the operator. Do not widen a filter: Rook overwrites every matching disk that looks empty. The log of the rook-ceph-osd-prepare pods names each disk that was skipped, and why.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}

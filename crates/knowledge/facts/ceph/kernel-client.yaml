@@ -3,7 +3,7 @@ messages:
   says: '{address} bad crc/signature'
   weak: true
   means: a message between this node and the Ceph daemon at {address} arrived damaged; a NIC, its offloading or memory alters data
-  cure: See whether one node appears in all such lines. Turn off checksum offloading of its NIC (ethtool -K) as a test, update its firmware, and test its memory.
+  cure: See whether one node appears in all such lines. Drain it, as its link may go down. Then turn off checksum offloading of its NIC (ethtool -K) as a test, update its firmware, and test its memory.
   run:
   - {disrupts: 'ethtool -K <interface> rx off tx off', on: '{node}', if: 'for a trial, if this node stands in all such lines (its link may go down for a moment)', hazard: stop-io}
   seen: 'libceph: osd3 (1)10.0.0.13:6801 bad crc/signature'
@@ -43,7 +43,7 @@ messages:
   says: 'libceph: secret too big'
   lasts: true
   means: the kernel of this node does not support the newer key type aes256k, so it cannot mount volumes with such a key
-  cure: Upgrade the nodes to Linux 7.0. Until then the CSI keys must be of type aes, which takes a key rotation.
+  cure: Upgrade the nodes to Linux 7.0, one drained node at a time, each when all PGs are active+clean. Until then the CSI keys must be of type aes, which takes a key rotation.
   risky:
     interrupts: Rook deletes the prior keys beyond keepPriorKeyCountMax, and volumes that were mounted with them lose access, so set it above priorKeyCount in status.cephx.csi
     advice: 'In the same edit, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'
@@ -56,7 +56,7 @@ messages:
   says: 'adding ceph secret key to kernel failed: Invalid argument'
   lasts: true
   means: the kernel of this node does not support the newer key type aes256k, so it cannot mount volumes with such a key
-  cure: Upgrade the nodes to Linux 7.0. Until then the CSI keys must be of type aes, which takes a key rotation.
+  cure: Upgrade the nodes to Linux 7.0, one drained node at a time, each when all PGs are active+clean. Until then the CSI keys must be of type aes, which takes a key rotation.
   risky:
     interrupts: Rook deletes the prior keys beyond keepPriorKeyCountMax, and volumes that were mounted with them lose access, so set it above priorKeyCount in status.cephx.csi
     advice: 'In the same edit, set spec.security.cephx.csi of the CephCluster to keyType: aes with keyRotationPolicy: KeyGeneration and a keyGeneration that is one higher.'

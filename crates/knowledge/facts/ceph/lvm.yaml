@@ -30,7 +30,7 @@ messages:
 - id: ceph-ca-not-open-exclusively
   says: 'Can''t open {device} exclusively'
   means: '{device} is in use on the node, by a mount, by multipath, by RAID or by an older volume group'
-  cure: Remove {device} from spec.storage if it is a system disk. If multipath holds a local disk, add it to the blacklist of multipath.conf and restart the operator. "lsblk {device}" on the node shows what holds it.
+  cure: Remove {device} from spec.storage if it is a system disk. If multipath holds an empty local disk that is meant for Ceph, add only its WWID to the blacklist of multipath.conf and restart the operator. "lsblk {device}" on the node shows what holds it.
   run:
   - {reads: 'lsblk {device}', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is a disk of the system, to take it out of spec.storage'}
@@ -53,16 +53,16 @@ messages:
   says: 'Cannot access VG {group} with system ID {owner} with {...}local system ID'
   lasts: true
   means: 'the volume group {group} belongs to the host {owner} as LVM sees it, because the host has a system ID in lvm.conf and the container has none'
-  cure: Remove the owner on {node} with "vgchange --systemid" and an empty value, and set system_id_source to none in /etc/lvm/lvm.conf. The data is not touched. Then delete the pod.
+  cure: If no other host uses this disk, remove the owner of this one volume group on {node} with "vgchange --systemid" and an empty value. Then delete the pod. Leave system_id_source in /etc/lvm/lvm.conf, as the other volume groups of the host may need it.
   run:
   - {changes: 'vgchange --yes --config ''local/extra_system_ids=["{owner}"]'' --systemid "" {group}', on: '{node}', if: 'if no other host uses this disk'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when lvm.conf has system_id_source none'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the volume group has no owner'}
   seen: ' stderr: Cannot access VG ceph-5f1c with system ID node1 with unknown local system ID.'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/lib/metadata/metadata.c
 - id: ceph-cannot-use-device-not-usable-state
   says: 'Cannot use {device}: device is not in a usable state'
   means: the device-mapper device {device} is suspended or has no table, usually after a command on it was interrupted
-  cure: Look at it with "dmsetup info". If it is SUSPENDED and no command is running on it, run "dmsetup resume" for it; a restart of the node does the same. Then delete the pod.
+  cure: Look at it with "dmsetup info". If it is SUSPENDED and no command is running on it, run "dmsetup resume" for it; a reboot of the drained node does the same. Then delete the pod.
   run:
   - {reads: 'dmsetup info {device}', on: '{node}'}
   - {changes: 'dmsetup resume {device}', on: '{node}', if: 'if it is SUSPENDED and no command works on it'}
@@ -162,7 +162,7 @@ messages:
   says: 'Device {device} excluded by a filter'
   lasts: true
   means: LVM rejects the disk {device}, because it has a partition table or belongs to a multipath device, or because lvm.conf excludes it
-  cure: Check with lsblk and wipefs (which only lists if no option is given) what is on the disk. If it is one path of a multipath disk, name /dev/mapper/... instead. If it is empty, correct filter and global_filter in /etc/lvm/lvm.conf of {node}.
+  cure: Check with lsblk and wipefs (which only lists if no option is given) what is on the disk. If it is one path of a multipath disk, name /dev/mapper/... instead. If it is empty and meant for Ceph, add a rule that accepts this disk to filter and global_filter in /etc/lvm/lvm.conf of {node}, and keep the other rules.
   risky:
     loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
     advice: If nothing on the disk is needed any more, wipe it and restart the operator.
@@ -199,7 +199,7 @@ messages:
   says: 'device is a multipath component'
   lasts: true
   means: this disk is one path of a multipath device, so LVM rejects the individual path
-  cure: 'Name the whole device (/dev/mapper/mpathX) in spec.storage instead of the path. If the disk has only one path, put it on the blacklist of /etc/multipath.conf and reload multipathd.'
+  cure: Name the whole device (/dev/mapper/mpathX) in spec.storage instead of the path. If the disk has only one path and nothing uses it, put only its WWID on the blacklist of /etc/multipath.conf and reload multipathd.
   run:
   - {reads: 'multipath -ll; lsblk', on: '{node}'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the multipath device in spec.storage', hazard: new-osds}
@@ -209,9 +209,9 @@ messages:
   says: 'device is not in devices file'
   lasts: true
   means: LVM on the node uses only the disks in its devices file, and this one is not in it
-  cure: Add the disk on the node with lvmdevices --adddev, or set use_devicesfile = 0 in /etc/lvm/lvm.conf if LVM should see all disks. Then restart the operator, which tries again.
+  cure: If the disk is meant for Ceph, add it on the node with lvmdevices --adddev. Then restart the operator, which tries again.
   run:
-  - {changes: 'lvmdevices --adddev /dev/<disk>', on: '{node}', if: 'with the disk that the line names'}
+  - {changes: 'lvmdevices --adddev /dev/<disk>', on: '{node}', if: 'with the disk that the line names, if it is meant for Ceph'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: Cannot use /dev/sdb: device is not in devices file'
   source: https://sourceware.org/lvm2/
@@ -219,7 +219,7 @@ messages:
   says: 'device is rejected by filter config'
   lasts: true
   means: 'LVM on the node may not use this disk, since its filter excludes it or multipath or a partition table claims it'
-  cure: Look at filter and global_filter in /etc/lvm/lvm.conf of the node, and with lsblk at what is on the disk. Exclude a local disk from multipath.conf. Then restart the operator.
+  cure: Look at filter and global_filter in /etc/lvm/lvm.conf of the node, and with lsblk at what is on the disk. If it is an empty local disk that is meant for Ceph, exclude only its WWID in multipath.conf. Then restart the operator.
   run:
   - {reads: 'lvmconfig devices/filter devices/global_filter; lsblk -f', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when LVM may use the disk'}
@@ -229,7 +229,7 @@ messages:
   says: 'failed to read label for {device} (5) Input/output error'
   in: [rook-ceph-osd]
   means: the disk went away for a moment and came back under another name, but its logical volume still points to the old one; or it is dead
-  cure: Drain and reboot the node if its kernel log shows the disk under a new name; that reconnects the volume to the disk. If the disk does not appear any more, replace it.
+  cure: Drain and reboot the node if its kernel log shows the disk under a new name; that reconnects the volume to the disk. If the disk does not appear any more, replace it once all PGs are active+clean without it.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk is there under a new name, before the reboot'}
@@ -349,9 +349,9 @@ messages:
   says: 'Volume group {group} is exported'
   lasts: true
   means: 'the volume group {group} was exported, as before a disk moves to another machine, so LVM does not open it'
-  cure: Run "vgimport" for it on {node}, then delete the pod. The data is intact.
+  cure: If no other machine uses the disk or is to get it, run "vgimport" for it on {node}, then delete the pod.
   run:
-  - {changes: 'vgimport {group}', on: '{node}'}
+  - {changes: 'vgimport {group}', on: '{node}', if: 'if no other machine uses the disk or is to get it'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: ' stderr: Volume group ceph-5f1c is exported'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/lib/metadata/metadata.c
@@ -359,7 +359,7 @@ messages:
   says: 'while PVs appear on duplicate devices'
   lasts: true
   means: the node sees one disk twice, through two paths without multipath or as a copy of a virtual disk, so LVM activates none of its volumes
-  cure: Let multipathd join the paths (multipath -ll then shows one device), or detach the copied disk. Do not write to either of them until then.
+  cure: Drain the node. Then let multipathd join the paths (multipath -ll then shows one device), or detach the copied disk once you know which one the OSD has used last. Do not write to either of them until then.
   run:
   - {reads: 'pvs -o +devices; lsblk -o NAME,WWN,SERIAL,SIZE', on: '{node}'}
   seen: 'Cannot activate LVs in VG ceph-0a1b2c3d while PVs appear on duplicate devices.'
@@ -368,7 +368,7 @@ messages:
   says: 'XFS ({device}): Superblock has unknown incompatible features'
   lasts: true
   means: the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not support its XFS features
-  cure: 'Upgrade the kernel of the node, or run the pod on a node with a newer one. For new volumes set csi.storage.k8s.io/fstype to ext4 in the StorageClass.'
+  cure: Run the pod on a node with a newer kernel, or drain this node and upgrade its kernel. For new volumes set csi.storage.k8s.io/fstype to ext4 in the StorageClass.
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/fstype']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}

@@ -32,11 +32,11 @@ messages:
   says: 'unable to bind to {address} on any port in range {...}Cannot assign requested address'
   in: [rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds]
   means: 'the daemon must listen on {address}, which its pod or node does not have: the node got a new address, or the pod lacks its storage interface'
-  cure: Delete the pod, so that it starts with the current address; with Multus it then gets its interface. If the message persists, remove fixed addresses (public_addr, cluster_addr) from ConfigMap rook-config-override and "ceph config dump".
+  cure: Delete the pod, so that it starts with the current address; with Multus it then gets its interface. If the message persists, remove the fixed addresses (public_addr, cluster_addr) of this daemon only from ConfigMap rook-config-override and "ceph config dump".
   look: ['Setting public_addr', 'Setting cluster_addr']
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the message stays, to take public_addr and cluster_addr out'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the message stays, to take public_addr and cluster_addr of this daemon out'}
   seen: 'Processor -- bind unable to bind to v2:192.168.1.5:0/0 on any port in range 6800-7568: (99) Cannot assign requested address'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/AsyncMessenger.cc
 - id: ceph-blocklisted-fenced-respawning
@@ -156,7 +156,10 @@ messages:
   says: 'Error recovering journal {journal}:'
   lasts: true
   means: the MDS cannot read its journal {journal} in the metadata pool, so the filesystem is marked damaged
-  cure: 'First bring all PGs of the metadata pool to active+clean, then run `ceph mds repaired`: often that is enough. Only if the journal itself is damaged, save it with cephfs-journal-tool journal export before any repair, and follow Ceph''s guide for CephFS disaster recovery.'
+  cure: 'First bring all PGs of the metadata pool to active+clean, then run `ceph mds repaired`: often that is enough. If the journal itself is damaged, save it with cephfs-journal-tool journal export before any repair.'
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Only if the rank still does not start, follow Ceph's guide for CephFS disaster recovery, which recovers the dentries before any reset.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if the journal itself is damaged, before any repair'}
@@ -168,7 +171,7 @@ messages:
   in: [rook-ceph-mds]
   releases: 'ceph <20.2.3'
   means: a directory holds an entry with so much metadata that the MDS of this version has nothing left to write beside it, and aborts
-  cure: 'Upgrade Ceph to a version with this fix (20.2.3 or later). Keep a standby MDS until then, and look for files with many or large extended attributes. Do not reset the journal: it is intact.'
+  cure: 'Upgrade Ceph to a version with this fix (20.2.3 or later), one major version at a time and with a Rook that supports it. Keep a standby MDS until then, and look for files with many or large extended attributes. Do not reset the journal: it is intact.'
   seen: 'src/mds/CDir.cc: 2448: FAILED ceph_assert(header || !_set.empty() || !_rm.empty())'
   source: https://github.com/ceph/ceph/pull/68793
 - id: ceph-failed-commit-dir-object-errno-22
@@ -194,7 +197,10 @@ messages:
   says: 'failure replaying journal ('
   lasts: true
   means: the journal of the MDS does not match the directories that are stored, so the MDS stops and marks its rank as damaged
-  cure: 'Do not reset the journal yet: that loses the last changes. Save it with "cephfs-journal-tool journal export" first. Then follow "Advanced: Metadata repair tools" of the Ceph documentation: recover_dentries comes before any reset.'
+  cure: 'Do not reset the journal: that loses the last changes. Save it with "cephfs-journal-tool journal export" before any repair.'
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Only if the rank still does not start, follow Ceph's guide for CephFS disaster recovery, which recovers the dentries before any reset.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'before any repair, with the affected rank'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- tar -cSf - -C /tmp journal.bin > journal.tar', if: 'then, as the toolbox keeps no files'}
@@ -205,7 +211,10 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'a directory that the MDS itself needs (the root, or the one for deleted files) cannot be read from the metadata pool'
-  cure: 'Fix the PGs of the metadata pool first: inconsistent, incomplete or with unfound objects. Then run "ceph mds repaired FILESYSTEM:RANK". Only if it fails again, follow the disaster recovery of the Ceph documentation, with a copy of the journal at hand.'
+  cure: 'Fix the PGs of the metadata pool first: inconsistent, incomplete or with unfound objects. Do not mark objects lost. Then run "ceph mds repaired FILESYSTEM:RANK".'
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Only if the rank still does not start, follow Ceph's guide for CephFS disaster recovery, which recovers the dentries before any reset.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when the PGs of the metadata pool are healthy, with the affected rank'}
   seen: 'mds.0.damage Damage to fragment * of ino 0x1 is fatal because it is a system directory for this rank'
@@ -215,7 +224,7 @@ messages:
   releases: 'ceph <20.2.2'
   lasts: true
   means: a CephFS alert rule cannot be evaluated, since Ceph before 20.2.2 reports two standby MDS with the same labels; the filesystem is healthy
-  cure: 'Upgrade Ceph to 20.2.2 or newer. Until then remove the rule from the PrometheusRule, or ignore the message.'
+  cure: Ignore the message, or remove that one rule from the PrometheusRule. Ceph 20.2.2 and newer have the fix; upgrade one major version at a time, with a Rook that supports it.
   run:
   - {changes: 'kubectl -n {ns} edit prometheusrule prometheus-ceph-rules', if: 'until the upgrade, to take the rule out'}
   seen: 'found duplicate series for the match group {fs_id="-1"} on the right hand-side of the operation'
@@ -264,7 +273,10 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'this MDS cannot read its journal in the metadata pool, so the filesystem stays offline'
-  cure: 'Get all PGs of the metadata pool active first, and delete the pod of the MDS. If it still fails, copy the journal with "cephfs-journal-tool journal export" before anything else, and follow Ceph''s guide for CephFS disaster recovery. Do not reset the journal without that copy.'
+  cure: Get all PGs of the metadata pool active first, and delete the pod of the MDS. If it still fails, copy the journal with "cephfs-journal-tool journal export" before anything else. Do not reset the journal.
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Only if the rank still does not start, follow Ceph's guide for CephFS disaster recovery, which recovers the dentries before any reset.
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when all PGs of the metadata pool are active'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if it still fails, before anything else, with the affected rank'}
@@ -275,7 +287,10 @@ messages:
   says: 'Error loading MDS rank {rank}: (2) No such file or directory'
   lasts: true
   means: an object that rank {rank} of the filesystem needs at startup is missing from the metadata pool
-  cure: Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run "ceph mds repaired". If the pool was emptied or recreated, the filesystem must be restored following Ceph's guide for CephFS disaster recovery; change nothing before that.
+  cure: 'Bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run "ceph mds repaired". If the pool was emptied or recreated, change nothing: the filesystem needs a disaster recovery.'
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Only if the rank still does not start, follow Ceph's guide for CephFS disaster recovery, which recovers the dentries before any reset.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:{rank}', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound'}
   seen: 'log_channel(cluster) log [ERR] : Error loading MDS rank 0: (2) No such file or directory'
@@ -308,7 +323,10 @@ messages:
   says: missing journal object
   lasts: true
   means: a part of the filesystem's journal is gone from the metadata pool, so the MDS stops
-  cure: First bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run `ceph mds repaired`. Only if the object is really lost, save the journal with cephfs-journal-tool journal export and follow Ceph's guide for CephFS disaster recovery.
+  cure: First bring all PGs of the metadata pool to active+clean and make sure that no objects are unfound, then run `ceph mds repaired`. If the object is really lost, save the journal with cephfs-journal-tool journal export before any repair.
+  risky:
+    loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
+    advice: Only if the rank still does not start, follow Ceph's guide for CephFS disaster recovery, which recovers the dentries before any reset.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds repaired {filesystem}:<rank>', if: 'when all PGs of the metadata pool are active+clean and nothing is unfound, with the affected rank'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- cephfs-journal-tool --rank={filesystem}:<rank> journal export /tmp/journal.bin', if: 'if the journal itself is damaged, before any repair'}
@@ -397,7 +415,7 @@ messages:
   says: 'unhandled error {...} shutting down'
   in: [rook-ceph-mds]
   means: the MDS could not write its journal into the metadata pool and exited; the error in the message shows why
-  cure: With "No space left" free space or add OSDs. With a blocked client or a time-out get all PGs of the metadata pool active; the MDS then restarts automatically. The journal is intact.
+  cure: With "No space left" free space or add OSDs. With a blocked client or a time-out get all PGs of the metadata pool active; the MDS then restarts automatically. Do not reset the journal.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'mds.0.log  unhandled error (28) No space left on device, shutting down...'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDLog.cc
@@ -457,7 +475,7 @@ messages:
   says: 'Use of erasure-coded pools for CephFS metadata is not permitted'
   lasts: true
   means: 'metadataPool of the CephFilesystem is not replicated, often because its size came out as 0 from a template'
-  cure: Set spec.metadataPool.replicated.size to 3. If the wrong pool was already created and is empty, delete the CephFilesystem and recreate it.
+  cure: Set spec.metadataPool.replicated.size to 3. If the wrong pool was already created, delete the CephFilesystem and recreate it, but only if "ceph fs ls" does not list it and "ceph df" shows all its pools empty.
   look: ['CephFilesystem/{filesystem} spec.metadataPool']
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataPool":{"replicated":{"size":3},"erasureCoded":null}}}'''}

@@ -46,7 +46,7 @@ messages:
   says: 'Cannot reach Kubernetes API: (403)'
   lasts: true
   means: 'the manager may not read the pods of the cluster, as its module rook needs to'
-  cure: 'Apply common.yaml of your Rook version again, or upgrade the chart rook-ceph-cluster: both hold the Role rook-ceph-mgr and its bindings. Nothing but `ceph orch` and the dashboard pages about hosts needs it.'
+  cure: Apply only the Role rook-ceph-mgr and its bindings again, from common.yaml of your Rook version and namespace, or from "helm get manifest" of the release of rook-ceph-cluster. Nothing but `ceph orch` and the dashboard pages about hosts needs it.
   run:
   - {changes: 'kubectl apply -f common.yaml', if: 'without Helm, with the file of your Rook version and namespace', hazard: loosen-security}
   seen: 'Available: No (Cannot reach Kubernetes API: (403) Reason: Forbidden'
@@ -65,11 +65,11 @@ messages:
   says: 'contains an overlapping root {root}... skipping scaling'
   lasts: true
   means: 'some pools are bound to a device class and others are not, so the autoscaler leaves the number of PGs alone'
-  cure: Give every pool a deviceClass, also the pools of filesystems and object stores, and .mgr through a CephBlockPool with spec.name .mgr. Some data moves then.
+  cure: Give every pool a deviceClass, also the pools of filesystems and object stores, and .mgr through a CephBlockPool with spec.name .mgr. Choose only a class that has room for the whole pool (`ceph df`) and OSDs in enough failure domains. Change one pool at a time, as all its data may move.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for each CephBlockPool without a class (data moves)'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem <name>', if: 'for the pools of each filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore <name>', if: 'for those of each object store'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for one CephBlockPool without a class at a time, with a class that has room for it in enough failure domains (data moves)'}
+  - {changes: 'kubectl -n {ns} edit cephfilesystem <name>', if: 'for the pools of each filesystem, with a class that has room for them in enough failure domains'}
+  - {changes: 'kubectl -n {ns} edit cephobjectstore <name>', if: 'for those of each object store, with a class that has room for them in enough failure domains'}
   seen: '[pg_autoscaler WARNING root] pool 1 contains an overlapping root -1... skipping scaling'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/pg_autoscaler/module.py
 - id: ceph-does-your-client-key-mgr-caps
@@ -109,7 +109,7 @@ messages:
   says: 'Host list or label is not supported by rook'
   lasts: true
   means: '"ceph orch apply mon" names certain hosts, and the mgr module for Rook cannot pass that on'
-  cure: 'Set spec.placement.mon and spec.mon.count of the CephCluster instead; the operator then moves the mons one by one.'
+  cure: Set spec.placement.mon and spec.mon.count of the CephCluster instead. Keep the count odd and do not lower it below 3. Exclude the node of only one running mon at a time, and wait until all mons are in quorum again.
   look: ['CephCluster spec.placement.mon', 'CephCluster spec.mon.count']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -220,10 +220,10 @@ messages:
   says: 'Module ''{module}'' failed to load and cannot handle commands'
   lasts: true
   means: the mgr module {module} cannot be loaded from this image, due to a missing library or a mix of versions
-  cure: Set spec.cephVersion.image of the CephCluster to an official image of one version, and make sure that all mgr pods run it. The log of the mgr names the library.
+  cure: Set spec.cephVersion.image of the CephCluster to the official image of the newest version that runs here (`ceph versions`), never an older one, and make sure that all mgr pods run it. The log of the mgr names the library.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the newest version that runs here'}
   seen: 'Error EIO: Module ''devicehealth'' failed to load and cannot handle commands: Not found or unloadable'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
 - id: ceph-module-not-enabled-loaded-required-command
@@ -241,7 +241,7 @@ messages:
   cure: Make the change in the Rook resources instead (CephCluster, CephFilesystem, CephNFS and so on). The module rook provides only a few pages of the dashboard; it is switched on in spec.mgr.modules and with "ceph orch set backend rook".
   look: ['CephCluster spec.mgr.modules']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only for those pages of the dashboard, to enable rook in spec.mgr.modules'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only for those pages of the dashboard, and not with Ceph 20.2.2 to 20.2.4, to enable rook in spec.mgr.modules'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch set backend rook', if: 'when the module runs'}
   seen: 'Error ENOENT: No orchestrator configured (try `ceph orch set backend`)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/orchestrator/_interface.py
@@ -329,7 +329,7 @@ messages:
   says: 'only supports a host_pattern of * for placements'
   lasts: true
   means: '"ceph orch apply osd" names certain hosts, which the module for Rook cannot do'
-  cure: 'List the nodes and their disks under spec.storage of the CephCluster instead.'
+  cure: Add the nodes and their empty disks under spec.storage of the CephCluster instead, and keep what is listed there. Rook overwrites these disks.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   seen: 'The Rook orchestrator only supports a host_pattern of * for placements'
@@ -339,7 +339,7 @@ messages:
   in: [rook-ceph-mgr]
   weak: true
   means: the mgr needs more memory than its limit allows, or one of its modules leaks
-  cure: Raise spec.resources.mgr.limits.memory of the CephCluster to 2Gi. If usage still grows by the hour, disable modules that nobody uses, one at a time.
+  cure: Raise spec.resources.mgr.limits.memory of the CephCluster, to 2Gi if it is lower. If usage still grows by the hour, disable modules that nobody uses, one at a time.
   look: ['CephCluster spec.resources.mgr']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"mgr":{"limits":{"memory":"2Gi"}}}}}''', if: 'if the limit is lower'}
@@ -410,9 +410,9 @@ messages:
 - id: ceph-pgs-currently-mapped-them
   says: 'pgs currently mapped to them'
   means: 'this OSD still holds data of the placement groups that are named, so it may not be destroyed yet'
-  cure: 'Mark the OSD out and wait until all PGs are active+clean; its data is then elsewhere. If PGs stay on it, no other OSD may take them: add one in the same failure domain and device class. Do not force it.'
+  cure: 'Mark the OSD out if the others have room for its data, and wait until `ceph osd safe-to-destroy` agrees. If PGs stay on it, no other OSD may take them: add one in the same failure domain and device class. Do not force it.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'with the OSD that is to go', hazard: lower-redundancy}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'with the OSD that is to go, if the others have room for its data', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.<id>', if: 'until it agrees'}
   seen: 'Error EBUSY: OSD(s) 3 have 40 pgs currently mapped to them.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/DaemonServer.cc
@@ -427,13 +427,13 @@ messages:
   says: 'PGs are or would become offline'
   weak: true
   means: an OSD may not be stopped or updated now, since some data would then have too few replicas
-  cure: 'Bring all PGs to active+clean first; the upgrade or drain continues automatically. If it never does, a pool has as many replicas as min_size requires, or size 1: raise its size.'
+  cure: 'Bring all PGs to active+clean first; the upgrade or drain continues automatically. If it never does, a pool has as many replicas as min_size requires, or size 1: raise its size, if there are hosts and room for more replicas. From size 1, its I/O can wait until the second replica is written.'
   risky:
     interrupts: I/O to these PGs stops while each OSD restarts, and stays stopped if one does not come back, so choose a quiet time
     advice: Or set continueUpgradeAfterChecksEvenIfNotHealthy for this update only.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'if a CephBlockPool has too few replicas, with three hosts or more'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'if a CephBlockPool has fewer than three replicas, with three hosts or more and room for them'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"continueUpgradeAfterChecksEvenIfNotHealthy":true}}''', if: 'if the data may be away for a moment'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"continueUpgradeAfterChecksEvenIfNotHealthy":false}}''', if: 'after the update'}
   seen: 'Error EBUSY: unsafe to stop osd(s) at this time (12 PGs are or would become offline)'
@@ -463,7 +463,7 @@ messages:
   - 'PyO3 modules do not yet support subinterpreters'
   - 'PyO3 modules may only be initialized once per interpreter process'
   means: the Ceph packages in this image do not match its Python libraries, so the mgr modules cannot load
-  cure: Use the official image quay.io/ceph/ceph in spec.cephVersion.image. On a Debian provider update the ceph-mgr and python3-bcrypt packages; the storage itself is not affected.
+  cure: Use the official image quay.io/ceph/ceph of the running version in spec.cephVersion.image. On a Debian provider update the ceph-mgr and python3-bcrypt packages, within the same major version of Ceph.
   seen:
   - 'ImportError: PyO3 modules do not yet support subinterpreters, see https://github.com/PyO3/pyo3/issues/576'
   - 'ImportError: PyO3 modules may only be initialized once per interpreter process'

@@ -25,7 +25,7 @@ messages:
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>', if: 'when the fencing is over and the node was rebooted'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'for a whole range', hazard: unfence}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist range rm <cidr>', if: 'for a whole range, when the fencing is over and all its nodes were rebooted', hazard: unfence}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-rbd-mirror', if: 'then'}
   seen: 'rbd::mirror::ClusterWatcher:0x55c7af185ef0 read_pool_peers: could not tell whether mirroring was enabled for replicapool : (108) Cannot send after transport endpoint shutdown'
   source: https://github.com/ceph/ceph-csi/issues/6142
@@ -96,9 +96,9 @@ messages:
   in: [rook-ceph-rbd-mirror]
   lasts: true
   means: 'the image is a clone of one in pool {pool}, and this cluster has no such pool'
-  cure: 'Mirror pool {pool} too: create it here under the same name and enable mirroring for it on both sides. Or flatten the image on the primary (rbd flatten), so that it needs no parent.'
+  cure: 'Mirror pool {pool} too: create it here under the same name and enable mirroring for it on both sides. Or, if its pool has room, flatten the image on the primary (rbd flatten), so that it needs no parent.'
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<rbd image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored', hazard: irreversible}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd flatten <pool-of-the-clone>/<rbd image>', if: 'in the cluster with the primary image, if {pool} is not to be mirrored and there is room', hazard: irreversible}
   seen: 'rbd::mirror::image_replayer::CreateImageRequest: 0x5581 validate_parent: failed to open local parent pool golden-images: (2) No such file or directory'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/CreateImageRequest.cc
 - id: ceph-failed-ping-remote-mirror-peer-1
@@ -168,7 +168,7 @@ messages:
 - id: ceph-image-watchers-not-removing
   says: 'image has watchers - not removing'
   means: 'a client still has the image open: a node that maps it, a mirror daemon, or one that died less than half a minute ago'
-  cure: See with "rbd status" and the image which address it is, and whether that client still needs the image. If it does not, stop the pod that uses the volume there.
+  cure: See with "rbd status" and the image which address it is, and whether that client still needs the image. Stop the pod that uses the volume there only if the image is meant to go, as the deletion then proceeds.
   risky:
     loses: the deletion then removes the image with its data, and a blocked client loses what it has not written, so make sure that the image is meant to go
     advice: If that node is dead for good, block its address with "ceph osd blocklist add", then repeat the deletion. A blocklist entry expires after one hour unless you give a time in seconds.
@@ -206,7 +206,7 @@ messages:
   releases: 'ceph <18.2.5'
   lasts: true
   means: the mgr module mirroring fails on a filesystem that has no mirrored directory yet; mirroring itself works
-  cure: Add a directory to mirror to the filesystem, or upgrade Ceph to 18.2.5 or newer. Archive the crash reports afterwards.
+  cure: Add a directory to mirror to the filesystem, or upgrade Ceph to 18.2.7 or newer. Archive the crash reports afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs snapshot mirror add {filesystem} <path>', if: 'with the directory that is to be mirrored'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that', hazard: irreversible}
@@ -253,7 +253,7 @@ messages:
   says: 'Mirroring is enabled on file system'
   lasts: true
   means: 'a filesystem that is mirrored can be neither renamed nor swapped'
-  cure: 'Set mirroring.enabled of the CephFilesystem to false first. In Rook, a filesystem has the name of its CephFilesystem, so do not rename it there.'
+  cure: In Rook, a filesystem has the name of its CephFilesystem, so do not rename it there. Set mirroring.enabled of the CephFilesystem to false only if the copy in the other cluster need not be updated any more.
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"mirroring":{"enabled":false}}}''', if: 'if mirroring can be stopped'}
   seen: 'Error EPERM: Mirroring is enabled on file system ''myfs''. Disable mirroring on the file system after ensuring it''s OK to do so, and then retry to rename.'
@@ -275,7 +275,7 @@ messages:
   says: 'multiple peers are not currently supported'
   lasts: true
   means: 'the pool already has a peer, and Ceph mirrors a pool to one other cluster only'
-  cure: 'Leave only one Secret in spec.mirroring.peers of the CephBlockPool. Remove a peer of a cluster that is gone with "rbd mirror pool peer remove".'
+  cure: Leave only the Secret of the peer that is in use in spec.mirroring.peers of the CephBlockPool. Remove a peer of a cluster that is gone with "rbd mirror pool peer remove".
   look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}

@@ -8,7 +8,7 @@ messages:
   cure: 'The line with "rocksdb" above shows which. Free space on the node (container images, logs, core dumps), or let Rook put the mon on another node: with a quorum of the others scale its Deployment to 0 and wait 10 minutes. Check the disk. Do not delete anything under dataDirHostPath.'
   run:
   - {reads: 'df -h /var/lib/rook', on: '{node}'}
-  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
+  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {disrupts: 'kubectl -n {ns} scale deployment rook-ceph-mon-{mon} --replicas=0', if: 'if the disk fails and the other mons have quorum'}
   seen: '/src/mon/MonitorDBStore.h: 357: ceph_abort_msg("failed to write to db")'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonitorDBStore.h
@@ -17,7 +17,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'this OSD belongs to the cluster {mine}, and the mons that it reaches belong to {theirs}'
-  cure: Find out which cluster is the right one before anything is deleted. If the cluster was set up again by mistake, restore its mons from dataDirHostPath.
+  cure: Find out which cluster is the right one before anything is deleted. If the cluster was set up again by mistake, copy dataDirHostPath on all nodes, as the old mons can be restored from it. Do not restore them while the new cluster holds data that is needed.
   risky:
     loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
     advice: If the disk is left over from a former cluster that nobody needs, clean only this disk, as Rook describes under "Cleaning up a Cluster".
@@ -26,7 +26,7 @@ messages:
 - id: ceph-because-osd-lacks-ceph-feature-server
   says: 'because the osd lacks CEPH_FEATURE_SERVER_{release}'
   means: the OSD runs an older version than the cluster now requires, so the mons do not let it in
-  cure: Give this OSD the image of the others. Its Deployment was left out of the upgrade, usually due to the label ceph.rook.io/do-not-reconcile or because it was scaled down; remove the label and restart the operator.
+  cure: Give this OSD the image of the others. Its Deployment was left out of the upgrade, usually due to the label ceph.rook.io/do-not-reconcile or because it was scaled down; if no maintenance or removal of this OSD goes on, remove the label and restart the operator.
   run:
   - {changes: 'kubectl -n {ns} label deployment rook-ceph-osd-{osd} ceph.rook.io/do-not-reconcile-', if: 'if no maintenance of this OSD goes on'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
@@ -44,7 +44,7 @@ messages:
   says: 'cannot set require_min_compat_client to {release}: {count} connected client(s) look like {old}'
   lasts: true
   means: '{count} clients with an old kernel or library are connected, which would stop working with this setting'
-  cure: Find them with `ceph features`, and upgrade the kernels of their nodes first. Kernel clients report an old release although they support upmap; the balancer mode upmap needs only luminous. Do not force it while volumes are mounted.
+  cure: Find them with `ceph features`, and upgrade the kernels of their nodes first, one drained node at a time, each when all PGs are active+clean. Kernel clients report an old release although they support upmap; the balancer mode upmap needs only luminous. Do not force it while volumes are mounted.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   seen: 'Error EPERM: cannot set require_min_compat_client to reef: 3 connected client(s) look like luminous (missing 0x4000000000); add --yes-i-really-mean-it to do it anyway'
@@ -54,9 +54,12 @@ messages:
   in: ['rook-ceph-mon']
   lasts: true
   means: the directory of this mon on the node belongs to another Ceph cluster ({old})
-  cure: Do not delete anything yet. If {old} is your former cluster and its data is needed, stop the operator and put the old Secret rook-ceph-mon back, as Rook's disaster recovery guide describes. Only if that cluster was abandoned, move the directory under dataDirHostPath away and delete the pod.
+  cure: Do not delete anything yet. Find out whether cluster {old} still runs or its data is needed. Only if it was abandoned, move the directory of this one mon under dataDirHostPath away and delete the pod.
+  risky:
+    loses: the present cluster and its data are unreachable without their Secret, so save that Secret and what the cluster holds first
+    advice: To get the former cluster back, stop the operator and put the old Secret rook-ceph-mon back, as Rook's disaster recovery guide describes.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'if the data of {old} is needed, before the old Secret is put back'}
+  - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'if the data of {old} is needed and that of the present cluster is not, before the old Secret is put back'}
   seen: 'error: cluster_uuid file exists with value 3b6ca5a0-d894-47a0-9c12-d23dfc654e32, != our uuid 704fb784-0d99-4655-8f69-5950b186390c'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/Monitor.cc
 - id: ceph-connection-refused-reported
@@ -106,7 +109,7 @@ messages:
   says: 'currently op must wait for map'
   weak: true
   means: 'the OSD has an older map of the cluster than the client, and waits for the mons to send it'
-  cure: Check whether the mons have a quorum, and whether the node of this OSD can reach them. If only this OSD stays behind, restart it.
+  cure: Check whether the mons have a quorum, and whether the node of this OSD can reach them. If only this OSD stays behind, restart it when `ceph osd ok-to-stop` agrees.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'if only this OSD stays behind'}
@@ -169,7 +172,7 @@ messages:
   means: the disk that holds the store of this mon is full, so it cannot start
   cure: Free space on the node (container images, logs, core dumps) or enlarge the PVC of the mon, then delete its pod. Do not delete anything in its directory.
   run:
-  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
+  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'when there is room'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
@@ -230,7 +233,7 @@ messages:
   in: [rook-ceph-mon, mon]
   lasts: true
   means: 'the disk under the store of this monitor stalls: one small write took {us} microseconds'
-  cure: Check the disk of {node} that holds dataDirHostPath (SMART, kernel log, what else writes to it), and reduce its load or replace it; or move the monitor to another node or disk. A longer probe only hides it.
+  cure: Check the disk of {node} that holds dataDirHostPath (SMART, kernel log, what else writes to it), and reduce its load. Or let Rook move this one monitor to another node while the others hold the quorum, and replace the disk only after that. A longer probe only hides it.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -313,7 +316,7 @@ messages:
   means: free space on the disk that holds dataDirHostPath, or on the PVC of the mon, has dropped to mon_data_avail_crit or below, so the mon does not start
   cure: Free space on the node of this mon (container images, logs, core dumps), or enlarge its PVC. Do not delete anything under dataDirHostPath. The mon then starts automatically.
   run:
-  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk'}
+  - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
   - {reads: 'du -xh -d 3 /var | sort -h | tail -20', on: '{node}'}
   seen: 'error: monitor data filesystem reached concerning levels of available storage space (available: 5% 5.52GiB)'
@@ -360,7 +363,7 @@ messages:
   says: 'OOMKilled'
   in: [rook-ceph-mon]
   means: the mon needs more memory than its limit allows; a large store after a long recovery uses the most
-  cure: Raise spec.resources.mon.limits.memory of the CephCluster to 2Gi, then bring all PGs to active+clean, so that the store shrinks.
+  cure: Raise spec.resources.mon.limits.memory of the CephCluster, to 2Gi if it is lower, then bring all PGs to active+clean, so that the store shrinks.
   look: ['CephCluster spec.resources.mon']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"mon":{"limits":{"memory":"2Gi"}}}}}''', if: 'if the limit is lower'}
@@ -370,7 +373,7 @@ messages:
   says: 'error opening mon data directory at ''{path}'': (13) Permission denied'
   in: [rook-ceph-mon]
   means: SELinux on the node, or a wrong owner, keeps the mon out of its directory under dataDirHostPath
-  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged); the mon pods are then recreated. Without SELinux see who owns the directory on the node; it is user 167.
+  cure: With SELinux set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged); the mons and other Ceph pods then restart as privileged. Without SELinux see who owns the directory on the node; it is user 167.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux', hazard: loosen-security}
   - {reads: 'getenforce; ls -ldnZ /var/lib/rook/mon-{mon}/data', on: '{node}'}
@@ -389,7 +392,7 @@ messages:
   says: 'osdmap current utilizes features that require {release}'
   lasts: true
   means: the cluster already uses features (upmap, weight sets) that clients before {release} do not understand, so such clients cannot be let in
-  cure: Upgrade the old clients. If that is impossible, switch the balancer off, and remove all upmap entries and weight sets first; that moves a lot of data.
+  cure: 'Upgrade the old clients. Do not remove the upmap entries and weight sets for their sake: that moves a lot of data, and can fill OSDs.'
   seen: 'Error EPERM: osdmap current utilizes features that require luminous; cannot set require_min_compat_client below that to jewel'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-require-osd-release-cannot-lowered-once-set
@@ -428,7 +431,7 @@ messages:
 - id: ceph-still-up-must-down-before-removal
   says: '{osd} is still up; must be down before removal'
   means: '{osd} is still running, and Ceph removes only OSDs that are down'
-  cure: 'Mark it out and wait until "ceph osd safe-to-destroy" agrees. Then scale its Deployment to 0 and run the removal again.'
+  cure: Check that this is the OSD that is to go, and that the others have room for its data. Mark it out and wait until "ceph osd safe-to-destroy" agrees. Then scale its Deployment to 0 and run the removal again.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out {osd}', if: 'if it is to go, and the others have room for its data', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {osd}'}
@@ -506,7 +509,7 @@ messages:
   says: 'While lock file: {path}/store.db/LOCK: Resource temporarily unavailable'
   in: [rook-ceph-mon]
   means: another process on this node still has the store of this mon open, usually its former pod
-  cure: Wait until the former pod has terminated, or force-delete it only when its processes are gone from the node. If two clusters use the same dataDirHostPath there, stop the one that does not belong there. Do not delete anything in the directory.
+  cure: Wait until the former pod has terminated, or force-delete it only when its processes are gone from the node. If two clusters use the same dataDirHostPath there, stop only the mon that does not own the store, and only if its cluster keeps a quorum without it. Do not change the path or delete anything in the directory.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {reads: 'pgrep -af ceph-mon', on: '{node}'}
@@ -517,7 +520,7 @@ messages:
   says: 'wrong peer, want {wanted}/0, got {got}/0'
   lasts: true
   means: the kernel of this node asked for the monitor {wanted} and found {got} there; the socket load balancing of Cilium causes that on kernels before 5.8
-  cure: Upgrade the kernel of the nodes to 5.8 or newer.
+  cure: Upgrade the kernel of the nodes to 5.8 or newer, one drained node at a time, each when all PGs are active+clean.
   risky:
     interrupts: without kube-proxy, Services stop working when the socket load balancing is off, so check first that it runs on every node
     advice: Until then turn off the socket load balancing of Cilium (Helm value socketLB.enabled, in old versions enable-host-reachable-services in ConfigMap cilium-config) and restart its pods.

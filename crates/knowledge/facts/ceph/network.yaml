@@ -3,18 +3,21 @@ messages:
   says: ':3300 socket closed (con state V1_BANNER)'
   lasts: true
   means: 'the kernel of this node speaks the old protocol to port 3300 of the monitors, where only the newer one (msgr2) is understood'
-  cure: 'Add the mount option ms_mode=prefer-crc (with encryption ms_mode=secure): in spec.csi.cephfs.kernelMountOptions of the CephCluster. The kernel must be 5.11 or newer. For manual mounts port 6789 works without it.'
+  cure: If all nodes run Linux 5.11 or newer, add the mount option ms_mode=prefer-crc (with encryption ms_mode=secure) to spec.csi.cephfs.kernelMountOptions of the CephCluster; older kernels cannot mount with it. For manual mounts port 6789 works without it.
   look: ['CephCluster spec.csi.cephfs.kernelMountOptions', 'Node status.nodeInfo.kernelVersion']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption (append any options that are set already, after a comma)'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption (append any options that are set already, after a comma)'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=prefer-crc"}}}}''', if: 'without encryption, if all nodes run Linux 5.11 or newer (append any options that are set already, after a comma)'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=secure"}}}}''', if: 'with encryption, if all nodes run Linux 5.11 or newer (append any options that are set already, after a comma)'}
   seen: 'libceph: mon0 (1)172.30.129.111:3300 socket closed (con state V1_BANNER)'
   source: https://github.com/rook/rook/issues/8464
 - id: ceph-3300-socket-closed-con-state-connecting
   says: ':3300 socket closed (con state CONNECTING)'
   lasts: true
   means: the kernel of this node is older than 5.11 and does not support the protocol (msgr2) that port 3300 of the monitors requires
-  cure: Upgrade the kernel of the nodes to 5.11 or newer. If that is impossible, remove requireMsgr2, encryption and compression from spec.network.connections of the CephCluster, so that volumes are mounted through port 6789.
+  cure: Upgrade the kernel of the nodes to 5.11 or newer, one drained node at a time, each when all PGs are active+clean. Until then run the pod on a node with such a kernel.
+  risky:
+    interrupts: the Ceph daemons restart, all traffic goes unencrypted, and clients that require encryption can lose access, so check those first
+    advice: If that is impossible, remove requireMsgr2, encryption and compression from spec.network.connections of the CephCluster, so that volumes are mounted through port 6789.
   look: ['Node status.nodeInfo.kernelVersion', 'CephCluster spec.network.connections']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false,"encryption":{"enabled":false},"compression":{"enabled":false}}}}}''', if: 'if the kernel cannot be upgraded, and traffic may go unencrypted'}
@@ -32,7 +35,7 @@ messages:
   in: [rook-ceph-exporter]
   lasts: true
   means: 'another program on the node uses the port of ceph-exporter (9926), which is shared on the host network'
-  cure: Stop the other program, usually the exporter of a second Ceph cluster, or give this one another port in spec.monitoring.exporter of the CephCluster. Only metrics are missing.
+  cure: Give this exporter another port in spec.monitoring.exporter of the CephCluster. Stop the other program, usually the exporter of a second Ceph cluster, only if nobody needs it. Only metrics are missing.
   run:
   - {reads: 'ss -ltnp | grep 9926', on: '{node}'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"exporter":{"port":9927}}}}''', if: 'if the other program has to stay, and 9927 is free'}
@@ -83,9 +86,9 @@ messages:
   says: 'connect claims to be {real} not {expected} - wrong node!'
   weak: true
   means: the daemon at {expected} identifies itself as {real}, because the network rewrites addresses or the pod has a new one
-  cure: Restart the daemon behind {expected}, if its pod or node changed its address. If it comes back, exclude the pod and Service networks from masquerading (ip-masq-agent, the CNI or the firewall of the nodes).
+  cure: Restart the daemon behind {expected}, if its pod or node changed its address and Ceph can spare it (ok-to-stop). If it comes back, exclude only traffic to the pod and Service networks from masquerading (ip-masq-agent, the CNI or the firewall of the nodes), on one node first. Keep the other rules.
   run:
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'if the daemon behind that address has got a new one'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'if the daemon behind that address has got a new one, and Ceph can spare it'}
   seen: '_process_connection connect claims to be 10.2.20.16:6790/0 not 10.3.0.210:6790/0 - wrong node!'
   source: https://github.com/rook/rook/issues/586
 - id: ceph-currently-waiting-sub-ops
@@ -256,7 +259,7 @@ messages:
   says: 'tick checking mon for new map'
   in: [rook-ceph-osd]
   means: the OSD runs, but the mons have not let it into the cluster yet, so it counts as down; addresses that differ from what its peers expect are the usual reason
-  cure: Unset the flag noup if the lines around it name it. With IPv6 or dual stack compare spec.network.ipFamily and dualStack of the CephCluster with what the nodes have. After an upgrade compare require_osd_release in "ceph osd dump" with the release of the OSDs.
+  cure: Unset the flag noup if the lines around it name it and the maintenance is over. With IPv6 or dual stack compare spec.network.ipFamily and dualStack of the CephCluster with what the nodes have. After an upgrade compare require_osd_release in "ceph osd dump" with the release of the OSDs.
   risky:
     interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
     advice: If ipFamily or dualStack fits no node, correct it, and restart the OSDs one at a time.
@@ -279,10 +282,10 @@ messages:
   says: 'bind unable to bind to v2:{addr}/{...}Cannot assign requested address'
   in: [rook-ceph-mon]
   means: 'the mon is known by {addr}, which its pod does not have any more: spec.network was changed on the running cluster (host network), or the node got another address'
-  cure: Revert the change to spec.network.provider in the CephCluster, if there was one, or give the node its former address. If the new one is wanted, let Rook fail over the mons one by one while the others have quorum. If all mons lost their addresses, do not delete them; follow the disaster recovery guide.
+  cure: Revert the change to spec.network.provider in the CephCluster, if there was one and no mon has moved to the new network yet, or give the node its former address, if that is free. Otherwise let Rook fail over the mons one by one while the others have quorum. If all mons lost their addresses, do not delete them; follow the disaster recovery guide.
   look: ['CephCluster spec.network.provider', 'ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.provider was changed, to revert that', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.network.provider was changed and no mon has moved to the new network yet, to revert that', hazard: stop-io}
   seen: 'Processor -- bind unable to bind to v2:10.0.0.7:3300/0: (99) Cannot assign requested address'
   source: https://github.com/rook/rook/issues/6206
 - id: ceph-unable-find-any-ipv6-address-networks
@@ -301,7 +304,7 @@ messages:
   says: 'unable to parse network: {network}'
   lasts: true
   means: 'the network {network} in the settings lacks its prefix length, such as /24'
-  cure: Write it in the form 10.0.0.0/24, in spec.network.addressRanges of the CephCluster, or in public_network and cluster_network of the ConfigMap rook-config-override, wherever it is set. Then delete the pods of the daemons that do not start.
+  cure: Write it in the form 10.0.0.0/24, with a range that holds the present addresses of all daemons, in spec.network.addressRanges of the CephCluster, or in public_network and cluster_network of the ConfigMap rook-config-override, wherever it is set. Then delete the pods of the daemons that do not start.
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges', hazard: stop-io}
@@ -314,12 +317,12 @@ messages:
   in: [rook-ceph]
   lasts: true
   means: '{network} is not a network that Ceph can parse'
-  cure: Write the address and prefix length, such as 10.0.0.0/24, under network.addressRanges of the CephCluster, or where public_network and cluster_network were set by hand. Several are separated by commas.
+  cure: Write the address and prefix length, such as 10.0.0.0/24, under network.addressRanges of the CephCluster, or where public_network and cluster_network were set by hand. Several are separated by commas. They must hold the present addresses of all daemons.
   look: ['CephCluster spec.network.addressRanges', 'Setting public_network']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.network.addressRanges', hazard: stop-io}
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it', hazard: stop-io}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global public_network <cidr>', if: 'if it was set by hand in Ceph (or cluster_network)'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global public_network <cidr>', if: 'if it was set by hand in Ceph (or cluster_network), with a range that holds all daemons'}
   seen: 'unable to parse network: 10.0.0.0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/pick_address.cc
 - id: ceph-unrecognized-ms-type
@@ -339,7 +342,7 @@ messages:
   says: 'is using msgr V1 protocol'
   lasts: true
   means: 'the address is marked as one for protocol v2, and what answers there speaks the old v1, as port 6789 does'
-  cure: 'See which ports the addresses have: 3300 is for v2 and 6789 for v1. Correct an address that was written by hand, as in the ConfigMap rook-ceph-mon-endpoints or for an external cluster, and enable v2 on the monitors (ceph mon enable-msgr2).'
+  cure: 'See which ports the addresses have: 3300 is for v2 and 6789 for v1. Correct only the port of an address that was written by hand, as in the ConfigMap rook-ceph-mon-endpoints or for an external cluster; save it first, and remove no mon from it. Enable v2 on the monitors (ceph mon enable-msgr2).'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address there has the wrong port', hazard: stop-io}

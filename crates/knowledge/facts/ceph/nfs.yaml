@@ -45,10 +45,10 @@ messages:
   says: 'Error ENOENT: Cluster ''{nfs}'' does not exist'
   lasts: true
   means: 'there is no CephNFS named {nfs}'
-  cure: 'Use a name that `ceph nfs cluster ls` shows. If it shows none although a CephNFS is there, let Rook answer for it: enable the module rook of the manager and run `ceph orch set backend rook`.'
+  cure: 'Use a name that `ceph nfs cluster ls` shows. If it shows none although a CephNFS is there, let Rook answer for it: enable the module rook of the manager and run `ceph orch set backend rook`. Do not do so with Ceph 20.2.2 to 20.2.4, where that module crashes.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs cluster ls'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it shows none although a CephNFS is there, to enable rook in spec.mgr.modules'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it shows none although a CephNFS is there, and Ceph is not 20.2.2 to 20.2.4, to enable rook in spec.mgr.modules'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch set backend rook', if: 'when the module runs'}
   seen: 'Error ENOENT: Cluster ''my-nfs'' does not exist'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py
@@ -89,7 +89,7 @@ messages:
 - id: ceph-ganesha-nfsd-executable-file-not-found
   says: '"ganesha.nfsd": executable file not found'
   means: the Ceph image in use holds no NFS server
-  cure: Use an official image quay.io/ceph/ceph for the architecture of the node, or set spec.server.image of the CephNFS to an image with nfs-ganesha.
+  cure: Use the official image quay.io/ceph/ceph of the running version, for the architecture of the node, or set spec.server.image of the CephNFS to an image with nfs-ganesha.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
@@ -108,10 +108,10 @@ messages:
   in: [rook-ceph-mgr]
   lasts: true
   means: a page of the dashboard (NFS, for example) calls the orchestrator module, and the module rook is not switched on
-  cure: 'Switch the module rook on in the CephCluster (spec.mgr.modules: name rook, enabled true), and make it the orchestrator with "ceph orch set backend rook". Then archive the reports with "ceph crash archive-all"; the data is not touched by any of this.'
+  cure: 'Switch the module rook on in the CephCluster (spec.mgr.modules: name rook, enabled true), and make it the orchestrator with "ceph orch set backend rook". Do not do so with Ceph 20.2.2 to 20.2.4, where that module crashes. Then archive the reports with "ceph crash archive-all".'
   look: ['CephCluster spec.mgr.modules']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'unless Ceph is 20.2.2 to 20.2.4'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch set backend rook', if: 'when the module rook runs'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'then', hazard: irreversible}
   seen: 'orchestrator._interface.NoOrchestrator: No orchestrator configured (try `ceph orch set backend`)'
@@ -132,12 +132,12 @@ messages:
   in: [rook-ceph-nfs]
   lasts: true
   means: the directory {path} of an NFS export does not exist in the filesystem, or the user of the export may not mount it
-  cure: Bring the CephFS to the active state. Then see whether the directory exists and whether the user of the export is still there ("ceph nfs export info", "ceph auth ls"). Delete the export and create it again if one of them is gone; the files stay.
+  cure: Bring the CephFS to the active state. Then see whether the directory exists and whether the user of the export is still there ("ceph nfs export info", "ceph auth ls"). If one of them is gone, delete the export and create it again with the same clients, squash and access type, as a new one is open to all; the files stay.
   look: ['Pods {ns} app=rook-ceph-mds']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export info <cephnfs> <pseudo-path>', if: 'to see the directory and user of the export'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'if one of them is gone (the files stay)', hazard: stop-io}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo-path> --fsname {filesystem} --path {path}', if: 'then, when the directory exists'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create cephfs --cluster-id <cephnfs> --pseudo-path <pseudo-path> --fsname {filesystem} --path {path}', if: 'then, when the directory exists, adding the --client_addr, --squash and --readonly that it had'}
   seen: 'nfs-ganesha-1[main] create_export :FSAL :CRIT :Unable to mount Ceph cluster for /volumes/csi/x : Permission denied'
   source: https://github.com/nfs-ganesha/nfs-ganesha/blob/V6.5/src/FSAL/FSAL_CEPH/main.c
 - id: ceph-unable-mount-rgw-cluster
@@ -145,9 +145,9 @@ messages:
   in: [rook-ceph-nfs]
   lasts: true
   means: the NFS server cannot open the object store behind an export, usually because its user or bucket was deleted
-  cure: 'Delete the export ("ceph nfs export rm") and create it again with a user that exists. One such export keeps the whole NFS server from starting.'
+  cure: Save the export ("ceph nfs export info"), delete it ("ceph nfs export rm") and create it again with a user that exists, and the same clients, squash and access type, as a new one is open to all. One such export keeps the whole NFS server from starting.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <cephnfs> <pseudo-path>', if: 'for that export (the objects stay)', hazard: stop-io}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create rgw --cluster-id <cephnfs> --pseudo-path <pseudo-path> --bucket <bucket> --user-id <user>', if: 'after that'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export create rgw --cluster-id <cephnfs> --pseudo-path <pseudo-path> --bucket <bucket> --user-id <user>', if: 'after that, adding the --client_addr, --squash and --readonly that it had'}
   seen: 'nfs-ganesha-1[main] rgw_fsal_create_export :FSAL :CRIT :Unable to mount RGW cluster for /bkt4exp.'
   source: https://github.com/rook/rook/issues/11592

@@ -4,10 +4,10 @@ messages:
   - 'Cannot get hugepage information'
   - 'No free {size} kB hugepages reported on node'
   means: the node has no free huge pages, which the NVMe-oF gateway needs
-  cure: Reserve huge pages of 2 MiB on the node (vm.nr_hugepages, 2048 to start with), restart the kubelet, and delete the gateway pod.
+  cure: If the node can spare 4 GiB beside its OSDs and other pods, raise vm.nr_hugepages there by 2048 pages of 2 MiB; never lower it. Then restart the kubelet, and delete the gateway pod.
   look: ['Node status.allocatable.hugepages-2Mi']
   run:
-  - {disrupts: 'echo ''vm.nr_hugepages = 2048'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'if the node can spare 4 GiB'}
+  - {disrupts: 'echo ''vm.nr_hugepages = 2048'' > /etc/sysctl.d/90-hugepages.conf && sysctl -p /etc/sysctl.d/90-hugepages.conf && systemctl restart kubelet', on: '{node}', if: 'if the node can spare 4 GiB, and has no huge pages yet'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after that'}
   seen:
   - 'EAL: FATAL: Cannot get hugepage information.'

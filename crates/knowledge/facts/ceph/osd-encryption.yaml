@@ -4,10 +4,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the program cryptsetup is missing or does not run, and encrypted OSDs need it'
-  cure: Use the official image quay.io/ceph/ceph in spec.cephVersion.image of the CephCluster; it includes cryptsetup. If this is the official image, read the error after the message.
+  cure: Use the official image quay.io/ceph/ceph of the running version in spec.cephVersion.image of the CephCluster; it includes cryptsetup. If this is the official image, read the error after the message.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the desired version'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
   seen: 'RuntimeError: Can''t retrieve cryptsetup version: [''cryptsetup: not found'']'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/util/encryption.py
 - id: ceph-ca-not-set-luks2-config
@@ -15,7 +15,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the disk {device} was encrypted in the old LUKS1 format, and this Ceph version needs LUKS2
-  cure: Use the official image quay.io/ceph/ceph, whose cryptsetup creates LUKS2, and check with "cryptsetup luksDump" on the node which version the disk has. Without encryptedDevice the OSD can be created at once, but not encrypted.
+  cure: Use the official image quay.io/ceph/ceph of the running version, whose cryptsetup creates LUKS2, and check with "cryptsetup luksDump" on the node which version the disk has. Without encryptedDevice the OSD can be created at once, but not encrypted.
   run:
   - {reads: 'cryptsetup luksDump {device}', on: '{node}'}
   seen: 'RuntimeError: Can''t set luks2 config to /dev/ceph-5f1c/osd-block-27a1:'
@@ -99,7 +99,7 @@ messages:
   releases: 'ceph =18.2.5'
   lasts: true
   means: ceph-volume of Ceph 18.2.5 misreads the version of cryptsetup, so it fails on every encrypted OSD; the disks are healthy
-  cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.6 or newer, or back to v18.2.4. Do not wipe or recreate the OSDs.'
+  cure: Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer; 18.2.6 has a BlueFS bug. Do not wipe or recreate the OSDs.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.8"}}}''', if: 'to a version with the fix'}
   seen: 'RuntimeError: (''Error while checking cryptsetup version.\n'', ''`cryptsetup --version` output:\n'', ''cryptsetup 2.7.2'')'
@@ -121,14 +121,14 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the disk of this OSD is encrypted with a different passphrase than the one that its Secret or the key store holds now
-  cure: 'Restore the old passphrase from a backup: the Secret rook-ceph-osd-encryption-key of the PVC, the entry in the key store, or "ceph config-key get dm-crypt/osd/UUID/luks". Never delete or renew it. If it is lost, replace the OSD once all PGs are active+clean without it.'
+  cure: 'Save the present passphrase, then restore the old one of this OSD alone from a backup: the Secret rook-ceph-osd-encryption-key of the PVC, the entry in the key store, or "ceph config-key get dm-crypt/osd/UUID/luks". Never delete or renew it. If it is lost, replace the OSD once all PGs are active+clean without it.'
   seen: 'No key available with this passphrase.'
   source: https://github.com/rook/rook/pull/11338
 - id: ceph-not-enough-available-memory-open-keyslot
   says: 'Not enough available memory to open a keyslot'
   lasts: true
   means: 'unlocking an encrypted disk takes up to 1 GiB of memory, more than the limit of this pod or the node has left'
-  cure: 'Raise the memory limit of the OSDs (spec.resources.osd, and prepareosd for new ones) to at least 2Gi. If the limit is high enough, free memory on {node}.'
+  cure: Raise the memory limit of the OSDs (spec.resources.osd) to 4Gi, and that of prepareosd to 2Gi, where one is set and lower. Otherwise free memory on {node}.
   look: ['CephCluster spec.resources.osd', 'CephCluster spec.resources.prepareosd']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'if the limit of the OSDs is lower'}
@@ -139,7 +139,7 @@ messages:
   says: 'failed to pick con mode from client''s [1] and our [2]'
   lasts: true
   means: 'this daemon accepts encrypted connections only, and a client came without encryption'
-  cure: Mount with the option ms_mode=secure (kernel 5.11 or later) where Rook does not do the mounting, and give clients outside Rook ms_client_mode = secure. Or turn off spec.network.connections.encryption of the CephCluster.
+  cure: Mount with the option ms_mode=secure (kernel 5.11 or later) where Rook does not do the mounting, and give clients outside Rook ms_client_mode = secure. Turn off spec.network.connections.encryption of the CephCluster only if all traffic may go unencrypted; the Ceph daemons then restart.
   look: ['CephCluster spec.network.connections']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"encryption":{"enabled":false}}}}}''', if: 'only if the client cannot encrypt, and all traffic may go unencrypted'}

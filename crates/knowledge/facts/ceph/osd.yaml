@@ -3,17 +3,20 @@ messages:
   says: 'has already bound to class'
   weak: true
   means: the OSD keeps its old device class although another one was found or requested; it starts anyway
-  cure: Leave it, if the class is right. To change it, set spec.storage.allowDeviceClassUpdate of the CephCluster to true and name the deviceClass there. Data then moves.
+  cure: Leave it, if the class is right. Before you change it, compare the class of every OSD in "ceph osd tree" with the deviceClass in spec.storage.
+  risky:
+    interrupts: every OSD whose class differs changes it, and pools of the old class can fill up or lose their OSDs, so check that each class keeps enough room and hosts
+    advice: To change it, name the deviceClass in spec.storage of the CephCluster, and set spec.storage.allowDeviceClassUpdate to true. Data then moves.
   look: ['CephCluster spec.storage.allowDeviceClassUpdate']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"allowDeviceClassUpdate":true}}}''', if: 'to change the class, when spec.storage names the wanted deviceClass (data moves)'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"allowDeviceClassUpdate":true}}}''', if: 'to change the class, when spec.storage names the wanted deviceClass of every OSD and each class keeps enough room and hosts (data moves)'}
   seen: 'osd.3 773 mon_cmd_maybe_osd_create fail: ''osd.3 has already bound to class ''ssd'', can not reset class to ''hdd''; use ''ceph osd crush rm-device-class <id>'' to remove old class first'''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: ceph-another-ceph-osd-still-running
   says: 'is another ceph-osd still running?'
   in: [rook-ceph-osd]
   means: another pod on this node is still using the disk of this OSD, so the new one must not touch it
-  cure: 'Delete the second pod with the same OSD ID: an old one that is stuck in Terminating, or one of another Rook cluster. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically.'
+  cure: Delete the old pod of this OSD if it is stuck in Terminating. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically. If an OSD of another Rook cluster holds the disk, leave it running, and find out whose disk it is.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the old pod of this OSD'}
@@ -36,10 +39,10 @@ messages:
 - id: ceph-below-minimum-939524096
   says: 'is below minimum 939524096'
   means: the memory limit of the OSD is so small that its osd_memory_target falls below the minimum of 896 MiB
-  cure: Set spec.resources.osd.limits.memory of the CephCluster to 4Gi (at least 2Gi), or remove the limit.
+  cure: Raise the memory limit that is too small to 4Gi (at least 2Gi), usually spec.resources.osd.limits.memory of the CephCluster, or remove it.
   look: ['CephCluster spec.resources.osd']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'unless a device set has resources of its own'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'if this limit is set and lower, and no device set has resources of its own'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for those of a device set'}
   seen: 'Value ''858993459'' is below minimum 939524096'
   source: https://github.com/rook/rook/issues/5358
@@ -110,7 +113,7 @@ messages:
 - id: ceph-currently-use-ceph-osd-already-running
   says: 'is currently in use. (Is ceph-osd already running?)'
   means: another pod on this node is still using the disk of this OSD, so the new one must not touch it
-  cure: 'Delete the second pod with the same OSD ID: an old one that is stuck in Terminating, or one of another Rook cluster. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically.'
+  cure: Delete the old pod of this OSD if it is stuck in Terminating. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically. If an OSD of another Rook cluster holds the disk, leave it running, and find out whose disk it is.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the old pod of this OSD'}
@@ -148,7 +151,7 @@ messages:
   says: 'currently waiting for readable'
   weak: true
   means: a read waits, as the OSD has not heard from the other replicas for some seconds and may not answer from its own
-  cure: Fix the network between the OSDs of this PG, or restart the one that hangs. Also compare the clocks of their nodes.
+  cure: Fix the network between the OSDs of this PG, or restart the one that hangs, while the others are up. Also compare the clocks of their nodes.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if one OSD of the PG hangs'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
@@ -171,7 +174,7 @@ messages:
   says: 'different then re-read'
   in: [rook-ceph-osd]
   means: the disk gave two different results for consecutive reads of the same location, as faulty disks, controllers, memory or swapping nodes do
-  cure: The OSD continues with the second result. Read the kernel log and the SMART data of {node}, switch off swap there, and test its memory. Replace the part that is faulty before it writes wrong data.
+  cure: The OSD continues with the second result. Read the kernel log and the SMART data of {node}. Drain it, switch off swap there, and test its memory. Replace the part that is faulty before it writes wrong data; a disk only when `ceph osd safe-to-destroy` agrees.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {reads: 'smartctl -a /dev/<disk>', on: '{node}', if: 'for the SMART values of the disk'}
@@ -206,7 +209,7 @@ messages:
   in: [rook-ceph-osd]
   weak: true
   means: the OSD process crashed with a segmentation fault; the Ceph image v18.2.4 does so on arm64 nodes
-  cure: 'If it began with an upgrade, set spec.cephVersion.image of the CephCluster to a version that fixes it: on arm64 nodes v18.2.7. Never go back to an older major version. If a single OSD crashes this way, check the memory of its node. The disk is healthy.'
+  cure: 'If it began with an upgrade, set spec.cephVersion.image of the CephCluster to a newer version that fixes it: v18.2.7 for v18.2.4 on arm64 nodes. Never go back to an older major version. If a single OSD crashes this way, check the memory of its node. Do not wipe the disk.'
   look: ['CephCluster spec.cephVersion.image', 'Node status.nodeInfo.architecture']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'if it began with v18.2.4 on arm64'}
@@ -258,7 +261,7 @@ messages:
   says: 'failed to lock {path}: (11)'
   in: [rook-ceph-osd]
   means: 'another process holds the disk {path} of this OSD: its former pod has not terminated yet, or a second OSD was set up on the same disk'
-  cure: Wait a minute, since udev and a terminating pod release the disk on their own. If it persists, look for a second pod of an OSD on {node}, and leave running only the one that "ceph osd tree" shows. Never let two OSDs write to one disk.
+  cure: Wait a minute, since udev and a terminating pod release the disk on their own. If it persists, look on {node} for a second OSD pod that uses the same disk, and of these two leave running only the one that "ceph osd tree" shows as up. Never let two OSDs write to one disk.
   run:
   - {reads: 'pgrep -af ceph-osd', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} scale deployment <other> --replicas=0', if: 'if a second OSD was set up on the disk'}
@@ -359,10 +362,10 @@ messages:
   says: md_config_t::set_val_default
   in: [rook-ceph-osd]
   means: the memory limit of the OSD is so small that its osd_memory_target falls below the minimum of 896 MiB
-  cure: Set spec.resources.osd.limits.memory of the CephCluster to 4Gi (at least 2Gi), or remove the limit. An OSD of a device set takes it from resources of that set.
+  cure: Raise the memory limit that is too small to 4Gi (at least 2Gi), usually spec.resources.osd.limits.memory of the CephCluster, or remove it. An OSD of a device set takes it from resources of that set.
   look: ['CephCluster spec.resources.osd']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'unless a device set has resources of its own'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'if this limit is set and lower, and no device set has resources of its own'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for those of a device set'}
   seen: 'config.cc: In function ''void md_config_t::set_val_default(ConfigValues&, const ConfigTracker&, std::string_view, const string&)'' thread 7fd29900a640'
   source: https://github.com/rook/rook/issues/5358
@@ -458,7 +461,7 @@ messages:
   releases: 'ceph <18.2.5'
   restart_cures: true
   means: the OSD needed longer than osd_fast_shutdown_timeout to stop, and this version counts that as a crash
-  cure: Its data is intact, and it restarts automatically. Upgrade Ceph to 17.2.8, 18.2.5 or later, which only log it. Archive the crash report afterwards.
+  cure: It restarts automatically. Upgrade Ceph 17 to 17.2.8, and Ceph 18 to 18.2.7 or later, which only log it. Archive the crash report afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the OSD runs again', hazard: irreversible}
   seen: 'src/osd/OSD.cc: 4340: FAILED ceph_assert(end_time - start_time_func < cct->_conf->osd_fast_shutdown_timeout)'
@@ -619,7 +622,7 @@ messages:
   says: 'unable to open OSD superblock on {path}'
   in: [rook-ceph-osd]
   means: the OSD found no disk in its directory; the disk is gone, has another name, or the ceph user may not open it
-  cure: 'Delete the pod, so that its init container sets the owner of the device again ("Permission denied" above this line). If it comes back, the disk is gone from the node: repair or replace it.'
+  cure: Delete the pod, so that its init container sets the owner of the device again ("Permission denied" above this line). If it comes back, look for the disk on the node and bring it back. Replace it only once all PGs are active+clean without it.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   seen: ' ** ERROR: unable to open OSD superblock on /var/lib/ceph/osd/ceph-3: (2) No such file or directory'

@@ -47,7 +47,7 @@ messages:
   says: 'current state activating'
   weak: true
   means: 'this PG has found its OSDs, but one of them does not accept it: it has too many PGs, or does not answer'
-  cure: Search the logs of the OSDs listed after "last acting" for "withhold creation of pg"; then raise osd_max_pg_per_osd_hard_ratio temporarily. Otherwise restart the first of these OSDs.
+  cure: Search the logs of the OSDs listed after "last acting" for "withhold creation of pg"; then raise osd_max_pg_per_osd_hard_ratio temporarily, if they have the memory for more PGs. Otherwise restart the first of these OSDs, one at a time and while all others are up.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10', if: 'if an OSD logs "withhold creation of pg", temporarily'}
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'otherwise, with the first OSD behind "last acting"'}
@@ -69,7 +69,7 @@ messages:
   says: 'currently waiting for peered'
   weak: true
   means: 'requests wait as the OSDs of the PG have not yet agreed on its state'
-  cure: Look at the PG in "ceph health detail". Start OSDs that are down, and fix the network between those in its set. If it hangs in peering for minutes, restart its first OSD.
+  cure: Look at the PG in "ceph health detail". Start OSDs that are down, and fix the network between those in its set. If it hangs in peering for minutes, restart its first OSD, one at a time and while all others are up.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the PG hangs in peering for minutes, with its first OSD'}
@@ -105,7 +105,7 @@ messages:
   - 'which exceeds max {n} (mon_max_pg_per_osd'
   - 'exceeds the mon_max_pg_per_osd value of'
   means: no new pool can be created, since the OSDs would carry more PGs than mon_max_pg_per_osd allows
-  cure: Add OSDs, or bring back those that are out. Otherwise lower pg_num of large pools. As a stopgap raise mon_max_pg_per_osd to 300.
+  cure: Add OSDs, or bring back healthy ones that are out. Otherwise lower pg_num of large pools. As a stopgap raise mon_max_pg_per_osd to 300, if it is lower.
   look: ['Setting mon_max_pg_per_osd']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mon_max_pg_per_osd 300', if: 'as a stopgap, if it is lower'}
@@ -167,10 +167,13 @@ messages:
   says: 'omap_digest 0x{one} != omap_digest 0x{other} from'
   lasts: true
   means: a deep scrub found that the replicas of an object have different lists (omap), as stored in the databases of the OSDs
-  cure: '"rados list-inconsistent-obj" with the PG id shows which replica differs from the others. Repair the PG with "ceph pg repair" and its id. If the same OSD is named repeatedly, replace it once all PGs are active+clean without it.'
+  cure: '"rados list-inconsistent-obj" with the PG id shows which replica differs from the others. Check the disk that has it, before any repair. If the same OSD is named repeatedly, replace it once all PGs are active+clean without it.'
+  risky:
+    loses: without a checksum Ceph may keep the wrong replica, so save the object first if the replicas do not show which is right
+    advice: Repair the PG with "ceph pg repair" and its id if only one replica differs.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
   seen: 'log_channel(cluster) log [ERR] : 5.3 shard 1 soid 5:c1b2d3e4:::.dir.7c1d.4125.1:head : omap_digest 0x1f2e3d4c != omap_digest 0x99aa88bb from shard 0'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-pg-down-acting
@@ -204,7 +207,7 @@ messages:
   says: '''pg_num'' must be greater than 0 and less than or equal to {most}'
   lasts: true
   means: pg_num under spec.parameters of the pool is 0 or above {most}, the maximum that Ceph allows
-  cure: Remove pg_num from spec.parameters and let the autoscaler choose it, or set a power of two that fits the number of OSDs, such as 32 or 128.
+  cure: Remove pg_num from spec.parameters and let the autoscaler choose it, or set a power of two that fits the number of OSDs, such as 32 or 128, and is not below what the pool has now.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"pg_num":null}}}''', if: 'for a CephBlockPool'}
@@ -225,7 +228,7 @@ messages:
   says: 'premerge+peered'
   weak: true
   means: 'the number of PGs of a pool is being lowered, and this PG waits for the one that it is merged with'
-  cure: Wait a few minutes. If it persists, restart the first OSD listed after "last acting", or bring the other PGs of the pool to active+clean, since only clean ones are merged.
+  cure: Wait a few minutes. If it persists, bring the other PGs of the pool to active+clean, since only clean ones are merged. Only then restart the first OSD listed after "last acting", one at a time.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if it stays, with the first OSD behind "last acting"'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state clean+premerge+peered, last acting [2,0]'
@@ -253,10 +256,13 @@ messages:
   says: ': size {bytes} != size {wanted} from'
   lasts: true
   means: a replica of an object has {bytes} bytes where the others have {wanted}
-  cure: '"rados list-inconsistent-obj" with the PG id shows which OSD has the short replica. Repair the PG with "ceph pg repair" and its id, and check the disk of that OSD.'
+  cure: '"rados list-inconsistent-obj" with the PG id shows which OSD has the short replica. Check the disk of that OSD, before any repair.'
+  risky:
+    loses: without a checksum Ceph may keep the wrong replica, so save the object first if the replicas do not show which is right
+    advice: Repair the PG with "ceph pg repair" and its id if only one replica differs.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rados list-inconsistent-obj <pg> --format=json-pretty', if: 'with the PG at the beginning of the line'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
+  - {destroys: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if only one replica differs'}
   seen: '0.6 shard 2 soid 0:602f83fe:::foo:head : size 0 != size 968 from auth oi 0:602f83fe:::foo:head'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
 - id: ceph-snaptrim-error
@@ -265,7 +271,7 @@ messages:
   - 'Can not trim {object} repair needed'
   lasts: true
   means: Ceph could not free the space of deleted snapshots in this PG, since their index does not match the objects
-  cure: Deep-scrub the PG with "ceph pg deep-scrub" and its id, and repair it if the scrub finds errors. Then restart its first OSD, which tries again. The data in use is not affected.
+  cure: Deep-scrub the PG with "ceph pg deep-scrub" and its id, and repair it if the scrub finds errors and no failing disk holds it. Then restart its first OSD when `ceph osd ok-to-stop` agrees; it tries again.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg deep-scrub <pg>', if: 'with the PG that is named'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'if the scrub finds errors, once no failing disk holds it'}
@@ -323,7 +329,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: this OSD has an older history of a PG than its peers request, and a check in Ceph stops it for that; the data is intact
-  cure: Upgrade Ceph to 16.2.14, 17.2.7, 18.2.5 or newer. If an OSD of 18.2.5 or newer still stops there, set osd_skip_check_past_interval_bounds to true for the OSDs until all PGs are clean, then remove it again. Do not purge the OSD.
+  cure: Upgrade Ceph within its major version, to at least 16.2.14, 17.2.7 or 18.2.7; never go back. If an OSD of 18.2.5 or newer still stops there, set osd_skip_check_past_interval_bounds to true for the OSDs until all PGs are clean, then remove it again. Do not purge the OSD.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_skip_check_past_interval_bounds true', if: 'if an OSD of 18.2.5 or newer stops there'}
@@ -344,7 +350,7 @@ messages:
   says: 'is stuck peering'
   weak: true
   means: the OSDs that hold this PG cannot agree on its state, usually because two of them cannot reach each other or one of them hangs
-  cure: 'Fix the network between the nodes of the OSDs listed after "last acting": ports 6800 to 7568, the same MTU on every hop, also on the cluster network. If that is healthy, restart the first of these OSDs; the PG then restarts peering.'
+  cure: 'Fix the network between the nodes of the OSDs listed after "last acting": ports 6800 to 7568, the same MTU on every hop, also on the cluster network. If that is healthy, restart the first of these OSDs, one at a time and while all others are up; the PG then restarts peering.'
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the network is healthy, with the first OSD behind "last acting"'}
@@ -361,7 +367,7 @@ messages:
 - id: ceph-undersized-peered
   says: 'undersized+peered'
   means: fewer replicas of the PG are up than min_size requires, so its data can neither be read nor written
-  cure: Bring back the OSDs that are down; the PG then resumes serving on its own. If the cluster never had enough hosts, add some or set failureDomain of the pool to osd.
+  cure: 'Bring back the OSDs that are down; the PG then resumes serving on its own. If the cluster never had enough hosts, add some. Set failureDomain of the pool to osd only if there will never be enough: one host may then hold all replicas.'
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"osd","enableCrushUpdates":true}}''', if: 'if there will never be enough hosts (replicas may then share one)'}
@@ -370,11 +376,11 @@ messages:
 - id: ceph-will-not-scale-due-overlapping-roots
   says: 'won''t scale due to overlapping roots'
   means: some pools are bound to a device class and others are not, so the autoscaler leaves the number of PGs of all of them alone
-  cure: Give every pool a deviceClass, also the pools of filesystems and object stores, and .mgr through a CephBlockPool with spec.name .mgr (pool-builtin-mgr.yaml of Rook). Some data then moves. The autoscaler resumes when no pool without a class is left.
+  cure: Give every pool a deviceClass, also the pools of filesystems and object stores, and .mgr through a CephBlockPool with spec.name .mgr (pool-builtin-mgr.yaml of Rook). Choose only a class that has room for the whole pool (`ceph df`) and OSDs in enough failure domains. Change one pool at a time, as all its data may move. The autoscaler resumes when no pool without a class is left.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for each CephBlockPool without a class (data moves)'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem <name>', if: 'for the pools of each filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore <name>', if: 'for those of each object store'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for one CephBlockPool without a class at a time, with a class that has room for it in enough failure domains (data moves)'}
+  - {changes: 'kubectl -n {ns} edit cephfilesystem <name>', if: 'for the pools of each filesystem, with a class that has room for them in enough failure domains'}
+  - {changes: 'kubectl -n {ns} edit cephobjectstore <name>', if: 'for those of each object store, with a class that has room for them in enough failure domains'}
   seen: '[pg_autoscaler WARNING root] pool .mgr won''t scale due to overlapping roots: {-1, -2}'
   source: https://github.com/rook/rook/issues/11764
 - id: ceph-withhold-creation-pg
@@ -382,7 +388,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: this OSD already carries {have} PGs, the most it may have is {most}, so it does not accept PG {pg} and its data stays inactive
-  cure: Bring back OSDs that are down or out, or add some. To get the data back first, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 temporarily and restart this OSD. Lower pg_num of large pools afterwards.
+  cure: Bring back OSDs that are down or out, or add some. To get the data back first, if the OSDs have the memory for more PGs, raise osd_max_pg_per_osd_hard_ratio from 3 to 10 temporarily and restart this OSD, never two at a time. Lower pg_num of large pools afterwards.
   look: ['Setting osd_max_pg_per_osd_hard_ratio']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd osd_max_pg_per_osd_hard_ratio 10', if: 'if no OSD can be brought back or added, and the OSDs have the memory for more PGs'}
@@ -394,7 +400,10 @@ messages:
   says: You can be hit by THE DUPS BUG
   lasts: true
   means: an older Ceph version let the logs of this OSD's PGs grow without bound, so that it needs a lot of memory and time to start
-  cure: 'Give the OSD more memory for now (spec.resources.osd of the CephCluster) and Ceph 17.2.4 or later, which trims the logs while it runs. If it still cannot start, stop it with `kubectl rook-ceph maintenance start` and run ceph-objectstore-tool with --op trim-pg-log-dups for each of its PGs. The data is intact: do not purge the OSD.'
+  cure: Give the OSD more memory for now (spec.resources.osd of the CephCluster). If Ceph is older than 17.2.4, upgrade to that or later, which trims the logs while it runs. Do not purge the OSD.
+  risky:
+    loses: an offline repair rewrites the store of the OSD and can damage it further, so copy the disk first if PGs depend on it
+    advice: If it still cannot start, stop it with `kubectl rook-ceph maintenance start` and run ceph-objectstore-tool with --op trim-pg-log-dups for each of its PGs.
   look: ['CephCluster spec.resources.osd']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to raise spec.resources.osd.limits.memory'}

@@ -103,7 +103,7 @@ messages:
   says: 'is full (reached quota''s max_bytes: {...})'
   lasts: true
   means: the pool has reached the number of bytes that its quota allows, and accepts no more writes
-  cure: Raise the quota (spec.quotas.maxSize of the CephBlockPool). Writes then continue automatically.
+  cure: Raise the quota (spec.quotas.maxSize of the CephBlockPool) as far as `ceph df` shows room. Writes then continue automatically.
   risky:
     loses: what is deleted cannot be brought back, so copy what may still be needed
     advice: Or delete data in this pool that nobody needs.
@@ -116,7 +116,7 @@ messages:
   says: 'is full (reached quota''s max_objects: {...})'
   lasts: true
   means: the pool has reached the number of objects that its quota allows, and accepts no more writes
-  cure: Raise the quota (spec.quotas.maxObjects of the CephBlockPool). Writes then continue automatically.
+  cure: Raise the quota (spec.quotas.maxObjects of the CephBlockPool) as far as `ceph df` shows room. Writes then continue automatically.
   risky:
     loses: what is deleted cannot be brought back, so copy what may still be needed
     advice: Or delete data in this pool that nobody needs.
@@ -186,11 +186,11 @@ messages:
   - 'pool min size change is disabled; you must unset nosizechange'
   lasts: true
   means: someone locked the number of replicas of this pool with the flag nosizechange
-  cure: Find out why it was locked. Then unset the flag with "ceph osd pool set POOL nosizechange false", and remove nosizechange from spec.parameters of the pool if it is set there.
+  cure: 'Find out why it was locked, and compare replicated.size in the spec with the present size: without the lock Rook applies it, also if that drops replicas. If it is the size that you want, unset the flag with "ceph osd pool set POOL nosizechange false", and remove nosizechange from spec.parameters of the pool if it is set there.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"nosizechange":null}}}''', if: 'if the lock may go and spec.parameters has it'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} nosizechange false', if: 'if the lock may go'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"nosizechange":null}}}''', if: 'if the lock may go, replicated.size is the size that you want, and spec.parameters has the flag'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd pool set {pool} nosizechange false', if: 'if the lock may go, and replicated.size is the size that you want'}
   seen:
   - 'Error EPERM: pool size change is disabled; you must unset nosizechange flag for the pool first'
   - 'Error EPERM: pool min size change is disabled; you must unset nosizechange flag for the pool first'
@@ -199,10 +199,10 @@ messages:
   says: 'pool size must be between 1 and 10'
   lasts: true
   means: 'replicated.size of the pool is below 1 or above 10'
-  cure: 'Set replicated.size of the pool to 3.'
+  cure: Set replicated.size to the size that the pool has now ("ceph osd pool get POOL size"), or to 3 for a new pool.
   look: ['CephBlockPool/{pool} spec.replicated.size']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool that is new or has size 3 now'}
   seen: 'Error EINVAL: pool size must be between 1 and 10'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-rados-pool-already-used-filesystem

@@ -22,7 +22,10 @@ messages:
   says: 'image operations disabled due to unsupported op features'
   lasts: true
   means: a newer client has used a feature on this image that the Ceph version of this one does not support
-  cure: Upgrade the program that logs this line (the CSI driver or the toolbox) to the version of the cluster. The image can still be read.
+  cure: Find out which program logs this line. If it is the toolbox, give it the Ceph version of the cluster. The image can still be read.
+  risky:
+    interrupts: the node plugins restart, and ceph-fuse and rbd-nbd mounts on their nodes hang, so stop the pods with such volumes first
+    advice: If it is the CSI driver, upgrade it to a release that supports the Ceph version of the cluster.
   seen: 'librbd::image::PreRemoveRequest: 0x5581 send: image operations disabled due to unsupported op features'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/PreRemoveRequest.cc
 - id: ceph-image-snapshots-not-removing
@@ -93,14 +96,14 @@ messages:
   says: 'pool not configured for self-managed RBD snapshot support'
   lasts: true
   means: a snapshot of the whole pool was once taken with "ceph osd pool mksnap", and such a pool cannot hold snapshots of single images
-  cure: This cannot be undone. Create another CephBlockPool, point the StorageClass to it, and move the images there. Never use mksnap on RBD pools.
+  cure: This cannot be undone. Create another CephBlockPool and a StorageClass for it, and copy the data into new PVCs of that class. Do not move the images of existing PVs, as they would no longer mount. Never use mksnap on RBD pools.
   seen: 'librbd::image::ValidatePoolRequest: pool not configured for self-managed RBD snapshot support'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/librbd/image/ValidatePoolRequest.cc
 - id: ceph-rbd-result-108
   says: 'rbd: rbd{device}: {...}result -108'
   lasts: true
   means: 'Ceph has put this node on its blocklist, so every access to the mounted volume rbd{device} fails'
-  cure: Scale the pods that use the volume on this node to 0, wait until its VolumeAttachment is gone, and scale them up again; the volume is then remapped. If it was fenced on purpose, reboot the node first. Find out why the node was cut off.
+  cure: Scale the pods that use the volume on this node to 0, wait until its VolumeAttachment is gone, and scale them up again; the volume is then remapped. If it was fenced on purpose, drain and reboot the node first. Find out why the node was cut off.
   run:
   - {disrupts: 'kubectl -n {claim_ns} scale <workload> --replicas=0', if: 'for the workload that uses the volume'}
   - {changes: 'kubectl -n {claim_ns} scale <workload> --replicas=<count>', if: 'when its VolumeAttachment is gone'}

@@ -14,7 +14,7 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: 'the KMIP server has no key named {key}'
-  cure: 'Create the key there, or correct the name that the client sends as SSEKMSKeyId.'
+  cure: Correct the name that the client sends as SSEKMSKeyId. If objects are encrypted with this key already, restore it from a backup; create a new one only if none is.
   seen: 'error: locate returned no results for mybucketkey'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-existing-s3-key-rgw-system
@@ -247,7 +247,7 @@ messages:
   cure: Have that client use https:// in its address, or the port that spec.gateway.port of the CephObjectStore names. An Ingress or load balancer in front needs to be told that its backend speaks HTTPS. The gateway itself is healthy.
   look: ['CephObjectStore/{store} spec.gateway.port', 'CephObjectStore/{store} spec.gateway.securePort']
   run:
-  - {changes: 'kubectl -n {ns} annotate ingress <name> nginx.ingress.kubernetes.io/backend-protocol=HTTPS --overwrite', if: 'behind ingress-nginx'}
+  - {changes: 'kubectl -n {ns} annotate ingress <name> nginx.ingress.kubernetes.io/backend-protocol=HTTPS --overwrite', if: 'behind ingress-nginx, if this Ingress leads only to the HTTPS port of the gateway'}
   seen: 'ssl handshake failed: http request (SSL routines)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-vault-address-not-set-rgw-crypt
@@ -267,7 +267,7 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: 'Vault rejects the token of the gateway: it has expired, or its policy does not allow the key'
-  cure: Write a valid token into the Secret of spec.security.kms.tokenSecretName (or s3) of the CephObjectStore, and delete the gateway pods. The policy must allow read on the path of the keys. The objects are intact; never delete the keys.
+  cure: Write a valid token into the Secret of spec.security.kms.tokenSecretName (or s3) of the CephObjectStore, and restart the gateway pods one at a time. The policy must allow read on the path of the keys. The objects are intact; never delete the keys.
   look: ['CephObjectStore/{store} spec.security.*.tokenSecretName']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with that name, and a valid token in a file'}
@@ -279,7 +279,7 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: 'the gateway finds no token for Vault, so encrypted objects cannot be read or written'
-  cure: 'Create the Secret that spec.security.kms.tokenSecretName of the CephObjectStore names, with the key token, then delete the gateway pods.'
+  cure: Create the Secret that spec.security.kms.tokenSecretName of the CephObjectStore names, with the key token, then restart the gateway pods one at a time.
   look: ['CephObjectStore/{store} spec.security.kms.tokenSecretName']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file>', if: 'with that name, and the token in a file'}

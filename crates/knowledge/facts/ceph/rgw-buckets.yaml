@@ -69,10 +69,10 @@ messages:
   says: 'dividing bucket for stretch mode. Pass --yes-i-really-mean-it'
   lasts: true
   means: the monitor that is to become the tiebreaker is in a zone that has other monitors
-  cure: 'Do not force it: if that zone fails, the cluster has no quorum. Bring back the node of the arbiter zone, or label another node in a third location with it, so that the operator puts the new monitor there.'
+  cure: 'Do not force it: if that zone fails, the cluster has no quorum. Bring back the node of the arbiter zone, or label a node in a third location with it that has no OSD, mon or zonal PV, so that the operator puts the new monitor there.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
-  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<arbiter-zone> --overwrite', if: 'for another node in a third place'}
+  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<arbiter-zone> --overwrite', if: 'for a node in a third place that has no OSD, mon or zonal PV'}
   seen: 'Error EINVAL: mon.f has location zone-a, which matches mons a,b on the zone dividing bucket for stretch mode. Pass --yes-i-really-mean-it if you''re sure you want to do this.(You really don''t.)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-entity-too-small
@@ -176,18 +176,18 @@ messages:
   says: 'is in the same CRUSH bucket {bucket} as other monitors'
   lasts: true
   means: the tiebreaker monitor is in {bucket}, where other monitors are too, so it cannot decide when that location is cut off
-  cure: Set arbiter true on one zone in mon.stretchCluster.zones of the CephCluster, and label only the node of the arbiter with it. The other two hold the data.
+  cure: 'Set arbiter true on the zone without OSDs in mon.stretchCluster.zones of the CephCluster, and label only the node of the arbiter with it. The other two hold the data. Relabel one node at a time, while all mons are in quorum: a mon or PV that is bound to the old label loses its node.'
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone'}
+  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for one node with a wrong zone at a time, while all mons are in quorum'}
   seen: 'Error EINVAL: The named tiebreaker monitor e is in the same CRUSH bucket zone-a as other monitors'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-set-if-bucket-object-lock
   says: 'be set if bucket object lock not'
   lasts: true
   means: 'object lock is off for this bucket, so its objects cannot get a retention date or a legal hold'
-  cure: 'Switch versioning on for the bucket, and then object lock with "aws s3api put-object-lock-configuration". A Ceph version that refuses this accepts object lock only at bucket creation: create a new one with --object-lock-enabled-for-bucket and copy the objects.'
+  cure: 'Switch versioning on for the bucket, and then object lock with "aws s3api put-object-lock-configuration". That cannot be undone, and old versions then keep their space. A Ceph version that refuses this accepts object lock only at bucket creation: create a new one with --object-lock-enabled-for-bucket and copy the objects.'
   run:
   - {changes: 'aws --endpoint-url <endpoint> s3api put-bucket-versioning --bucket <bucket> --versioning-configuration Status=Enabled', if: 'with the keys of its owner', hazard: irreversible}
   - {changes: 'aws --endpoint-url <endpoint> s3api put-object-lock-configuration --bucket <bucket> --object-lock-configuration ObjectLockEnabled=Enabled', if: 'then (it cannot be undone)', hazard: irreversible}
@@ -236,11 +236,11 @@ messages:
   says: 'There are too many monitor buckets for stretch mode'
   lasts: true
   means: the monitors are in more than two data zones and the arbiter, and stretch mode works only with two
-  cure: In the CephCluster list exactly two data zones and one arbiter under mon.stretchCluster.zones, and make sure that no monitor is left in another zone.
+  cure: In the CephCluster list exactly two data zones and one arbiter under mon.stretchCluster.zones, and keep the zones that hold OSDs. Let Rook fail over a monitor in another zone, one at a time and while all others are in quorum; do not delete any.
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for a node with a wrong zone'}
+  - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for one node with a wrong zone at a time, while all mons are in quorum'}
   seen: 'Error EINVAL: There are too many monitor buckets for stretch mode, found zone-a,zone-b,zone-d'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-too-many-buckets
@@ -260,7 +260,7 @@ messages:
   cure: 'Give the gateway a certificate (spec.gateway.securePort and sslCertificateRef of the CephObjectStore), or, in a network that you trust, set rgw_allow_notification_secrets_in_cleartext to true.'
   look: ['CephObjectStore/{store} spec.gateway.securePort']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":8443,"sslCertificateRef":"<secret>"}}}''', if: 'with a Secret that holds the certificate'}
+  - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"securePort":8443,"sslCertificateRef":"<secret>"}}}''', if: 'if the store has no securePort yet, with a Secret that holds the certificate'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_allow_notification_secrets_in_cleartext":"true"}}}}''', if: 'or, only in a network that you trust'}
   seen: 'InvalidArgument: Topic contains secrets that must be transmitted over a secure transport'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_rest_pubsub.cc
