@@ -94,7 +94,7 @@ messages:
   says: 'could not decrypt ticket info'
   weak: true
   means: this daemon lacks the service key that its peer's ticket was issued with, since their clocks differ or it lost contact with the mons when the keys changed
-  cure: Synchronize the clocks of the nodes first. Then restart the daemon that logs this line; it fetches the keys again.
+  cure: Synchronize the clocks of the nodes first. Then restart the daemon that logs this line; it fetches the keys again. If several do, restart one at a time and let Ceph recover in between.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
@@ -130,10 +130,10 @@ messages:
   says: 'creating key with insecure key type ("{type}") not allowed'
   lasts: true
   means: the mons no longer create cephx keys of type {type}, and one was requested
-  cure: Request a key of type aes256k, if the client supports it. While older clients need {type}, add it to spec.security.cephx.allowedCiphers of the CephCluster.
+  cure: Request a key of type aes256k, if the client supports it. While older clients need {type}, add it to spec.security.cephx.allowedCiphers of the CephCluster. The list must also name aes256k, or keys of that type stop working.
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while older clients need {type}, to add it to allowedCiphers', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while older clients need {type}, to list it beside aes256k in allowedCiphers', hazard: loosen-security}
   seen: 'Error EPERM: creating key with insecure key type ("aes") not allowed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-entity-exists-but-key-does-not-match
@@ -151,9 +151,9 @@ messages:
 - id: ceph-error-setting-modifier-type-key
   says: 'error setting modifier for [{entity}] type=key'
   means: the key of {entity} cannot be read, because it was truncated or mistyped when it was copied, or because it is of the new type aes256k and this program is too old for it
-  cure: 'Copy the key again from "ceph auth get-key {entity}": a complete one has 40 characters and begins with AQ, or 60 and Ag. External cluster: into ceph-secret of the Secret rook-ceph-mon, then restart the operator. A complete key with Ag needs Ceph 19.2.6, 20.2.4 or newer in this pod.'
+  cure: 'Copy the key again from "ceph auth get-key {entity}": a complete one has 40 characters and begins with AQ, or 60 and Ag. External cluster, if ceph-username of the Secret rook-ceph-mon is {entity}: into its ceph-secret, then restart the operator. A complete key with Ag needs Ceph 19.2.6, 20.2.4 or newer in this pod.'
   run:
-  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'for an external cluster, with the whole key'}
+  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'for an external cluster, if ceph-username of that Secret is {entity}, with the whole key'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'auth: error parsing file /etc/ceph/keyring: error setting modifier for [client.admin] type=key val=REDACTED: Malformed input [buffer:3]'
   source: https://github.com/rook/rook/issues/5259
@@ -181,28 +181,28 @@ messages:
 - id: ceph-handle-auth-bad-method-server-allowed-methods
   says: 'handle_auth_bad_method server allowed_methods [2] {...} support [1]'
   means: the program found no keyring, so it tried without a key, which the mons refuse
-  cure: Restart the operator to have the keyring Secret written again, then delete the pod. If it comes back, the pod mounts a Secret that does not exist or has no key "keyring".
+  cure: Restart the operator to have the keyring Secret written again, then delete the pod, unless it is a CSI plugin. If it comes back, the pod mounts a Secret that does not exist or has no key "keyring".
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the operator has written the keyring'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the operator has written the keyring, unless the pod is a CSI plugin'}
   seen: 'monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [1]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonClient.cc
 - id: ceph-handle-auth-bad-method-server-allowed-methods-in-osd
   says: handle_auth_bad_method server allowed_methods [2] {...} support [2]
   in: [rook-ceph-osd]
   means: 'the mons do not accept the key of this OSD: its auth entry is lost, or the disk belongs to an earlier OSD with the same ID'
-  cure: 'If "ceph auth get" finds no entry for the OSD, add its key again: write the keyring of its data directory to a file with the caps mon "allow profile osd", mgr "allow profile osd", osd "allow *", and run "ceph auth import -i FILE". If there is one, compare the uuid of the disk with "ceph osd dump"; the data is intact in both cases.'
+  cure: 'Compare the uuid of the disk with "ceph osd dump". If they differ, the disk belongs to an earlier OSD: import no key. If they match and "ceph auth get" finds no entry for the OSD, add its key again: write the keyring of its data directory to a file with the caps mon "allow profile osd", mgr "allow profile osd", osd "allow *", and run "ceph auth import -i FILE".'
   run:
-  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if the uuid matches and Ceph has no entry for it, with the keyring and its caps in a file', hazard: loosen-security}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: 'monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]'
   source: https://github.com/rook/rook/issues/6257
 - id: ceph-handle-auth-bad-methods-2-support-2
   says: ['handle_auth_bad_method server allowed_methods [2] {...} support [2', 'handle_auth_bad_method failed to auth with my available methods']
   means: the mons do not know this user or have a different key for it
-  cure: Restart the pod, which picks up the current key if it was rotated. If that does not help, compare the key in its Secret with "ceph auth get", and restart the operator to have the Secret written again.
+  cure: Unless it is a CSI plugin, restart the pod, which picks up the current key if it was rotated. Otherwise, or if that does not help, compare the key in its Secret with "ceph auth get", and restart the operator to have the Secret written again.
   run:
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'if the pod itself talks to Ceph, and does not just mount a volume'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'if the pod itself talks to Ceph, is no CSI plugin, and does not just mount a volume'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if that does not help'}
   seen: ['monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]', 'monclient(hunting): handle_auth_bad_method failed to auth with my available methods: (13) Permission denied']
   source: https://github.com/rook/rook/issues/6257
@@ -211,7 +211,7 @@ messages:
   in: [rook-ceph-mon]
   lasts: true
   means: mon_auth_emergency_allowed_ciphers was set to true, but it expects key type names
-  cure: 'Set it to aes where it was set by hand. Or remove it, list both aes and aes256k in spec.security.cephx.allowedCiphers of the CephCluster, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again: Rook then sets it itself.'
+  cure: 'Where it was set by hand, list both aes and aes256k in it: it replaces the allowed types. Or remove it, list both in spec.security.cephx.allowedCiphers of the CephCluster, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again: Rook then sets it itself.'
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it', hazard: loosen-security}
@@ -263,10 +263,10 @@ messages:
 - id: ceph-monclient-keyring-not-found
   says: 'monclient: keyring not found'
   means: the program has no keyring that it can use; the line above shows whether the file is missing or its key cannot be read
-  cure: '"unable to find a keyring": see whether the Secret that this pod mounts exists, and restart the operator to have it written again. "error parsing file": the key was truncated or mistyped when it was copied (a complete one has 40 or 60 characters), so copy it again; or it is of the type aes256k and this pod is older than Ceph 19.2.6 or 20.2.4, so give it the image of the mons.'
+  cure: '"unable to find a keyring": see whether the Secret that this pod mounts exists, and restart the operator to have it written again. "error parsing file": the key was truncated or mistyped when it was copied (a complete one has 40 or 60 characters), so copy it again; or it is of the type aes256k and this pod is older than Ceph 19.2.6 or 20.2.4. Then give a toolbox the image of the mons; any other pod, above all a CSI plugin, needs a newer release of its own image or a key of type aes.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if the Secret is missing'}
-  - {disrupts: 'kubectl -n {object_ns} set image {workload} ''*=<image-of-the-mons>''', if: 'if the key is of the type aes256k and this pod is no daemon of Rook'}
+  - {disrupts: 'kubectl -n {object_ns} set image {workload} ''*=<image-of-the-mons>''', if: 'only if this pod is the toolbox, and the key is of the type aes256k'}
   seen: '2026-08-22T00:00:55.098+0000 7dd2edbc8040 -1 monclient: keyring not found'
   source: https://github.com/ceph/ceph-csi/issues/6493
 - id: ceph-must-support-feature-cephx-auth-aes256k
@@ -278,10 +278,10 @@ messages:
 - id: ceph-no-keyring-found-disabling-cephx
   says: 'no keyring found at {path} disabling cephx'
   means: the keyring file is missing from the pod, so Ceph will reject the program
-  cure: Restart the operator, which writes the keyrings of its pods again, then delete the pod. For another pod correct the Secret or path that it mounts for {path}.
+  cure: Restart the operator, which writes the keyrings of its pods again, then delete the pod, unless it is a CSI plugin. For another pod correct the Secret or path that it mounts for {path}.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the operator has written the keyring'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the operator has written the keyring, unless the pod is a CSI plugin'}
   seen: 'AuthRegistry(0x7fe218064068) no keyring found at /etc/ceph/ceph.client.admin.keyring, disabling cephx'
   source: https://github.com/rook/rook/issues/11592
 - id: ceph-not-healthy-refusing-upgrade
@@ -317,9 +317,9 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the monitors reject the key of this OSD, since its entry was deleted or the disk belongs to another cluster
-  cure: Check whether "ceph auth get" knows the OSD, and whether its uuid in "ceph osd dump" is that of the disk. If the entry is missing, import the keyring from the data directory of the OSD again; the data is intact. A disk of a former cluster does not belong to this OSD.
+  cure: Check whether "ceph auth get" knows the OSD, and whether its uuid in "ceph osd dump" is that of the disk. If the uuid matches and the entry is missing, import the keyring from the data directory of the OSD again. A disk of a former cluster does not belong to this OSD.
   run:
-  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if Ceph has no entry for it, with the keyring and its caps in a file', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- ceph auth import -i - < <file>', if: 'if the uuid matches and Ceph has no entry for it, with the keyring and its caps in a file', hazard: loosen-security}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'after that'}
   seen: ' ** ERROR: osd init failed: (1) Operation not permitted'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
@@ -360,9 +360,9 @@ messages:
 - id: ceph-rados-i-o-error-connecting-cluster
   says: 'RADOS I/O error (error connecting to the cluster)'
   means: the keyring file is there, but its key cannot be read, usually because it was truncated or mistyped when it was copied
-  cure: Copy the key from "ceph auth get-key" into the Secret again, for an external cluster into ceph-secret of rook-ceph-mon, and restart the pod. A complete key has 40 or 60 characters and no line break.
+  cure: Copy the key from "ceph auth get-key" into the Secret that this pod uses, and restart the pod unless it is a CSI plugin. For the operator of an external cluster that is ceph-secret of rook-ceph-mon, with the key of the user in ceph-username. A complete key has 40 or 60 characters and no line break.
   run:
-  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'for an external cluster, with the whole key'}
+  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if the operator of an external cluster logs this, with the whole key of the user in ceph-username'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: '[errno 5] RADOS I/O error (error connecting to the cluster)'
   source: https://github.com/rook/rook/issues/18240
@@ -371,32 +371,32 @@ messages:
   if: ['CephCluster spec.external.enable = true']
   lasts: true
   means: the external Ceph cluster rejects the key in the Secret rook-ceph-mon, as after a key rotation on the provider cluster
-  cure: 'Run create-external-cluster-resources.py on the external cluster again and import its output. The import script does not overwrite the Secret rook-ceph-mon, so correct ceph-secret there, too.'
+  cure: Run create-external-cluster-resources.py on the external cluster again, with the same arguments as before and without rotating keys, and import its output. The import script does not overwrite the Secret rook-ceph-mon, so correct ceph-secret there, too.
   run:
-  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with the present key from the external cluster'}
+  - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'with the present key of the user in ceph-username, from the external cluster'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: '[errno 13] RADOS permission denied (error connecting to the cluster)'
   source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md'
 - id: ceph-rados-permission-denied-error-connecting-cluster
   says: 'RADOS permission denied (error connecting to the cluster)'
   means: the mons reject the key; it is wrong or missing, or its type is no longer allowed
-  cure: 'Add aes to spec.security.cephx.allowedCiphers of the CephCluster if it is aes256k only, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again. Otherwise restart the pod: a toolbox keeps the key from before a rotation. If that does not help, put the key from "ceph auth get-key" into its Secret.'
+  cure: 'If the operator itself is rejected and spec.security.cephx.allowedCiphers of the CephCluster is aes256k only, add aes to it, and set spec.security.cephx.daemon.keyType to aes until the operator can connect again. Otherwise restart the pod, unless it is a CSI plugin: a toolbox keeps the key from before a rotation. If that does not help, put the key from "ceph auth get-key" into its Secret.'
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if allowedCiphers is aes256k only, to add aes', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the operator is rejected and allowedCiphers is aes256k only, to add aes', hazard: loosen-security}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":"aes"}}}}}''', if: 'and then, until the operator gets through again'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyType":null}}}}}''', if: 'when it does'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'otherwise'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'otherwise, unless the pod is a CSI plugin'}
   seen: '[errno 13] RADOS permission denied (error connecting to the cluster)'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: ceph-refusing-create-key-type
   says: 'refusing to create key with type ({type})'
   lasts: true
   means: a key of type {type} is requested, and auth_allowed_ciphers of the cluster does not allow that type
-  cure: Create the key with an allowed type. If old clients still need {type}, allow it again until they are upgraded.
+  cure: Create the key with an allowed type. If old clients still need {type}, allow it again until they are upgraded, and keep the types that are allowed now in the list.
   look: ['CephCluster spec.security.cephx.allowedCiphers']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while old clients need {type}, to add it to spec.security.cephx.allowedCiphers', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'while old clients need {type}, to list it beside the types allowed now in spec.security.cephx.allowedCiphers', hazard: loosen-security}
   seen: 'Error EPERM: refusing to create key with type (aes) that cannot be used for auth (auth_allowed_ciphers)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-unable-load-initial-keyring
@@ -423,10 +423,10 @@ messages:
   says: 'verify_reply couldn''t decrypt with error'
   lasts: true
   means: 'two daemons or a client and a daemon have different keys: a clock is wrong, or an address now belongs to another cluster'
-  cure: Synchronize the clocks of the nodes with NTP (chrony), then delete the pod that logs this line. If the clocks agree, see whether the address in the line belongs to a daemon of another Ceph cluster.
+  cure: 'Synchronize the clocks of the nodes with NTP (chrony), then delete the pod that logs this line: daemons one at a time, and no CSI node plugin. If the clocks agree, see whether the address in the line belongs to a daemon of another Ceph cluster.'
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree, unless the pod is a CSI node plugin'}
   - {reads: 'chronyc tracking', on: '{node}'}
   seen: 'cephx: verify_reply couldn''t decrypt with error: error decoding block for decryption'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/auth/cephx/CephxProtocol.cc

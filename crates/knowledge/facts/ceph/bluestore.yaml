@@ -14,7 +14,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the disk of this OSD, or its controller, rejected a command as invalid (a target error)
-  cure: Check the kernel log to see which command failed. If it was a discard, set bdev_enable_discard to false. Otherwise update the firmware of disk and controller, or replace the disk once all PGs are active+clean without it.
+  cure: Check the kernel log to see which command failed. If it was a discard, set bdev_enable_discard to false. Otherwise drain the node when Ceph can spare it and update the firmware of disk and controller, or replace the disk once all PGs are active+clean without it.
   look: ['Setting bdev_enable_discard']
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|critical|medium|nvme|ata|scsi"', on: '{node}'}
@@ -28,7 +28,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the storage backing this OSD''s disk is full: the volume is thin-provisioned and overcommitted'
-  cure: Enlarge the thin pool (LVM, VDO, ZFS, the array or the hypervisor) that holds the volume, then delete the pod. The data of the OSD is intact. Give OSDs volumes whose space is fully reserved.
+  cure: Enlarge the thin pool (LVM, VDO, ZFS, the array or the hypervisor) that holds the volume, then delete the pod. Give OSDs volumes whose space is fully reserved.
   run:
   - {reads: 'lvs -a -o lv_name,vg_name,data_percent', on: '{node}'}
   - {changes: 'lvextend -L +<size> <group>/<thin-pool>', on: '{node}', if: 'for a thin pool of LVM whose group has room'}
@@ -174,7 +174,7 @@ messages:
   says: 'correct, but osd_uuid={found} need={wanted}'
   in: [rook-ceph-osd]
   means: 'the disk under this OSD belongs to the OSD with the uuid {found}, not to {wanted}: device names have been swapped, or the disk was reused'
-  cure: 'Compare the uuids in the line with "ceph osd dump". Then delete the pod, so that its init container looks for the right disk. Both disks are intact: do not wipe anything.'
+  cure: Compare the uuids in the line with "ceph osd dump". Then delete the pod, so that its init container looks for the right disk. Do not wipe either disk.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-0/block) _read_multi_bdev_label label at 0x0 correct, but osd_uuid=21111111-2222-3333-4444-555555555555 need=31111111-2222-3333-4444-555555555555'
@@ -196,7 +196,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the disk under this OSD belongs to another OSD, as device names have been swapped or the disk was reused
-  cure: 'Compare the uuids in the line with "ceph osd dump". Restart the operator, which writes the current path into the Deployment. Both disks are intact: do not wipe anything.'
+  cure: Compare the uuids in the line with "ceph osd dump". Restart the operator, which writes the current path into the Deployment. Do not wipe either disk.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3/block) _check_or_set_bdev_label bdev /var/lib/ceph/osd/ceph-3/block fsid 1ea4333d-f1c4-4e2f-8c25-7461efaaa4b0 does not match our fsid 77ab01cd-5d1c-4e2f-8c25-2b3a746148ee'
@@ -205,7 +205,7 @@ messages:
   says: 'ENOSPC from bluestore, misconfigured cluster'
   in: [rook-ceph-osd]
   means: the OSD's disk is completely full, past all limits that should have stopped the writes
-  cure: Enlarge the disk or its PVC, which lets the OSD start again. Otherwise add OSDs and leave this one stopped until all PGs are active+clean without it. Set the full ratios back to their defaults, if someone raised them.
+  cure: Enlarge the disk or its PVC, which lets the OSD start again. Otherwise add OSDs and leave this one stopped until all PGs are active+clean without it. If someone raised the full ratios, set them back to their defaults once all OSDs are below those; any earlier, that stops writes.
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
@@ -216,7 +216,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'this OSD is of the type {type}, but the image starts it as BlueStore'
-  cure: Check spec.storage.store.type of the CephCluster, and whether the image supports the type {type}. Filestore OSDs need an image of Ceph 17 or older until they are replaced, one at a time, by BlueStore OSDs.
+  cure: Check spec.storage.store.type of the CephCluster, and whether the image supports the type {type}. Filestore OSDs run only on Ceph 17 or older, but never set an older major version than a mon has run. Replace them by BlueStore OSDs one at a time, each once all PGs are active+clean without it.
   look: ['CephCluster spec.storage.store.type', 'CephCluster spec.cephVersion.image']
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3) _mount expected bluestore, but type is filestore'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/os/bluestore/BlueStore.cc
@@ -275,7 +275,7 @@ messages:
   releases: 'ceph <19.2.3'
   restart_cures: true
   means: bdev_enable_discard is on, and the thread that returns freed blocks to the disk has a bug in this version
-  cure: The OSD starts again automatically. Upgrade Ceph to 19.2.3 or later, or remove bdev_enable_discard from spec.cephConfig of the CephCluster and restart the OSDs.
+  cure: The OSD starts again automatically. Upgrade Ceph to 19.2.3 or later, or remove bdev_enable_discard from spec.cephConfig of the CephCluster and restart the OSDs one at a time, each when all PGs are active+clean.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bdev_enable_discard":null},"osd":{"bdev_enable_discard":null}}}}''', if: 'until the upgrade, if spec.cephConfig has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bdev_enable_discard', if: 'and with the section in which it is set, as Rook leaves it in Ceph'}
@@ -313,7 +313,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the database of this OSD was being resharded with ceph-bluestore-tool, and that was interrupted
-  cure: No data is lost. Stop the OSD with `kubectl rook-ceph maintenance start`, and run "ceph-bluestore-tool reshard" for the OSD again, with the same --sharding, until it finishes. The OSD starts only after that.
+  cure: Stop the OSD with `kubectl rook-ceph maintenance start`, and run "ceph-bluestore-tool reshard" for the OSD again, with the same --sharding, until it finishes. The OSD starts only after that. Copy the disk first if PGs depend on it.
   run:
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'with the plugin rook-ceph, before the reshard'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance stop rook-ceph-osd-{osd}', if: 'when it has finished'}
@@ -393,7 +393,7 @@ messages:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd bdev_aio'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global bdev_aio'}
-  - {changes: 'echo ''fs.aio-max-nr = 1048576'' > /etc/sysctl.d/90-ceph-aio.conf && sysctl -p /etc/sysctl.d/90-ceph-aio.conf', on: '{node}', if: 'if it was set because of io_setup errors'}
+  - {changes: 'echo ''fs.aio-max-nr = 1048576'' > /etc/sysctl.d/90-ceph-aio.conf && sysctl -p /etc/sysctl.d/90-ceph-aio.conf', on: '{node}', if: 'if it was set because of io_setup errors, and the limit is lower now'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when it is gone everywhere'}
   seen: './src/blk/kernel/KernelDevice.cc: 197: ceph_abort_msg("non-aio not supported")'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/blk/kernel/KernelDevice.cc
@@ -401,10 +401,10 @@ messages:
   says: 'open open got: (16) Device or resource busy'
   in: [rook-ceph-osd]
   means: another process still holds the disk of this OSD, usually its former pod or a second OSD pod
-  cure: Wait until the former pod of this OSD has terminated; on a node that hangs, reboot it. If two pods use the same disk, scale the Deployment that does not belong there to 0. Multipath or a mount on the host can hold a disk too (lsblk).
+  cure: Wait until the former pod of this OSD has terminated; if the node hangs, drain and reboot it when Ceph can spare it. If two Deployments use the same disk, scale the one whose OSD is down to 0, never the one that is up. Multipath or a mount on the host can hold a disk too (lsblk).
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {disrupts: 'kubectl -n {ns} scale deployment <other> --replicas=0', if: 'if a second Deployment claims the disk'}
+  - {disrupts: 'kubectl -n {ns} scale deployment <other> --replicas=0', if: 'if a second Deployment claims the disk, and its OSD is down'}
   - {reads: 'lsblk -o NAME,SIZE,TYPE,MOUNTPOINT', on: '{node}'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-0/block) open open got: (16) Device or resource busy'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
@@ -464,10 +464,10 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the disk of this OSD has dropped off its node while its device name is still there
-  cure: Look at the kernel log of {node}. Rescan or reseat the disk, or drain and reboot the node; the data is intact if the disk comes back. Replace it if it does not.
+  cure: Look at the kernel log of {node}. Rescan or reseat the disk, or drain and reboot the node when Ceph can spare it. If the disk does not come back, replace it once all PGs are active+clean without it.
   run:
   - {reads: 'dmesg -T | grep -iE "nvme|ata|i/o error|offline"', on: '{node}'}
-  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk does not come back by itself, before the reboot'}
+  - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if the disk does not come back by itself and Ceph can spare the node, before the reboot'}
   seen: 'bdev(0x55bafd244380 /var/lib/ceph/osd/ceph-0/block) open open got: (6) No such device or address'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/blk/kernel/KernelDevice.cc
 - id: ceph-open-stat-got-1-operation-not-permitted
@@ -543,7 +543,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the disk accepted only part of what the OSD wrote, as it does when it has become smaller than it was, or when it is failing
-  cure: Compare the size of the disk (or of its logical volume or virtual disk) with what it was, and restore its former size. Then read the kernel log of {node} for errors of the disk.
+  cure: Compare the size of the disk (or of its logical volume or virtual disk) with what it was. If it is smaller, restore its former size; never shrink it. Then read the kernel log of {node} for errors of the disk.
   run:
   - {reads: 'lsblk -b -o NAME,SIZE,SERIAL', on: '{node}'}
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}

@@ -5,20 +5,20 @@ messages:
   releases: 'ceph >=20.2.0, rook <1.21'
   weak: true
   means: ceph-volume of Ceph 20.2 may list no OSD although it has just prepared some, so their pods are never created
-  cure: Compare the OSDs of `ceph osd tree` with the OSD pods. If some have no pod, upgrade to Rook v1.21, which queries each disk individually, then restart the operator. Do not wipe these disks. If none are missing, the line is normal.
+  cure: Compare the OSDs of `ceph osd tree` with the OSD pods. If some have no pod, upgrade one minor version at a time to Rook v1.21, which queries each disk individually, then restart the operator. Do not wipe these disks. If none are missing, the line is normal.
   seen: 'I | cephosd: 0 ceph-volume raw osd devices configured on this node'
   source: https://github.com/rook/rook/issues/17905
 - id: ceph-blkid-could-not-detect-partuuid-device
   says: 'blkid could not detect a PARTUUID for device: {device}'
   lasts: true
   means: the metadata device {device} is a partition without a uuid, or not a partition at all, and ceph-volume could not find it again
-  cure: Use a whole disk, a logical volume or a partition of a GPT disk as metadataDevice; GPT partitions all have a uuid.
+  cure: Use an empty whole disk, logical volume or partition of a GPT disk as metadataDevice; GPT partitions all have a uuid.
   risky:
     loses: a new partition table destroys what is on the disk, including the databases of other OSDs, so make sure first that no OSD uses it
     advice: Or give this metadata disk a GPT partition table.
   run:
   - {reads: 'blkid {device}', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name a whole disk or a logical volume as metadataDevice', hazard: new-osds}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name an empty whole disk or logical volume as metadataDevice', hazard: new-osds}
   seen: '--> blkid could not detect a PARTUUID for device: /dev/sdc1'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/objectstore/baseobjectstore.py
 - id: ceph-device-filesystem
@@ -63,7 +63,7 @@ messages:
 - id: ceph-lsblk-not-block-device
   says: 'lsblk: {device}: not a block device'
   means: ceph-volume stops at {device}, which is not a disk but an empty CD drive or a stale entry under /dev, so no OSD can be prepared
-  cure: Remove the device from the machine; in a VM delete the CD drive. If it is a plain file under /dev on the node, left over from a disk that is gone, delete this file. Then restart the operator, so that the prepare job runs again.
+  cure: Check on the node what {device} is. If it is a CD drive, remove it from the machine or VM. If it is a plain file under /dev, left over from a disk that is gone, delete this file. Never remove a disk or logical volume for this. Then restart the operator, so that the prepare job runs again.
   run:
   - {reads: 'ls -l {device}', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is gone'}
@@ -118,7 +118,7 @@ messages:
   says: 'skipping device "{device}": [{...}"Failed to determine if parent device is BlueStore"'
   in: [rook-ceph-osd-prepare]
   means: 'the disk under the partition {device} could not be read, so Ceph leaves the partition alone'
-  cure: Check the kernel log of {node} for errors of this disk, and whether another program holds it open. Replace it if it is failing. Then restart the operator.
+  cure: Check the kernel log of {node} for errors of this disk, and whether another program holds it open. If it is failing, replace it once no OSD or file system needs its other partitions. Then restart the operator.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]|blocked for"', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk can be read'}
@@ -185,11 +185,11 @@ messages:
   says: 'skipping device "{device}": ["read-only'
   in: [rook-ceph-osd-prepare]
   means: 'the kernel blocks all writes to this disk: a lock of its own, a snapshot, or a disk that gave up after errors'
-  cure: Check the kernel log of {node} and the SMART values of the disk. A virtual disk may be attached read-only; reattach it. "blockdev --setrw" helps only if the disk itself is healthy.
+  cure: 'If the disk is read-only on purpose, or is a snapshot, leave it: Rook may overwrite it once it is writable. If it is empty and meant for Ceph, check the kernel log of {node} and its SMART values. A virtual disk may be attached read-only; reattach it. "blockdev --setrw" helps only if the disk itself is healthy.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,RO', on: '{node}'}
   - {reads: 'dmesg -T | tail -50', on: '{node}'}
-  - {changes: 'blockdev --setrw /dev/<disk>', on: '{node}', if: 'if the disk itself is healthy'}
+  - {changes: 'blockdev --setrw /dev/<disk>', on: '{node}', if: 'if the disk is healthy, empty and meant for Ceph', hazard: new-osds}
   seen: 'skipping device "sdb": ["read-only"].'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/device.py
 - id: ceph-source-contains-parsing-errors
@@ -218,9 +218,9 @@ messages:
   says: 'Unable to load expected Ceph config at: {file}'
   in: [rook-ceph-osd]
   means: 'the container has no {file}, which ceph-volume needs'
-  cure: See whether the ConfigMap rook-config-override exists; create it empty if not. Restart the operator, which rewrites the configuration and starts the job again.
+  cure: See whether the ConfigMap rook-config-override exists; if not, create it with the settings that it had, or empty if it had none. Restart the operator, which rewrites the configuration and starts the job again.
   run:
-  - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone'}
+  - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone and had no settings'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'ceph_volume.exceptions.ConfigurationError: Unable to load expected Ceph config at: /etc/ceph/ceph.conf'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/exceptions.py
@@ -240,10 +240,10 @@ messages:
   - 'unable to look up user ''ceph'''
   lasts: true
   means: 'the image in spec.cephVersion.image has no user ceph, so it is not a full Ceph image'
-  cure: Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph with the desired version, or build your own image on top of that one.
+  cure: Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph in the newest version that its daemons run ("ceph versions"), never an older one, or build your own image on top of that one.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the desired version'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the newest version that the daemons run and never an older one'}
   seen:
   - 'RuntimeError: "ceph" user is not available in the current system'
   - 'unable to look up user ''ceph'''
@@ -277,7 +277,7 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph >=19.2.1, ceph <19.2.3'
   means: the label of a file system on one of the disks of this node has an equals sign, which this version of ceph-volume fails on
-  cure: Set spec.cephVersion.image of the CephCluster to v19.2.3 or newer. Or give that file system another label; the command below, on the node, shows which it is. The OSDs are healthy.
+  cure: Set spec.cephVersion.image of the CephCluster to v19.2.3 or newer. Or, if nothing mounts that file system by its label (/etc/fstab), give it another one; the command below, on the node, shows which it is. The OSDs are healthy.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to this version or a newer one'}
   - {reads: 'grep -l "ID_FS_LABEL=.*=" /run/udev/data/b*', on: '{node}'}

@@ -73,7 +73,7 @@ messages:
   says: 'currently failed to rdlock, waiting'
   weak: true
   means: a client wants to read a file or directory on which another client still holds write caps
-  cure: Look in the health detail for a client that does not release its caps, and restart the pods on that node. If none is named, look for slow writes to the metadata pool.
+  cure: Look in the health detail for a client that does not release its caps, and restart the application pods that use its volume on that node. If none is named, look for slow writes to the metadata pool.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<client>', if: 'to find node and volume of a client that is named'}
   seen: 'log_channel(cluster) log [WRN] : slow request 33.1 seconds old, received at 2025-03-01T08:00:00.000000+0000: client_request(client.5417:88 getattr pAsLsXsFs #0x10000000b1c) currently failed to rdlock, waiting'
@@ -91,10 +91,10 @@ messages:
   says: 'currently failed to xlock, waiting'
   weak: true
   means: 'a client wants to change a file or directory that other clients still use'
-  cure: Look in the health detail for a client that does not release its caps, and restart the pods on that node. If the MDS itself hangs, let the standby take over with "ceph mds fail".
+  cure: Look in the health detail for a client that does not release its caps, and restart the application pods that use its volume on that node. If the MDS itself hangs and a standby exists, let that take over with "ceph mds fail".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph tell mds.{filesystem}:0 client ls id=<client>', if: 'to find node and volume of a client that is named'}
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if the MDS itself hangs, with the affected rank', hazard: stop-io}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank>', if: 'if the MDS itself hangs and a standby exists, with the affected rank', hazard: stop-io}
   seen: 'log_channel(cluster) log [WRN] : slow request 33.1 seconds old, received at 2025-03-01T08:00:00.000000+0000: client_request(client.5417:88 getattr pAsLsXsFs #0x10000000b1c) currently failed to xlock, waiting'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/Locker.cc
 - id: ceph-denied-reconnect-attempt-mds
@@ -170,7 +170,7 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: the filesystem requires features that an older CephFS client does not have, so its mount is refused
-  cure: 'Upgrade the kernel of the node whose address the line names. If that is impossible, remove the requirement: "ceph fs required_client_features NAME rm FEATURE".'
+  cure: 'Drain the node whose address the line names, when Ceph can spare it, and upgrade its kernel. If that is impossible, remove the requirement: "ceph fs required_client_features NAME rm FEATURE".'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs required_client_features {filesystem} rm <feature>', if: 'if the kernel cannot be upgraded'}
   seen: 'log_channel(cluster) log [WRN] : client session (client.4152 10.0.0.7:0/123) lacks required features {0x8000}; client supports {0x7bff}'
@@ -181,7 +181,7 @@ messages:
   means: the MDS is busy with one long task, such as replaying its journal or reconnecting many clients, and is then replaced before it is finished
   cure: 'If its rank is in replay, reconnect or rejoin, give it more time: set mds_heartbeat_grace and mds_beacon_grace to 300 with "ceph config set global", and disable the livenessProbe in spec.metadataServer of the CephFilesystem. Raise its memory limit if it was OOMKilled. Remove the settings when the rank is active. Until then an MDS failover takes five minutes in every filesystem.'
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mds_heartbeat_grace 300', if: 'only while a rank is in replay, reconnect or rejoin'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mds_heartbeat_grace 300', if: 'only while a rank is in replay, reconnect or rejoin, and if both settings are below 300 now'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set global mds_beacon_grace 300', if: 'and, though every MDS failover then takes five minutes'}
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"livenessProbe":{"disabled":true}}}}''', if: 'if the probe kills it (this restarts the MDS)'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global mds_heartbeat_grace', if: 'when the rank is active'}
@@ -203,11 +203,11 @@ messages:
   says: 'metadata threshold - blocklisting'
   in: [rook-ceph-mds]
   means: a client never acknowledges its completed requests, so the MDS must keep more state about it than it can store, and blocks it
-  cure: Restart the pods on the node of that client, so that they remount, and upgrade its kernel or ceph-fuse. If healthy clients with very many parallel requests are hit, raise mds_session_metadata_threshold.
+  cure: Restart the application pods that use CephFS on the node of that client, so that they remount. Drain the node to upgrade its kernel or ceph-fuse. If healthy clients with very many parallel requests are hit, raise mds_session_metadata_threshold.
   look: ['Setting mds_session_metadata_threshold']
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for each pod that uses CephFS on the node of that client'}
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_session_metadata_threshold 33554432', if: 'if healthy clients are hit, for twice the default'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mds mds_session_metadata_threshold 33554432', if: 'if healthy clients are hit and the threshold is lower now, for twice the default'}
   seen: 'mds.0.sessionmap save: session (client.1848105) exceeds sesion metadata threshold - blocklisting'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-metric-aggregator-remove-metrics-rank
@@ -223,7 +223,7 @@ messages:
   says: 'missing required features ''{features}'''
   lasts: true
   means: the filesystem requires features ({features}) that this client is too old for, so the MDS refuses or evicts it
-  cure: Upgrade the kernel of the node that mounts it (or ceph-fuse). If that is not possible, remove the requirement with "ceph fs required_client_features", the name of the filesystem, rm and the feature.
+  cure: Drain the node that mounts it, when Ceph can spare it, and upgrade its kernel (or ceph-fuse). If that is not possible, remove the requirement with "ceph fs required_client_features", the name of the filesystem, rm and the feature.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs required_client_features {filesystem} rm <feature>', if: 'if the client cannot be upgraded'}
   seen: 'log_channel(cluster) log [WRN] : evicting session client.5417 10.4.0.7:0/17, missing required features ''0x0000000000001000'''
@@ -240,7 +240,7 @@ messages:
 - id: ceph-not-responded-cap-revoke-mds-over
   says: 'has not responded to cap revoke by MDS for over'
   means: a client did not release its caps on a file in time, and mds_cap_revoke_eviction_timeout tells the MDS to evict such clients
-  cure: Restart the pods on the node of that client, so that they remount. Look there for a hanging application, an old kernel or a bad network. Evictions stop if you remove the setting, but others then wait for the file.
+  cure: Restart the application pods that use CephFS on the node of that client, so that they remount. Look there for a hanging application, an old kernel or a bad network. Evictions stop if you remove the setting, but others then wait for the file.
   look: ['Setting mds_cap_revoke_eviction_timeout']
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'for each pod that uses CephFS on the node of that client'}

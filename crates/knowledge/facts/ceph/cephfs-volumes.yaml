@@ -10,9 +10,9 @@ messages:
   says: 'Can''t resize the subvolume group. The new size ''{size}'' would be lesser than the current used size ''{used}'''
   lasts: true
   means: 'the volumes of this CephFilesystemSubVolumeGroup hold {used} bytes already, more than its quota {size} allows'
-  cure: Raise spec.quota of the CephFilesystemSubVolumeGroup above what is used.
+  cure: 'Raise spec.quota of the CephFilesystemSubVolumeGroup well above what is used: at the quota, writes to all of its volumes fail.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'with more than {used} bytes'}
+  - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'with well more than {used} bytes, so that its volumes can grow'}
   seen: 'failed to resize subvolume group "csi" in filesystem "myfs". . Error EINVAL: Can''t resize the subvolume group. The new size ''1073741824'' would be lesser than the current used size ''5368709120'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/group.py
 - id: ceph-ca-not-resize-subvolume-new-size-would

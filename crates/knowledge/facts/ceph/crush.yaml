@@ -4,7 +4,7 @@ messages:
   weak: true
   lasts: true
   means: 'Ceph finds no OSD for one chunk of an erasure coded PG: an OSD is down, or there are too few hosts for all chunks'
-  cure: 'Bring back the OSDs that are down. A pool with dataChunks 2 and codingChunks 1 needs three hosts, or failureDomain osd. If there are exactly as many hosts as chunks, CRUSH may give up too soon: raise set_choose_tries of its rule to 100, as Ceph''s guide on PGs describes.'
+  cure: 'Bring back the OSDs that are down. A pool with dataChunks 2 and codingChunks 1 needs three hosts; with failureDomain osd the loss of one host can lose data. If there are exactly as many hosts as chunks, CRUSH may give up too soon: raise set_choose_tries of its rule, to 100 or more, as Ceph''s guide on PGs describes.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'pg 5.1c is active+undersized+degraded, acting [2,NONE,1]'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
@@ -54,7 +54,7 @@ messages:
   says: 'cannot change to type {type}'
   lasts: true
   means: 'a pool of this name exists already, with the other type: a pool cannot change between replicated and erasure coded'
-  cure: Revert the resource to the type that the pool has; or give the new pool another name and move the data there.
+  cure: Revert the resource to the type that the pool has. For the other type add a second pool and move the data there; do not rename the existing resource, which can delete its pool.
   risky:
     loses: deleting a pool deletes all that it holds, so check the copy first
     advice: Delete the old pool only when nothing uses it any more.
@@ -81,10 +81,10 @@ messages:
 - id: ceph-current-state-unknown-last-acting
   says: 'current state unknown, last acting []'
   means: no OSD was found for this PG; no OSD is up yet, or the CRUSH rule of the pool requires a device class or failure domain that has none
-  cure: If OSDs are up, compare spec.deviceClass and spec.failureDomain of the pool with `ceph osd tree`, and correct the pool. Without any OSD, look at the prepare jobs first. With OSDs and a correct rule, fail over to another mgr.
+  cure: If OSDs are up, compare spec.deviceClass and spec.failureDomain of the pool with `ceph osd tree`. If none fits, correct a new pool; for one with data bring its OSDs back instead. Without any OSD, look at the prepare jobs first. With OSDs and a correct rule, fail over to another mgr.
   look: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.failureDomain']
   run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if no OSD fits deviceClass or failureDomain of the pool'}
+  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if the pool is new, and no OSD fits its deviceClass or failureDomain'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'with OSDs and a correct rule'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state unknown, last acting []'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst
@@ -102,7 +102,7 @@ messages:
   says: 'ec overwrites can only be enabled for an erasure coded pool'
   lasts: true
   means: 'allow_ec_overwrites is set for a replicated pool, which does not need it'
-  cure: Remove allow_ec_overwrites from spec.parameters of the pool. If the pool was meant to be erasure coded, an old replicated pool of the same name is in the way; choose another name.
+  cure: Remove allow_ec_overwrites from spec.parameters of the pool. If the pool was meant to be erasure coded, an old replicated pool of the same name is in the way; keep its resource, and add a second one with another name.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"allow_ec_overwrites":null}}}''', if: 'for a CephBlockPool'}
@@ -131,20 +131,20 @@ messages:
   says: 'Error EINVAL: device class {class} does not exist'
   lasts: true
   means: the pool requires OSDs of the device class {class}, and there are none
-  cure: 'Compare deviceClass of the pool with the classes that "ceph osd crush class ls" shows; many NVMe disks are listed as ssd. Correct the pool, or wait until OSDs of that class exist.'
+  cure: Compare deviceClass of the pool with the classes that "ceph osd crush class ls" shows; many NVMe disks are listed as ssd. Correct the pool, or wait until OSDs of that class exist. A pool with data should keep the class that it is on.
   look: ['CephBlockPool/{pool} spec.deviceClass']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"deviceClass":"<class>"}}''', if: 'for a CephBlockPool, with a class that the OSDs have'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"deviceClass":"<class>"}}''', if: 'for a CephBlockPool, with a class that the OSDs have, and its present one if it holds data'}
   seen: 'Error EINVAL: device class nvme does not exist'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-error-einval-unknown-type
   says: 'Error EINVAL: unknown type {type}'
   lasts: true
   means: 'failureDomain of the pool is "{type}", and CRUSH has no level of that name'
-  cure: 'Set failureDomain to osd, host, rack, zone, region or another level that "ceph osd crush dump" lists under types.'
+  cure: 'Set failureDomain to the level that was meant: host, rack, zone, region or another one that "ceph osd crush dump" lists under types. A pool with data should keep the level of its present rule. With osd the loss of one host can lose data.'
   look: ['CephBlockPool/{pool} spec.failureDomain']
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"host"}}''', if: 'for a CephBlockPool, or with another level'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"host"}}''', if: 'for a CephBlockPool that is new or spread over hosts now, otherwise with its present level'}
   seen: 'Error EINVAL: unknown type node'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-error-enoent-crush-rule-does-not-exist
@@ -197,7 +197,7 @@ messages:
   says: 'load dlopen({file})'
   lasts: true
   means: 'the Ceph image lacks the library {file}, which an erasure coded pool or a compression needs'
-  cure: Use the official image quay.io/ceph/ceph for the architecture of the node. If all nodes have it, create the pool with a profile whose plugin the version still has, such as jerasure or isa.
+  cure: Use the official image quay.io/ceph/ceph in the running version, for the architecture of the node. If all nodes have it, give new pools a profile whose plugin the version still has, such as jerasure or isa. Do not delete a pool with data for this.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
@@ -239,7 +239,7 @@ messages:
   says: 'root {root} has no devices with class {class}'
   lasts: true
   means: the pool requires OSDs of the device class {class} under the CRUSH root {root}, and there are none
-  cure: Correct deviceClass or crushRoot of the pool; "ceph osd tree" shows which classes are under which root.
+  cure: Correct deviceClass or crushRoot of the pool; "ceph osd tree" shows which classes are under which root. A pool with data should keep the class and root that it is on.
   look: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -260,9 +260,9 @@ messages:
   says: 'still referenced by crush_rule(s): {...}'
   lasts: true
   means: 'a device class is to be renamed or removed, and CRUSH rules still choose OSDs by it'
-  cure: 'Point the pools to a rule without this class first (spec.deviceClass of the pool in Rook), and delete the rules that the line names. Then repeat the command.'
+  cure: Point the pools to a rule without this class first (spec.deviceClass of the pool in Rook), and delete the rules that the line names. Then repeat the command. Their data moves, so check first that the other OSDs have room for it on enough hosts.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for each CephBlockPool of that class (data moves)'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool <name> --type merge -p ''{"spec":{"deviceClass":"<class>","enableCrushUpdates":true}}''', if: 'for each CephBlockPool of that class, if the new class has room on enough hosts (data moves)'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush rule rm <rule>', if: 'when no pool uses it, for each rule that the line names'}
   seen: 'Error EBUSY: still referenced by crush_rule(s): ''replicated_ssd'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
@@ -279,10 +279,10 @@ messages:
 - id: ceph-timed-out-during-smoke-test
   says: 'timed out during smoke test'
   means: 'the monitors test each change of the CRUSH map and were too slow to finish that within mon_lease'
-  cure: Wait until the monitors are less busy, or give them more CPU (spec.resources.mon); the change is retried. If it never finishes, switch the test off for that one change with mon_osd_crush_smoke_test false, and on again afterwards.
+  cure: 'Wait until the monitors are less busy, or give them more CPU (spec.resources.mon); the change is retried. If it never finishes, check the new map with "crushtool --test": a broken one can hang the monitors. Only if it passes, switch the test off for that one change with mon_osd_crush_smoke_test false, and on again afterwards.'
   look: ['CephCluster spec.resources.mon']
   run:
-  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon mon_osd_crush_smoke_test false', if: 'if it never finishes, for this one change'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mon mon_osd_crush_smoke_test false', if: 'if it never finishes and the new map passes crushtool, for this one change'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm mon mon_osd_crush_smoke_test', if: 'when the change is made'}
   seen: 'Error ETIMEDOUT: crush test failed with -110: timed out during smoke test (5 seconds)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc

@@ -3,10 +3,10 @@ messages:
   says: 'Cannot send after transport endpoint shutdown'
   weak: true
   means: Ceph has put this client on its blocklist, so nothing that it sends is accepted
-  cure: Find out why; a node that was fenced or an evicted client is listed there. Restart the pod, or drain and reboot the node, which gives it a new address entry. Remove an entry by hand only after the node was rebooted.
+  cure: Find out why; a node that was fenced or an evicted client is listed there. Make sure that no other node has taken over its volumes. Then restart the pod, unless it is a CSI node plugin, or drain and reboot the node, which gives it a new address entry. Remove an entry by hand only after the node was rebooted.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'if only this client is listed'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'if only this client is listed, and the pod is no CSI node plugin'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist rm <address>', if: 'only after its node was rebooted'}
   seen: '(108) Cannot send after transport endpoint shutdown'
   source: https://github.com/ceph/ceph-csi/issues/6142
@@ -15,7 +15,7 @@ messages:
   in: ['rook-ceph']
   lasts: true
   means: 'the node does not let this pod start more threads: its PID limit is reached, or its container runtime is too old for the Ceph image'
-  cure: 'If the pod has run before with the same image, raise podPidsLimit of the kubelet on {node}. If the fault came with a new image, upgrade the container runtime and libseccomp on {node}.'
+  cure: If the pod has run before with the same image, raise podPidsLimit of the kubelet on {node}, if one is set. If the fault came with a new image, drain {node} when Ceph can spare it, and upgrade its container runtime and libseccomp.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'RuntimeError: can''t start new thread'
   source: https://github.com/podman-container-tools/podman/issues/11862
@@ -25,14 +25,14 @@ messages:
   if: ['Node status.nodeInfo.containerRuntimeVersion has docker']
   lasts: true
   means: Docker on this node ({value}) blocks the system call with which newer Ceph images start threads, as versions before 20.10.10 do
-  cure: 'Upgrade Docker, runc and libseccomp on {node}. If Docker is newer already, raise the number of processes that a pod may have (podPidsLimit of the kubelet).'
+  cure: Drain {node} when Ceph can spare it, and upgrade Docker, runc and libseccomp there. If Docker is newer already, raise the number of processes that a pod may have (podPidsLimit of the kubelet), if a limit is set.
   seen: 'RuntimeError: can''t start new thread'
   source: https://github.com/moby/moby/issues/42680
 - id: ceph-caught-signal-illegal-instruction
   says: 'Caught signal (Illegal instruction)'
   lasts: true
   means: 'the processor of this node, or the CPU type of the virtual machine, lacks instructions that the Ceph image uses'
-  cure: Set the CPU type of the virtual machine to host, drain its node, and power it off and on. On old or small hardware use an image that was built for it, or place the daemon on another node. The data is intact.
+  cure: Drain the node when Ceph can spare it, set the CPU type of its virtual machine to host, and power it off and on. On old or small hardware use an image that was built for it, in a version no older than any daemon has run, or place the daemon on another node.
   run:
   - {reads: 'grep -m1 "model name" /proc/cpuinfo', on: '{node}'}
   seen: '*** Caught signal (Illegal instruction) ** in thread 7f4b6c1fd700 thread_name:ceph-osd'
@@ -41,7 +41,7 @@ messages:
   says: 'changing ownership of ''{path}'': Permission denied'
   in: [rook-ceph]
   means: SELinux on the node prevents the pod from writing to the directory under dataDirHostPath
-  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), so that Ceph pods may write there. The pods are recreated automatically. On OpenShift use operator-openshift.yaml, which has it.
+  cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), so that Ceph pods may write there. The pods are recreated automatically. A new installation on OpenShift should use operator-openshift.yaml, which has it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)', hazard: loosen-security}
   - {reads: 'getenforce', on: '{node}'}
@@ -52,7 +52,7 @@ messages:
   in: [rook-ceph]
   lasts: true
   means: the file system with {path} is read-only, usually because the kernel found an error on its disk and stopped writing to it
-  cure: 'Look in the kernel log of {node} for the error, and copy dataDirHostPath to another disk while it can be read: it may hold the store of a mon. The data of the OSDs is on other disks.'
+  cure: 'Look in the kernel log of {node} for the error, and copy dataDirHostPath to another disk while it can be read: it may hold the store of a mon. Check with lsblk whether an OSD shares the disk.'
   risky:
     loses: a repair can discard damaged files, including the store of a mon, so keep that copy and check that the other mons have quorum
     advice: Drain the node, and repair the file system with fsck or xfs_repair while it is not mounted, or replace its disk.
@@ -65,20 +65,20 @@ messages:
   in: [rook-ceph]
   lasts: true
   means: 'the image in spec.cephVersion.image has no user ceph, so it is not a full Ceph image'
-  cure: Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph with the desired version, or build your own image on top of that one.
+  cure: Set spec.cephVersion.image of the CephCluster to quay.io/ceph/ceph in the newest version that its daemons run ("ceph versions"), never an older one, or build your own image on top of that one.
   look: ['CephCluster spec.cephVersion.image']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the desired version'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the newest version that the daemons run and never an older one'}
   seen: 'chown: invalid user: ''ceph:ceph'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/spec.go
 - id: ceph-configuration-option-may-not-modified-runtime
   says: 'Configuration option ''{option}'' may not be modified at runtime'
   lasts: true
   means: '{option} takes effect only when a daemon starts, so it cannot be changed in a running one'
-  cure: Set it with `ceph config set` or under spec.cephConfig of the CephCluster, then restart the daemons it is for, one at a time.
+  cure: Set it with `ceph config set` or under spec.cephConfig of the CephCluster, then restart the daemons it is for, one at a time, and let Ceph recover in between.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set <section> {option} <value>', if: 'with the daemons that it is for, such as osd'}
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other, letting Ceph recover in between'}
   seen: 'Configuration option ''osd_op_num_shards'' may not be modified at runtime'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/config.cc
 - id: ceph-daemon-metric-collector-dump-asok-metrics
@@ -86,7 +86,7 @@ messages:
   releases: ceph <18.0.0
   lasts: true
   means: ceph-exporter of Ceph 17 is unfinished and crashes, and this Rook version starts it anyway
-  cure: Upgrade Rook to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18. No data is affected. Archive the crash reports afterwards.
+  cure: Upgrade Rook, one minor version at a time, to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18 if this Rook version supports it. No data is affected. Archive the crash reports afterwards.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after the upgrade', hazard: irreversible}
   seen: '"(DaemonMetricCollector::dump_asok_metrics()+0x4e4) [0x5655544a3e04]",'
@@ -122,10 +122,13 @@ messages:
   says: 'feature set mismatch, my {mine} < server''s {theirs}, missing {missing}'
   lasts: true
   means: the kernel of this node is too old for what Ceph requires of its clients (missing feature {missing})
-  cure: Upgrade the kernel of the node; 4.5 or newer suffices for 400000000000000. If that is impossible, "ceph osd crush tunables hammer" lets such kernels in again, but it moves a lot of data.
+  cure: Drain the node when Ceph can spare it, and upgrade its kernel; 4.5 or newer suffices for 400000000000000. Until then run its pods on other nodes.
+  risky:
+    interrupts: much of the data of all pools moves, which slows all clients and can fill OSDs, so start only with a healthy cluster that has room
+    advice: If that is impossible, "ceph osd crush tunables hammer" lets such kernels in again.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
-  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables hammer', if: 'if the kernel cannot be upgraded (much data moves)'}
+  - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush tunables hammer', if: 'if the kernel cannot be upgraded, and the cluster is healthy and has room (much data moves)', hazard: fill-osds}
   seen: 'libceph: mon2 10.0.0.3:6789 feature set mismatch, my 106b84a842a42 < server''s 40106b84a842a42, missing 400000000000000'
   source: https://github.com/canonical/lxd/issues/3716
 - id: ceph-filesystem-argument-required-when-there-more
@@ -167,7 +170,7 @@ messages:
   says: 'old-style section name(s) found: {section}'
   weak: true
   means: 'the ConfigMap rook-config-override has a section [{section}], which Ceph ignores, so its settings have no effect'
-  cure: Put a dot between type and name of the daemon, as in [osd.0], then delete the pods that should pick up the settings.
+  cure: Check that the settings are still wanted, as they have had no effect so far. Put a dot between type and name of the daemon, as in [osd.0], then delete the pods that should pick them up, one at a time, and let Ceph recover in between.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for one such daemon after the other'}
@@ -187,10 +190,10 @@ messages:
   says: 'parse error setting "{option}" to "{value}"'
   lasts: true
   means: the ConfigMap rook-config-override gives {option} the value {value}, which Ceph cannot read, so the default applies
-  cure: Correct {option} in the ConfigMap rook-config-override, or remove it there; numbers take no unit, sizes as 4294967296. Then restart the daemons, one at a time.
+  cure: Correct {option} in the ConfigMap rook-config-override, or remove it there; numbers take no unit, sizes as 4294967296. Then restart the daemons, one at a time, and let Ceph recover in between.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other, letting Ceph recover in between'}
   seen: 'parse error setting "osd_max_backfills" to "many"'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/config.cc
 - id: ceph-permission-denied-var-lib-ceph-crash
@@ -223,7 +226,7 @@ messages:
   says: pthread_create failed with error 11
   lasts: true
   means: 'the daemon cannot start another thread: the PID limit of its pod or node is reached'
-  cure: Raise podPidsLimit in the configuration of the kubelet, or pids_limit of CRI-O, on {node}, and restart it there. If the whole node is at its limit, look for what starts so many threads and at kernel.pid_max.
+  cure: If podPidsLimit of the kubelet or pids_limit of CRI-O is set on {node}, raise it and restart that service; do not set one where there is none. If the whole node is at its limit, look for what starts so many threads and at kernel.pid_max.
   run:
   - {reads: 'cat /proc/sys/kernel/pid_max; ps -eLf | wc -l', on: '{node}'}
   seen: 'Thread::try_create(): pthread_create failed with error 11'
@@ -231,17 +234,17 @@ messages:
 - id: ceph-pull-image-quay-ceph-v17-2-9
   says: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9'
   means: 'Ceph 17.2.9 was published without container images'
-  cure: Set spec.cephVersion.image of the CephCluster to v17.2.8, or upgrade to 18.2 if this Rook version supports it. The running daemons are not touched.
+  cure: 'Set spec.cephVersion.image of the CephCluster to v17.2.8, or upgrade to 18.2 if this Rook version supports it. If a daemon runs a newer version ("ceph versions"), set that one: never an older one.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'to the last Ceph 17 that has an image'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'if no daemon runs a newer version, to the last Ceph 17 that has an image'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v17.2.9": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v17.2.9": not found'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/quincy.rst
 - id: ceph-pull-image-quay-ceph-v18-2-3
   says: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3'
   means: Ceph 18.2.3 was never released; its number was skipped in favor of 18.2.4
-  cure: Set spec.cephVersion.image of the CephCluster to v18.2.7 or newer. The running daemons are not touched.
+  cure: 'Set spec.cephVersion.image of the CephCluster to v18.2.7 or a newer 18.2. If a daemon runs a newer version ("ceph versions"), set that one: never an older one.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v18.2.7"}}}''', if: 'if no daemon runs a newer version'}
   seen: 'Failed to pull image "quay.io/ceph/ceph:v18.2.3": rpc error: code = NotFound desc = failed to pull and unpack image "quay.io/ceph/ceph:v18.2.3": not found'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/releases/reef.rst
 - id: ceph-snapshot-pending-clones
@@ -267,9 +270,9 @@ messages:
   says: 'unable to open config file from search list {file}'
   lasts: true
   means: 'the container has no {file}: the volume that should provide it is empty or is not mounted there'
-  cure: Use "kubectl describe pod" to find the volume for /etc/ceph and the ConfigMap rook-config-override that it comes from. Create the ConfigMap empty if it is gone, or restart the operator, which recreates it. Then delete the pod.
+  cure: Use "kubectl describe pod" to find the volume for /etc/ceph and the ConfigMap rook-config-override that it comes from. If it is gone, create it with the settings that it had; if it had none, create it empty or restart the operator, which recreates it. Then delete the pod.
   run:
-  - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone'}
+  - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone and had no settings'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after that'}
   seen: 'global_init: unable to open config file from search list /etc/ceph/ceph.conf'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/global/global_init.cc
@@ -277,7 +280,7 @@ messages:
   says: 'XFS ({device}): Superblock has unknown {kind} compatible features'
   lasts: true
   means: the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not support its XFS features
-  cure: 'Upgrade the kernel of the node, or run the pod on a node with a newer one. For new volumes set csi.storage.k8s.io/fstype to ext4, or mkfsOptions such as "-m reflink=0", in the StorageClass.'
+  cure: Run the pod on a node with a newer kernel, or drain this one when Ceph can spare it and upgrade its kernel. For new volumes set csi.storage.k8s.io/fstype to ext4, or mkfsOptions such as "-m reflink=0", in the StorageClass.
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/fstype']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}

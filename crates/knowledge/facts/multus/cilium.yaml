@@ -56,14 +56,14 @@ messages:
 - id: multus-cilium-bak
   says: '.cilium_bak'
   means: Cilium renames the files of all other network plugins, so Multus is disabled and new pods get no storage interface
-  cure: Set cni.exclusive to false in the values of the Cilium chart (ConfigMap cilium-config, cni-exclusive), restart Cilium, then the Multus pods. Delete the Ceph pods that came up without their second interface, one at a time.
+  cure: Set cni.exclusive to false in the values of the Cilium chart (ConfigMap cilium-config, cni-exclusive), restart Cilium, then the Multus pods. Delete the pods of Ceph daemons that came up without their second interface, one at a time, and let Ceph recover in between.
   look: ['ConfigMap/cilium-config data.cni-exclusive']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set cni.exclusive=false', if: 'with Helm'}
   - {changes: 'kubectl -n kube-system patch configmap cilium-config --type merge -p ''{"data":{"cni-exclusive":"false"}}''', if: 'without Helm'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset cilium', if: 'then, to restart every Cilium pod'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'once Cilium is Ready, to restart every Multus pod'}
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then for each Ceph pod without its second interface, one at a time'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then for each Ceph daemon without its second interface, one at a time, letting Ceph recover in between'}
   seen: '-rw-------. 1 root root 506 Oct 17 15:41 00-multus.conf.cilium_bak'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/972
 - id: multus-cilium-local-0-context-deadline-exceeded
@@ -98,7 +98,7 @@ messages:
   says: 'Invalid value for --kube-proxy-replacement: {value}'
   lasts: true
   means: 'this version of Cilium does not know the value {value} of kubeProxyReplacement: 1.13 and earlier expect strict, partial or disabled, 1.14 and later true or false'
-  cure: 'Set kubeProxyReplacement in the values of the Cilium chart to the value that this version accepts: strict corresponds to true, disabled and partial to false. Then reapply the chart.'
+  cure: 'Set kubeProxyReplacement in the values of the Cilium chart to the value that this version accepts: strict corresponds to true, disabled and partial to false. Keep the version of the chart and its other values.'
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set kubeProxyReplacement=<word>', if: 'with the value that this version accepts'}
@@ -118,7 +118,7 @@ messages:
   in: ['cilium']
   lasts: true
   means: the kernel {kernel} of this node is too old for this version of Cilium, which needs {wanted}
-  cure: Upgrade the kernel of the node, or roll back to the last version of Cilium that ran. Upgrade no other node before that.
+  cure: Drain the node and upgrade its kernel, or roll back to the last version of Cilium that ran. Upgrade no other node before that.
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'to go back (restarts every Cilium pod)', hazard: downgrade}
@@ -146,7 +146,7 @@ messages:
 - id: multus-nativeroutingcidr-must-set-when-routingmode-native
   says: 'NativeRoutingCIDR must be set when routingMode is native'
   means: Cilium is set to send packets without a tunnel, and the values of its chart do not specify which range is reached that way
-  cure: 'Keep the routing mode that the cluster ran with, as a change cuts off pods. With native routing set ipv4NativeRoutingCIDR (and ipv6NativeRoutingCIDR, if IPv6 is on) to the pod CIDR. With tunnels, or where routers have no routes to the pods, use routingMode: tunnel.'
+  cure: 'Keep the routing mode that the cluster ran with, as a change cuts off pods. With native routing set ipv4NativeRoutingCIDR (and ipv6NativeRoutingCIDR, if IPv6 is on) to the pod CIDR. With tunnels use routingMode: tunnel.'
   run:
   - {reads: 'helm -n kube-system get values cilium -o yaml > cilium-values.yaml'}
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <release> -f cilium-values.yaml', if: 'with the corrected file'}
@@ -157,7 +157,7 @@ messages:
   in: ['cilium']
   lasts: true
   means: 'bpf.datapathMode is netkit, but the kernel of this node is older than 6.7 or was built without CONFIG_NETKIT'
-  cure: Upgrade the kernel of this node to 6.8 or later. If no node has run with netkit yet, set bpf.datapathMode back to veth in the values of the chart.
+  cure: Drain this node and upgrade its kernel to 6.8 or later. If no node has run with netkit yet, set bpf.datapathMode back to veth in the values of the chart.
   risky:
     interrupts: Cilium cannot switch the datapath of running pods, so drain each node that uses netkit before its agent restarts
     advice: Otherwise the whole cluster must be switched to veth, one node at a time.
@@ -170,7 +170,7 @@ messages:
   says: 'node {node_name} does not have an IPv6 address'
   lasts: true
   means: IPv6 is enabled in Cilium, but the Node object {node_name} has no IPv6 address, without which newer versions do not start
-  cure: 'Start the kubelet of the node with both addresses: --node-ip=IPV4,IPV6. If the cluster has no IPv6, set ipv6.enabled of Cilium to false.'
+  cure: 'Start the kubelet of the node with both addresses, its present one first and unchanged: --node-ip=IPV4,IPV6. If the cluster has no IPv6, set ipv6.enabled of Cilium to false.'
   look: ['Node/{node_name} status.addresses', 'ConfigMap/cilium-config data.enable-ipv6']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set ipv6.enabled=false', if: 'if the cluster has no IPv6', hazard: stop-io}
@@ -180,16 +180,16 @@ messages:
   says: 'nsenter: failed to execute {path}/cilium-mount: Permission denied'
   lasts: true
   means: this node runs no programs from {path} on behalf of the host, as on Talos or with SELinux, so Cilium cannot mount its cgroup
-  cure: 'Set cgroup.autoMount.enabled of the chart to false and cgroup.hostRoot to /sys/fs/cgroup, where these systems have it already.'
+  cure: If every node has cgroup v2 at /sys/fs/cgroup, as these systems do, set cgroup.autoMount.enabled of the chart to false and cgroup.hostRoot to that path.
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set cgroup.autoMount.enabled=false --set cgroup.hostRoot=/sys/fs/cgroup', if: 'with Helm (restarts every Cilium pod)'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set cgroup.autoMount.enabled=false --set cgroup.hostRoot=/sys/fs/cgroup', if: 'with Helm, if every node has cgroup v2 there (restarts every Cilium pod)'}
   seen: 'nsenter: failed to execute /opt/cni/bin/cilium-mount: Permission denied'
   source: https://github.com/siderolabs/talos/issues/5948
 - id: multus-nsenter-reassociate-namespace-ns-operation-not-permitted
   says: 'nsenter: reassociate to namespace ''ns/{kind}'' failed: Operation not permitted'
   lasts: true
   means: the container may not enter the {kind} namespace of the host, as CRI-O grants fewer capabilities by default than containerd
-  cure: Upgrade Cilium to 1.12 or later, whose container mount-cgroup requests SYS_CHROOT itself, or set securityContext.privileged of the chart to true.
+  cure: Upgrade Cilium, one minor version at a time, to 1.12 or later, whose container mount-cgroup requests SYS_CHROOT itself, or set securityContext.privileged of the chart to true.
   look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
   seen: 'nsenter: reassociate to namespace ''ns/mnt'' failed: Operation not permitted'
   source: https://github.com/cilium/cilium/issues/20150
@@ -206,7 +206,7 @@ messages:
   in: [cilium]
   lasts: true
   means: the kernel of this node rejects the program {program} of this Cilium version, so pods have no network
-  cure: 'Roll back to the Cilium version that worked. Cilium 1.18 is built for kernel 5.10 or later: on RHEL 8 (4.18) it fails with bpf.masquerade, so stay with 1.17 there. Upgrade the kernel first, one node at a time, and Cilium after it.'
+  cure: 'Roll back to the Cilium version that worked. Cilium 1.18 is built for kernel 5.10 or later: on RHEL 8 (4.18) it fails with bpf.masquerade, so stay with 1.17 there. Upgrade the kernel first, one drained node at a time and letting Ceph recover in between, and Cilium after it.'
   look: ['Node status.nodeInfo.kernelVersion', 'DaemonSet/cilium spec.template.spec.containers.*.image']
   run:
   - {disrupts: 'helm -n kube-system rollback cilium <revision that worked>', if: 'with Helm (restarts every Cilium pod)', hazard: downgrade}
@@ -225,7 +225,7 @@ messages:
   says: 'REG INVARIANTS VIOLATION'
   lasts: true
   means: the kernel of this node (6.18) verifies Cilium's programs incorrectly, and connections of pods fail at random
-  cure: Boot a kernel from another series, such as 6.12, on the nodes, or roll back to the version of Talos or Cilium that worked (Cilium 1.18.6). Watch for "verifier bug" in the kernel log to confirm that it is gone.
+  cure: Boot a kernel from another series, such as 6.12, or roll back to the version of Talos or Cilium that worked (Cilium 1.18.6). Drain and reboot one node at a time, and let Ceph recover in between. Watch for "verifier bug" in the kernel log to confirm that it is gone.
   look: ['Node status.nodeInfo.kernelVersion']
   seen: 'verifier bug: REG INVARIANTS VIOLATION (false_reg1): range bounds violation'
   source: https://github.com/cilium/cilium/issues/44216
@@ -243,7 +243,7 @@ messages:
   says: 'Replacing qdisc for {device} failed: operation not supported'
   lasts: true
   means: the kernel of this node lacks what Cilium needs to attach its programs to {device} (sch_ingress, cls_bpf), as slim kernels for virtual machines do
-  cure: 'Boot the node with the full kernel of its distribution: on Ubuntu linux-image-generic in place of linux-image-kvm. Then restart the Cilium pod of the node.'
+  cure: 'Drain the node and boot it with the full kernel of its distribution: on Ubuntu linux-image-generic in place of linux-image-kvm. Then restart the Cilium pod of the node.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'apt-get install linux-image-generic', on: '{node}', if: 'on Ubuntu, before the node is drained and booted with it'}
@@ -253,7 +253,7 @@ messages:
   says: 'required IPv4 PodCIDR not available'
   lasts: true
   means: 'no range of pod addresses is left for this node, so its Cilium agent does not start'
-  cure: 'Compare the size of the pod range with the number of nodes: a /21 with /24 for each node is enough for eight. With ipam mode cluster-pool add another range to clusterPoolIPv4PodCIDRList and restart cilium-operator; never change the existing ranges. With mode kubernetes kube-controller-manager hands them out.'
+  cure: 'Compare the size of the pod range with the number of nodes: a /21 with /24 for each node is enough for eight. With ipam mode cluster-pool add a range that no other network uses to clusterPoolIPv4PodCIDRList and restart cilium-operator; never change the existing ranges. With mode kubernetes kube-controller-manager hands them out.'
   look:
   - 'ConfigMap/cilium-config data.cluster-pool-ipv4-cidr'
   - 'ConfigMap/cilium-config data.cluster-pool-ipv4-mask-size'
@@ -301,10 +301,10 @@ messages:
   says: 'Unable to contact k8s api-server'
   in: [cilium]
   means: Cilium cannot reach the Kubernetes API; without kube-proxy it cannot use the service address before it is running
-  cure: With kubeProxyReplacement set k8sServiceHost and k8sServicePort of the chart to a real address of the API server (on Talos localhost and 7445). With kube-proxy fix that first.
+  cure: If other nodes work, check the connection from this one to the API server. Otherwise, with kubeProxyReplacement set k8sServiceHost and k8sServicePort of the chart to a real address of the API server that every node reaches (on Talos with KubePrism localhost and 7445). With kube-proxy fix that first.
   look: ['ConfigMap/cilium-config data.kube-proxy-replacement', 'Pods kube-system k8s-app=kube-proxy']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set k8sServiceHost=<address of the api server> --set k8sServicePort=<port>', if: 'without kube-proxy'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values --set k8sServiceHost=<address of the api server> --set k8sServicePort=<port>', if: 'without kube-proxy, if the address is unset or wrong for all nodes'}
   seen: 'level=error msg="Unable to contact k8s api-server" error="Get \"https://10.96.0.1:443/api/v1/namespaces/kube-system\": dial tcp 10.96.0.1:443: i/o timeout" ipAddr="https://10.96.0.1:443" subsys=k8s'
   source: https://docs.cilium.io/en/stable/installation/kind/
 - id: multus-unable-determine-direct-routing-device

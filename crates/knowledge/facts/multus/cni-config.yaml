@@ -33,7 +33,7 @@ messages:
 - id: multus-could-not-find-plugin-configuration
   says: 'could not find a plugin configuration in {dir}'
   means: Multus waits for the configuration of the main network of the cluster in {dir}, and none has appeared
-  cure: Install or fix the main network (Calico, Cilium, Flannel, Kube-OVN) first. If it writes to another directory, as on K3s and RKE2, mount that directory into the Multus pod.
+  cure: Fix the pod of the main network (Calico, Cilium, Flannel, Kube-OVN) on this node first; install one only if the cluster has none. If it writes to another directory, as on K3s and RKE2, mount that directory into the Multus pod.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the main network runs and writes to another directory'}
@@ -88,9 +88,9 @@ messages:
   in: [kube-multus, multus, rke2-multus]
   lasts: true
   means: this node has exhausted its inotify instances, so Multus cannot watch the network configuration and exits
-  cure: Set fs.inotify.max_user_instances=8192 in a file under /etc/sysctl.d on the node and run "sysctl --system"; then delete the Multus pod.
+  cure: Raise fs.inotify.max_user_instances, to at least 8192, in a file under /etc/sysctl.d on the node and load it with "sysctl -p FILE"; then delete the Multus pod.
   run:
-  - {changes: 'echo fs.inotify.max_user_instances=8192 > /etc/sysctl.d/99-inotify-instances.conf && sysctl -p /etc/sysctl.d/99-inotify-instances.conf', on: '{node}'}
+  - {changes: 'echo fs.inotify.max_user_instances=8192 > /etc/sysctl.d/99-inotify-instances.conf && sysctl -p /etc/sysctl.d/99-inotify-instances.conf', on: '{node}', if: 'if the limit is lower now'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
   seen: 'failed to create new watcher for "/host/etc/cni/net.d": too many open files'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go

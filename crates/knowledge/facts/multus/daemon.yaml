@@ -3,10 +3,10 @@ messages:
   says: 'cannot identify node name from MULTUS_NODE_NAME'
   lasts: true
   means: 'the DaemonSet of Multus lacks the variable MULTUS_NODE_NAME, since only its image was upgraded'
-  cure: Apply the whole manifest (or chart) of the Multus version that the image has, not only the new image.
+  cure: 'Add env MULTUS_NODE_NAME with fieldRef spec.nodeName to container kube-multus, and compare the rest with the manifest of the version that the image has. Do not apply that manifest unchanged: it resets your CNI paths, limits and daemon-config.json.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image in the file pinned to that version'}
+  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image pinned to that version and your paths, limits and settings copied into the file'}
   seen: 'F1223 10:00:00.000000 7 main.go:95] cannot identify node name from MULTUS_NODE_NAME env variables'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/kubeconfig_generator/main.go
 - id: multus-certificate-not-signed-last-cert-store
@@ -23,10 +23,10 @@ messages:
   says: 'cni-bin-dir is not found'
   lasts: true
   means: the CNI plugin directory that the DaemonSet of Multus mounts does not exist on this node
-  cure: 'Point the volume cnibin of the DaemonSet to the directory that the container runtime of this node uses: usually /opt/cni/bin, /var/lib/rancher/k3s/data/cni on k3s, /var/snap/microk8s/current/opt/cni/bin on MicroK8s.'
+  cure: 'If Multus runs on other nodes, create the directory on this one. Otherwise point the volume cnibin of the DaemonSet to the directory that the container runtime uses: usually /opt/cni/bin, /var/lib/rancher/k3s/data/cni on k3s, /var/snap/microk8s/current/opt/cni/bin on MicroK8s.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the path is wrong for all nodes'}
   - {reads: 'grep -rn "bin_dir" /etc/containerd /var/lib/rancher/*/agent/etc/containerd 2>/dev/null', on: '{node}'}
   seen: 'Failed to verify options: cni-bin-dir is not found: stat /host/opt/cni/bin: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
@@ -87,7 +87,7 @@ messages:
   cure: 'Check the Multus pod on {node}: if it was killed for memory, raise its limit; if it waits for the main network plugin, fix that one first. Then delete the pod.'
   look: ['Pods kube-system app=multus']
   run:
-  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'if it was killed for memory (restarts every Multus pod)'}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'if it was killed for memory and its limit is below 512Mi (restarts every Multus pod)'}
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'otherwise, once the main network plugin runs'}
   seen: 'CmdStatus (shim): CheckAPIReadyNow: Daemon not reachable over socketfile: dial unix /run/multus/multus.sock: connect: connection refused'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/api/api.go
@@ -244,10 +244,10 @@ messages:
 - id: multus-flag-provided-but-not-defined-cni-version
   says: 'flag provided but not defined: -cni-version'
   means: the image is thick Multus, but the DaemonSet starts it with the arguments of the thin one
-  cure: 'Use image and manifest of the same kind and version: multus-daemonset-thick.yml with the tag that ends in -thick, or multus-daemonset.yml with the plain tag.'
+  cure: 'Use image and manifest of the same kind and version: multus-daemonset-thick.yml with the tag that ends in -thick, or multus-daemonset.yml with the plain tag. Copy your CNI paths, limits and settings into the manifest first: applying it resets them.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
-  - {disrupts: 'kubectl apply -f <multus-daemonset-thick.yml of the release>', if: 'for thick Multus, with the image in the file pinned to that version'}
+  - {disrupts: 'kubectl apply -f <multus-daemonset-thick.yml of the release>', if: 'for thick Multus, with the image pinned to that version and your paths, limits and settings copied into the file'}
   - {disrupts: 'kubectl apply -f <multus-daemonset.yml of the release>', if: 'or for thin Multus, likewise'}
   seen: 'flag provided but not defined: -cni-version'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1129
@@ -275,7 +275,7 @@ messages:
   cure: 'Raise the memory limit of container kube-multus to at least 256Mi. If Multus is not installed or thin, the node itself is short of memory: look for the pod that uses it.'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.resources.limits.memory']
   run:
-  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'with thick Multus (restarts every Multus pod)'}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'with thick Multus, if its limit is below 512Mi (restarts every Multus pod)'}
   - {reads: 'dmesg -T | grep -i ''killed process''', on: '{node}'}
   seen: 'error adding container to network "k8s-pod-network": netplugin failed with no error message: signal: killed'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1144
@@ -316,7 +316,7 @@ messages:
   says: 'runtime "{runtime}" binary not installed "{binary}"'
   lasts: true
   means: 'the program {binary}, with which containerd starts containers, is not on this node: containerd was updated only in part, or its configuration still names a runtime that its version no longer has'
-  cure: 'Reinstall the whole containerd package on the node. If {binary} is the one of runc v1, set runtime_type to io.containerd.runc.v2 in /etc/containerd/config.toml: containerd 2 has no other. Then restart containerd.'
+  cure: 'Drain the node when Ceph can spare it, save /etc/containerd/config.toml, and reinstall the whole containerd package in the same version. If {binary} is the one of runc v1, set runtime_type to io.containerd.runc.v2 in that file: containerd 2 has no other. Then restart containerd.'
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'once the package or runtime_type is corrected'}
@@ -331,7 +331,7 @@ messages:
   look: ['Pods kube-system app=multus']
   run:
   - {disrupts: 'kubectl delete pod -A -l app=multus --field-selector spec.nodeName={node}', if: 'unless that pod has only just started'}
-  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'if it restarts with OOMKilled (restarts every Multus pod)'}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi', if: 'if it restarts with OOMKilled and its limit is below 512Mi (restarts every Multus pod)'}
   seen: 'plugin type="multus-shim" name="multus-cni-network" failed (add): CmdAdd (shim): failed to send CNI request: Post "http://dummy/cni": dial unix /run/multus/multus.sock: connect: connection refused'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1165
 - id: multus-serviceaccount-ca-crt-not-found
@@ -395,10 +395,10 @@ messages:
 - id: multus-usr-src-multus-cni-bin-generate-kubeconfig
   says: '/usr/src/multus-cni/bin/generate-kubeconfig'
   means: the manifest of Multus 3.9 calls a program that the image behind the floating tag thick or latest no longer has
-  cure: Apply the manifest of the current version, and pin its image to a version (for example v4.2.3-thick) instead of thick, stable, latest or snapshot.
+  cure: Pin the image to the version of the manifest instead of thick, stable, latest or snapshot. Or apply the manifest of a current version with its image pinned (for example v4.2.3-thick), after copying your CNI paths, limits and settings into it.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image in the file pinned to that version'}
+  - {changes: 'kubectl apply -f <manifest of the multus release>', if: 'without a chart, with the image pinned to that version and your paths, limits and settings copied into the file'}
   seen: 'exec: "/usr/src/multus-cni/bin/generate-kubeconfig": stat /usr/src/multus-cni/bin/generate-kubeconfig: no such file or directory: unknown'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/918
 - id: multus-x509-certificate-signed-unknown-authority

@@ -48,7 +48,7 @@ failures:
   says: ['Could not allocate IP in range']
   name: whereabouts-full
   means: the range of whereabouts has no free address
-  cure: free the allocations of pods that are gone, or raise range_end within the same block
+  cure: free the allocations of pods that are gone, or raise range_end within the same block, over addresses that no node or other machine has
   risky:
     interrupts: running pods and the routes of the nodes keep the old mask and may not reach the new addresses, so route those first
     advice: If the whole block is in use, widen the range
@@ -59,7 +59,7 @@ failures:
   says: ['no IP addresses available in range set']
   name: host-local-full
   means: host-local has no free address on the node
-  cure: delete the files of containers that are gone under /var/lib/cni/networks, or widen the range
+  cure: delete the files of containers that are gone under /var/lib/cni/networks, or move pods to other nodes
   seen: 'failed to allocate for range 0: no IP addresses available in range set: 10.244.1.1-10.244.1.254'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-sandbox-master-missing
@@ -67,7 +67,7 @@ failures:
   says: ['failed to lookup master {...}not found']
   name: master-missing
   means: the node lacks the interface that the NetworkAttachmentDefinition names as master
-  cure: give the node a link of that name, or correct master if no node has that name
+  cure: give the node a link of that name, without renaming one that is in use, or correct master if no node has that name
   seen: 'plugin type="ipvlan" failed (add): failed to lookup master "eth1": Link not found'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/424
 - id: multus-sandbox-plugin-missing
@@ -83,7 +83,7 @@ failures:
   says: ['device or resource busy']
   name: link-busy
   means: the interface is in a bridge, or has child interfaces of another type
-  cure: set master of the NetworkAttachmentDefinition to the bridge if every node has it, or use one type, macvlan or ipvlan, for all networks of that interface
+  cure: set master of the NetworkAttachmentDefinition to the bridge if every node has it, or give it the type, macvlan or ipvlan, that running pods use on that interface
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the new master or type works on every node'}
   lacks: []
@@ -194,7 +194,7 @@ failures:
   says: ['read-only file system', 'temp file', 'no such file or directory']
   name: daemon-set
   means: the plugin directory is absent or read-only on the host
-  cure: check there which one the container runtime uses (bin_dir of containerd, plugin_dirs of CRI-O), and set the hostPath of the DaemonSet to that
+  cure: check there which one the container runtime uses (bin_dir of containerd, plugin_dirs of CRI-O), and set the hostPath of the DaemonSet to that if all nodes use it
   run:
   - {reads: 'kubectl debug node/{node} -it --image=busybox -- grep -rE ''bin_dir|plugin_dirs'' /host/etc/containerd /host/etc/crio'}
   seen: 'failed to copy file multus-shim: cannot create temp file "multus-shim.temp" in "/host/opt/cni/bin": open /host/opt/cni/bin/multus-shim.temp1893216547: read-only file system'

@@ -14,7 +14,7 @@ faults:
   if: ['ConfigMap/multus-daemon-config data.daemon-config\.json has "auto"', 'ConfigMap/calico-config data.cni_network_config has "host-local"']
   explains: [NET023]
   means: this version of Multus loses a part of Calico's configuration when a pod is deleted, so its address is never released, and each node runs out of addresses after some time
-  cure: Upgrade Multus to a version after 4.3.0, or downgrade to 4.1.4, which does not have the bug. On a node that has run out, drain it, delete the files in /var/lib/cni/networks/k8s-pod-network whose pods are gone, and uncordon it.
+  cure: 'Upgrade Multus to a version after 4.3.0, or downgrade to 4.1.4, which does not have the bug. On nodes that have run out, one at a time and when Ceph can spare it: drain the node, delete the files in /var/lib/cni/networks/k8s-pod-network whose pods are gone, and uncordon it.'
   run:
   - {disrupts: 'kubectl drain <node> --ignore-daemonsets --delete-emptydir-data', if: 'for a node that has run out, when Ceph can spare it'}
   - {changes: 'rm /var/lib/cni/networks/k8s-pod-network/<address>', on: 'that node', if: 'then on that node, for each address that none of its pods has'}
@@ -25,7 +25,7 @@ faults:
   if: ['ConfigMap/multus-daemon-config data.daemon-config\.json has "auto"', 'ConfigMap/canal-config data.cni_network_config has "host-local"']
   explains: [NET023]
   means: this version of Multus loses a part of Canal's configuration when a pod is deleted, so its address is never released, and each node runs out of addresses after some time
-  cure: Upgrade Multus to a version after 4.3.0, or downgrade to 4.1.4, which does not have the bug. On a node that has run out, drain it, delete the files in /var/lib/cni/networks/k8s-pod-network whose pods are gone, and uncordon it.
+  cure: 'Upgrade Multus to a version after 4.3.0, or downgrade to 4.1.4, which does not have the bug. On nodes that have run out, one at a time and when Ceph can spare it: drain the node, delete the files in /var/lib/cni/networks/k8s-pod-network whose pods are gone, and uncordon it.'
   run:
   - {disrupts: 'kubectl drain <node> --ignore-daemonsets --delete-emptydir-data', if: 'for a node that has run out, when Ceph can spare it'}
   - {changes: 'rm /var/lib/cni/networks/k8s-pod-network/<address>', on: 'that node', if: 'then on that node, for each address that none of its pods has'}

@@ -27,10 +27,10 @@ messages:
   says: 'env variables POD_NAME and POD_NAMESPACE must be set'
   in: ['kube-flannel', 'flannel']
   means: the DaemonSet of Flannel does not pass its pods their own names, by which they find their node
-  cure: 'Apply the manifest of the installed release again, with your own Network, Backend and arguments: it sets POD_NAME and POD_NAMESPACE by fieldRef.'
+  cure: Add env POD_NAME and POD_NAMESPACE to container kube-flannel, with fieldRef metadata.name and metadata.namespace, as in the manifest of the installed release.
   look: ['Object spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
+  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart, with your own Network, Backend and arguments copied into the file'}
   seen: 'Failed to create SubnetManager: env variables POD_NAME and POD_NAMESPACE must be set'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-error-fetching-backend-unknown-type
@@ -48,7 +48,7 @@ messages:
   in: [kube-flannel]
   lasts: true
   means: net-conf.json in ConfigMap kube-flannel-cfg is not valid JSON, so Flannel does not start
-  cure: Correct net-conf.json in that ConfigMap (commas, quotes, a Network such as 10.244.0.0/16), then restart DaemonSet kube-flannel-ds.
+  cure: Correct the syntax of net-conf.json in that ConfigMap (commas, quotes), keeping the Network and Backend of the cluster, then restart DaemonSet kube-flannel-ds.
   look: ['ConfigMap/{object_ns}/kube-flannel-cfg data.net-conf\.json']
   run:
   - {changes: 'kubectl -n {object_ns} edit configmap kube-flannel-cfg'}
@@ -81,9 +81,9 @@ messages:
   says: 'error retrieving pod spec for {...}forbidden'
   lasts: true
   means: ClusterRole flannel is missing or bound to a service account in a namespace other than Flannel's
-  cure: Apply the manifest of Flannel again, with your own Network, Backend and arguments, and check that its ClusterRoleBinding names the namespace in which DaemonSet kube-flannel-ds runs.
+  cure: Apply only the ClusterRole and ClusterRoleBinding from the manifest of the installed Flannel release, and check that the binding names the namespace in which DaemonSet kube-flannel-ds runs.
   run:
-  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
+  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart, with your own Network, Backend and arguments copied into the file'}
   seen: 'Failed to create SubnetManager: error retrieving pod spec for ''kube-flannel/kube-flannel-ds-abc'': pods "kube-flannel-ds-abc" is forbidden: User "system:serviceaccount:kube-flannel:flannel" cannot get resource "pods" in API group "" in the namespace "kube-flannel"'
   source: https://github.com/flannel-io/flannel/issues/671
 - id: multus-error-retrieving-pod-spec-i-o-timeout
@@ -184,9 +184,9 @@ messages:
   in: [kube-flannel]
   lasts: true
   means: the file net-conf.json, which tells Flannel the pod CIDR, is not in its pod
-  cure: Create ConfigMap kube-flannel-cfg with the key net-conf.json (apply the manifest of Flannel again with your pod range as Network), and check that the DaemonSet mounts it at /etc/kube-flannel.
+  cure: Create ConfigMap kube-flannel-cfg with the key net-conf.json, with the Network and Backend that the nodes ran with, and check that the DaemonSet mounts it at /etc/kube-flannel.
   run:
-  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart'}
+  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'without a chart, with your own Network, Backend and arguments copied into the file'}
   seen: 'Failed to create SubnetManager: failed to read net conf: open /etc/kube-flannel/net-conf.json: no such file or directory'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/troubleshooting.md
 - id: multus-find-interface-use-matches-interfaces-regexes
@@ -206,7 +206,7 @@ messages:
   says: 'flannel config not found in etcd store'
   lasts: true
   means: Flannel reads its configuration from etcd and finds none there, or one that was written with the old etcd API
-  cure: 'Write it again with the new API: ETCDCTL_API=3 etcdctl put /coreos.com/network/config and the same JSON as before (Network must be the pod range). Or start Flannel with --kube-subnet-mgr, which needs no etcd.'
+  cure: 'Write it again with the new API: ETCDCTL_API=3 etcdctl put /coreos.com/network/config and the same JSON as before (Network must be the pod range). In a new cluster you can start Flannel with --kube-subnet-mgr instead, which needs no etcd.'
   run:
   - {changes: 'ETCDCTL_API=3 etcdctl put /coreos.com/network/config ''<the same json as before>''', on: 'a control-plane node', if: 'with the endpoints and certificates that Flannel uses'}
   seen: 'Couldn''t fetch network config: flannel config not found in etcd store. Did you create your config using etcdv3 API?'
@@ -334,10 +334,10 @@ messages:
 - id: multus-timeout-contacting-kube-api-failed-patch-node
   says: 'timeout contacting kube-api, failed to patch node "{node_name}"'
   means: 'flannel could not write its address to Node {node_name}: the API server does not respond, or the ClusterRole flannel may not patch nodes/status'
-  cure: Read the error at the end of the line. For "forbidden", apply the manifest or chart of this flannel release again, with your own settings. Otherwise make the address of the Service kubernetes reachable from this node, which kube-proxy does.
+  cure: Read the error at the end of the line. For "forbidden", apply the ClusterRole from the manifest of this flannel release again. Otherwise make the address of the Service kubernetes reachable from this node, which kube-proxy does.
   look: ['Pods kube-system k8s-app=kube-proxy']
   run:
-  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'for "forbidden", without a chart'}
+  - {changes: 'kubectl apply -f <kube-flannel.yml of this release with your pod range>', if: 'for "forbidden", without a chart, with your own Network, Backend and arguments copied into the file'}
   seen: 'timeout contacting kube-api, failed to patch node "worker-1". Error: context deadline exceeded'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-udp-backend-not-supported-architecture
@@ -357,7 +357,7 @@ messages:
   says: 'v6 default route interface {other} must be the same with v4 default route interface {iface}'
   lasts: true
   means: 'the default routes for IPv4 and IPv6 leave this node over different interfaces ({iface} and {other}), and Flannel with both families can use only one'
-  cure: Give the node both default routes over the same interface, if that one reaches both gateways.
+  cure: If one interface reaches both gateways, drain the node and, from its console, give it both default routes over that interface.
   risky:
     interrupts: the setting applies to all nodes, and those whose tunnels move to another interface can lose the pod network; check the interfaces of every node first
     advice: Or specify the interface that has addresses of both families with --iface in DaemonSet kube-flannel-ds.
@@ -371,7 +371,7 @@ messages:
   says: 'your PublicIP differs from interface IP'
   lasts: true
   means: Flannel is set to route without tunnels (host-gw), but this node has an external address that differs from that of its interface, as behind NAT
-  cure: If all nodes are in one network, set --public-ip to the address of the interface and restart the Flannel pod of this node.
+  cure: If all nodes are in one network, remove --public-ip, so that each node uses the address of its interface, and restart the Flannel pod of this node. Never put the address of one node into the DaemonSet.
   risky:
     interrupts: nodes with different backends do not reach each other, so pods lose their network until Flannel has restarted everywhere; plan a downtime
     advice: Otherwise use Type vxlan or wireguard in net-conf.json of Flannel, and restart the Flannel pods.

@@ -31,7 +31,7 @@ messages:
   if: ['Node status.nodeInfo.kubeletVersion has +k3s']
   lasts: true
   means: K3s keeps the network configuration in /var/lib/rancher/k3s/agent/etc/cni/net.d, and Multus looks in a different directory on the node
-  cure: 'Install Multus with the directories of K3s: confDir /var/lib/rancher/k3s/agent/etc/cni/net.d and binDir /var/lib/rancher/k3s/data/cni (before October 2024 /var/lib/rancher/k3s/data/current/bin).'
+  cure: 'Give the installed Multus the directories of K3s: confDir /var/lib/rancher/k3s/agent/etc/cni/net.d and binDir /var/lib/rancher/k3s/data/cni (before October 2024 /var/lib/rancher/k3s/data/current/bin).'
   look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'without a chart, to correct the host paths of cni and cnibin'}
@@ -128,7 +128,7 @@ messages:
 - id: multus-failed-allocate-all-requested-ips
   says: 'failed to allocate all requested IPs: {ip}'
   means: the pod requests the fixed address {ip}, which is not in any range of this host-local network
-  cure: 'Choose an address between rangeStart and rangeEnd of the NetworkAttachmentDefinition in annotation k8s.v1.cni.cncf.io/networks, or widen the range.'
+  cure: Choose a free address between rangeStart and rangeEnd of the NetworkAttachmentDefinition in annotation k8s.v1.cni.cncf.io/networks, or widen the range over addresses that no node or other machine has.
   look:
   - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
   - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
@@ -205,7 +205,7 @@ messages:
   says: 'IPAM config missing ''ipam'' key'
   lasts: true
   means: the network configuration does not specify where its addresses come from
-  cure: 'Add "ipam" inside the plugin that creates the interface, not next to it; for example {"type": "whereabouts", "range": "192.168.20.0/24"}.'
+  cure: 'Add "ipam" inside the plugin that creates the interface, not next to it; for example {"type": "whereabouts", "range": "192.168.20.0/24"}. Exclude the addresses that nodes, other machines and running pods have.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -234,7 +234,7 @@ messages:
   says: 'Network {network} too small to allocate from'
   lasts: true
   means: 'the subnet {network} of the NetworkAttachmentDefinition has no room for pods'
-  cure: 'Give ipam a subnet of /29 or larger for IPv4, one that the other ends of the network also use, then delete the waiting pods.'
+  cure: Give ipam a subnet of /29 or larger for IPv4, one that the other ends of the network also use, and keep their addresses out of what it hands out (rangeStart, rangeEnd). Then delete the waiting pods.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -266,7 +266,7 @@ messages:
 - id: multus-no-ip-ranges-specified
   says: 'no IP ranges specified'
   means: the ipam section of the NetworkAttachmentDefinition has neither ranges nor subnet
-  cure: Add subnet (or ranges) to ipam in spec.config. For a storage network of several nodes use whereabouts instead of host-local, otherwise two pods get the same address.
+  cure: Add subnet (or ranges) to ipam in spec.config, leaving out the addresses that are in use. For a storage network of several nodes use whereabouts instead of host-local, otherwise two pods get the same address.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -288,7 +288,7 @@ messages:
 - id: multus-plugin-type-ipvlan-add-ip-addr-address
   says: 'plugin type="ipvlan"{...}failed to add IP addr {...}: address already in use'
   means: 'another pod on this node already has the same address on the same master interface'
-  cure: Give the NetworkAttachmentDefinitions on this master addresses that do not overlap. Then delete the pod, so that it gets another address.
+  cure: Give the NetworkAttachmentDefinitions on this master addresses that do not overlap, keeping the subnet of one that Ceph uses. Then delete the pod, so that it gets another address.
   risky:
     interrupts: whereabouts does not know the addresses that running pods and other machines have, and hands them out again, so exclude those from its range
     advice: Or use whereabouts with one range for all of them, instead of host-local or static.

@@ -133,7 +133,7 @@ messages:
 - id: multus-failed-lookup-master-link-not-found
   says: 'failed to lookup master "{master}": Link not found'
   means: 'the node has no network interface {master}, which the NetworkAttachmentDefinition names as master'
-  cure: 'Give the storage interface the same name {master} on every node (netplan, udev or a bond), or set master in spec.config of the NetworkAttachmentDefinition to the name the nodes have. Keep the pods off nodes without that interface.'
+  cure: 'Give the storage interface of this node the name {master}: as an altname, or by renaming it (netplan, udev) with the node drained. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Keep the pods off nodes without that interface.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ip link property add dev <interface> altname {master}', on: '{node}', if: 'if the node has the card under another name, until its next boot'}
@@ -144,7 +144,7 @@ messages:
 - id: multus-invalid-mtu-must-0-master
   says: 'invalid MTU {mtu}, must be [0, master MTU({most})]'
   means: the NetworkAttachmentDefinition requests MTU {mtu}, but the master interface of this node has only {most}
-  cure: Set the MTU of the master interface to {mtu} on this node and on the switch, as on the others. All nodes of the storage network need the same value.
+  cure: If the other nodes and the switch carry {mtu}, drain this node and set the MTU of its master interface and switch port to that; the link may go down briefly. All nodes of the storage network need the same value.
   risky:
     interrupts: running pods keep the old MTU, and their large packets to new pods are dropped, which hangs Ceph until all are recreated; plan a downtime
     advice: Or lower mtu in spec.config to {most}.
@@ -186,7 +186,7 @@ messages:
 - id: multus-plugin-type-macvlan-add-link-not-found
   says: 'plugin type="macvlan"{...}failed (add): Link not found'
   means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies
-  cure: Give the storage interface the same name on every node. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.
+  cure: 'Give the storage interface of this node that name: as an altname, or by renaming it with the node drained. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
@@ -196,7 +196,7 @@ messages:
 - id: multus-plugin-type-vlan-add-link-not-found
   says: 'plugin type="vlan"{...}failed (add): Link not found'
   means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies for its VLAN
-  cure: Give the storage interface the same name on every node. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.
+  cure: 'Give the storage interface of this node that name: as an altname, or by renaming it with the node drained. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}

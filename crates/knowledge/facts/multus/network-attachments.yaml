@@ -16,7 +16,7 @@ messages:
 - id: multus-cannot-find-network-attachment-definition-namespace
   says: 'cannot find a network-attachment-definition ({nad}) in namespace ({nad_ns})'
   means: 'NetworkAttachmentDefinition {nad} does not exist in namespace {nad_ns}'
-  cure: 'Create it there, or specify the right namespace: in the CephCluster under spec.network.selectors (public and cluster) as namespace/name, in a plain pod in annotation k8s.v1.cni.cncf.io/networks. Waiting pods are retried automatically.'
+  cure: 'Create it there, with its former master and range if it existed before, or specify the right namespace: in the CephCluster under spec.network.selectors (public and cluster) as namespace/name, in a plain pod in annotation k8s.v1.cni.cncf.io/networks. Waiting pods are retried automatically.'
   look: ['CephCluster spec.network.selectors']
   run:
   - {changes: 'kubectl -n {nad_ns} apply -f <file>', if: 'from its manifest or a backup'}
@@ -37,7 +37,7 @@ messages:
   says: 'empty subnet from network attachment definition'
   releases: 'rook <1.12.4'
   means: this version of Rook finds no range in the NetworkAttachmentDefinition, since it does not look into a list of plugins
-  cure: Upgrade Rook to 1.12.4 or later, which finds the range with a test pod. Until then write a single plugin with its ipam into spec.config instead of a list under plugins.
+  cure: Upgrade Rook, one minor version at a time, to 1.12.4 or later, which finds the range with a test pod. Until then write a single plugin with the same ipam into spec.config instead of a list under plugins.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -58,9 +58,9 @@ messages:
 - id: multus-error-setting-networks-status
   says: 'error setting the networks status'
   means: Multus created the network but could not write the annotation network-status to the pod
-  cure: Give ClusterRole multus permission to update pods and pods/status, by applying the manifest of the release again. If it has it, an admission webhook rejects the change. The kubelet then retries.
+  cure: Give ClusterRole multus permission to update pods and pods/status, by applying only that object from the manifest of the release. If it has it, an admission webhook rejects the change. The kubelet then retries.
   run:
-  - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if ClusterRole multus lacks the permission'}
+  - {changes: 'kubectl apply -f <that object from the manifest of the installed multus>', if: 'if ClusterRole multus lacks the permission'}
   seen: 'Multus: [rook-ceph/rook-ceph-osd-0-5c/11]: error setting the networks status: SetNetworkStatus: failed to update the pod'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-find-ceph-network-status-canary-annotation
@@ -151,7 +151,7 @@ messages:
 - id: multus-no-matches-kind-networkattachmentdefinition
   says: 'no matches for kind "NetworkAttachmentDefinition"'
   means: the CRD of NetworkAttachmentDefinition is not installed, so Multus was not installed or was removed
-  cure: Install Multus with its whole manifest or chart; it includes the CRD network-attachment-definitions.k8s.cni.cncf.io. Then recreate the networks.
+  cure: If Multus runs, apply only the CRD network-attachment-definitions.k8s.cni.cncf.io from its manifest; otherwise install Multus with its whole manifest or chart. Then recreate the networks as they were.
   seen: 'unable to recognize "nad.yaml": no matches for kind "NetworkAttachmentDefinition" in version "k8s.cni.cncf.io/v1"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-no-networks-found-etc-cni-multus-net
@@ -253,7 +253,7 @@ messages:
   releases: 'multus <4.1'
   lasts: true
   means: the pod moves its default route to another network (default-route in its annotation), and this version fails when no other route is left
-  cure: Upgrade Multus to 4.1.0 or later. Until then, remove default-route from the annotation k8s.v1.cni.cncf.io/networks and set the route in the network itself.
+  cure: Upgrade Multus to 4.1.0 or later. Until then, remove default-route from the annotation k8s.v1.cni.cncf.io/networks, and set the route in the network itself if all its pods should have it.
   look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}

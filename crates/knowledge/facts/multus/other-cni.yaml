@@ -62,7 +62,7 @@ messages:
   says: 'failed to find OVN bridge-mapping for network: "{network}"'
   lasts: true
   means: the pod requests the physical network {network}, which OVN-Kubernetes on this node is not configured to reach
-  cure: 'Map {network} to a bridge on every node: with a NodeNetworkConfigurationPolicy under desiredState.ovn.bridge-mappings (localnet: {network}), which OpenShift keeps across reboots. The name must be the one in the NetworkAttachmentDefinition.'
+  cure: 'Map {network} to an existing bridge on every node, without moving an interface that the nodes use: with a NodeNetworkConfigurationPolicy under desiredState.ovn.bridge-mappings (localnet: {network}), which OpenShift keeps across reboots. The name must be the one in the NetworkAttachmentDefinition.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl apply -f <file>', if: 'with a NodeNetworkConfigurationPolicy that maps {network} to a bridge'}
@@ -161,7 +161,7 @@ messages:
 - id: multus-spec-podcidr-empty-node
   says: 'Spec.PodCIDR is empty for Node'
   means: the node has no pod range, since kube-controller-manager does not hand them out, so antrea-agent does not start
-  cure: Start kube-controller-manager with --allocate-node-cidrs=true and --cluster-cidr, or enable NodeIPAM in the configuration of antrea-controller. The agents then start automatically.
+  cure: Start kube-controller-manager with --allocate-node-cidrs=true and --cluster-cidr, or enable NodeIPAM in the configuration of antrea-controller, never both. The range must contain those that nodes already have, and overlap no other network. The agents then start automatically.
   look: ['Node spec.podCIDRs']
   run:
   - {disrupts: 'vi /etc/kubernetes/manifests/kube-controller-manager.yaml', on: 'a control-plane node', if: 'with kubeadm, on each control-plane node in turn'}
@@ -171,7 +171,7 @@ messages:
   says: 'spiderpool IP allocation error{...}all IP addresses used'
   lasts: true
   means: all addresses of the SpiderIPPools that this pod may use are allocated
-  cure: Add addresses to spec.ips of the pool, or specify a second pool for the network. If ALLOCATED-IP-COUNT is far above the number of pods, restart spiderpool-controller, which frees the addresses of pods that are gone.
+  cure: Add addresses that no node or other machine has to spec.ips of the pool, or specify a second pool for the network. If ALLOCATED-IP-COUNT is far above the number of pods, restart spiderpool-controller, which frees the addresses of pods that are gone.
   run:
   - {changes: 'kubectl edit spiderippools.spiderpool.spidernet.io <pool>', if: 'to add addresses to spec.ips'}
   - {disrupts: 'kubectl -n <namespace> rollout restart deployment spiderpool-controller', if: 'if far more addresses are allocated than pods exist'}

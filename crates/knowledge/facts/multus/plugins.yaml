@@ -37,7 +37,7 @@ messages:
   says: 'Another app is currently holding the xtables lock'
   weak: true
   means: another program holds the iptables lock for a long time, usually kube-proxy with very many Services or a firewall that rewrites its rules all the time
-  cure: It is retried, so a single message is harmless. If pods wait long for their network, stop the program that rewrites rules, or let kube-proxy use the nftables mode.
+  cure: 'It is retried, so a single message is harmless. If pods wait long for their network, find the program that rewrites rules and make it do so less often (minSyncPeriod of kube-proxy). Do not stop kube-proxy or the firewall: that can cut off Services, including those of the monitors.'
   seen: 'running [/usr/sbin/iptables -t nat -N CNI-DN-0a1 --wait]: exit status 4: Another app is currently holding the xtables lock. Perhaps you want to use the -w option?'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/ipmasq_iptables_linux.go
 - id: multus-backend-requested-but-configuration-contains
@@ -81,7 +81,7 @@ messages:
   - 'container veth name ("{iface}") peer provided'
   restart_cures: true
   means: the network namespace of the pod still has {iface} from an earlier attempt that was not cleaned up
-  cure: Delete the pod; a new one gets a network namespace of its own. If it fails again, restart the container runtime on {node}; running containers keep running.
+  cure: Delete the pod; a new one gets a network namespace of its own. If it fails again, restart the container runtime on {node}. Drain the node first if that is Docker, whose restart can stop all containers.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}'}
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'if the new pod fails too, with containerd'}
@@ -127,7 +127,7 @@ messages:
   says: 'Could not fetch rule set generation id: Invalid argument'
   lasts: true
   means: 'iptables needs the kernel module nf_tables, and the running kernel does not have it'
-  cure: 'Drain and reboot the node if its kernel was updated since it started: the modules of the running kernel are gone then. Otherwise load nf_tables, or use iptables-legacy on this node.'
+  cure: 'Drain and reboot the node if its kernel was updated since it started: the modules of the running kernel are gone then. Otherwise load nf_tables, or drain the node, switch it to iptables-legacy and reboot it.'
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe nf_tables', on: '{node}'}
@@ -156,12 +156,12 @@ messages:
 - id: multus-enable-forwarding-open-proc-sys-read-only
   says: 'failed to enable forwarding: open /proc/sys/{path}: read-only file system'
   means: 'the network plugin may not change kernel settings here: the node is itself a container, or the network daemon that calls the plugin does not run privileged'
-  cure: 'Run the container of the node, or the daemon (kube-multus-ds), privileged, as its manifest does. Or set net.ipv4.ip_forward to 1 on the host and isGateway to false in the network.'
+  cure: Run the container of the node, or the daemon (kube-multus-ds), privileged, as its manifest does. Or, if no pod of the network needs the bridge as its gateway, set net.ipv4.ip_forward to 1 on the host and isGateway to false in the network.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext']
   run:
   - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the Multus daemon is not privileged', hazard: loosen-security}
   - {changes: 'sysctl -w net.ipv4.ip_forward=1', on: '{node}', if: 'or, until the next boot'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'and with that, to set isGateway to false'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'and with that, if no pod needs the bridge as its gateway, to set isGateway to false'}
   seen: 'plugin type="bridge" failed (add): failed to enable forwarding: open /proc/sys/net/ipv4/ip_forward: read-only file system'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-failed-add-default-route-network-unreachable
@@ -190,7 +190,7 @@ messages:
   says: 'failed to connect "{veth}" to bridge {bridge}: exchange full'
   lasts: true
   means: 'bridge {bridge} of this node has as many ports as the kernel allows, about 1000'
-  cure: 'Lower maxPods of the kubelet of this node below 1000, and move pods to other nodes.'
+  cure: Move pods to other nodes first. Then lower maxPods of the kubelet of this node below 1000, but not below the number of pods that still run there.
   look: ['Node status.capacity.pods']
   seen: 'plugin type="bridge" failed (add): failed to connect "veth1f2e" to bridge cni0: exchange full'
   source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go'
@@ -269,7 +269,7 @@ messages:
 - id: multus-invalid-net-sysctl-key
   says: 'invalid net sysctl key: "{key}"'
   means: the tuning plugin is set to set the kernel setting {key}, and it may change only those under net
-  cure: Remove it from sysctl in the NetworkAttachmentDefinition, and set it on the node in /etc/sysctl.d.
+  cure: Remove it from sysctl in the NetworkAttachmentDefinition. Set it on the node in /etc/sysctl.d only if it suits everything that runs there, including Ceph.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -315,7 +315,7 @@ messages:
   says: 'no net directory under pci device {pci}'
   lasts: true
   means: 'the device {pci} that the pod is set to get has no network interface at the moment: it is bound to another driver, such as vfio-pci, or already in another pod'
-  cure: Check which driver holds the device. Bind it to its network driver again, or use a resource whose devices are meant for the kernel.
+  cure: Check which driver holds the device. If no pod or virtual machine uses it, bind it to its network driver again. Or use a resource whose devices are meant for the kernel.
   run:
   - {reads: 'lspci -k -s {pci}', on: '{node}'}
   seen: 'failed to find host device: no net directory under pci device 0000:3b:02.1'
@@ -362,10 +362,10 @@ messages:
   says: The requested MTU for bond is bigger than that of the
   lasts: true
   means: the bond network requests a larger MTU than its member interfaces support
-  cure: Lower mtu in the NetworkAttachmentDefinition of the bond to that of its interfaces, or raise theirs first (physical NIC, then virtual functions, then bond).
+  cure: If the bond works on other nodes, drain this one and raise the MTU of its interfaces (physical NIC, then virtual functions, then bond). If no pod uses the network yet, you can lower mtu in the NetworkAttachmentDefinition of the bond instead.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no pod uses the network yet, to lower mtu'}
   seen: invalid MTU (9000). The requested MTU for bond is bigger than that of the slave link (net1), slave MTU (1500)
   source: https://github.com/k8snetworkplumbingwg/bond-cni/blob/258926ad54a78e3dc070ab416cf79055e79c279a/bond/bond.go
 - id: multus-set-up-nftables-rules-port-mappings-operation

@@ -15,7 +15,7 @@ messages:
   means: this node has exhausted its inotify watches (fs.inotify.max_user_watches), so Multus cannot watch its directory and exits
   cure: Raise fs.inotify.max_user_watches on the node, for example to 1048576, in /etc/sysctl.d, so that it persists. The Multus pod then starts automatically.
   run:
-  - {changes: 'echo fs.inotify.max_user_watches=1048576 > /etc/sysctl.d/99-inotify-watches.conf && sysctl -p /etc/sysctl.d/99-inotify-watches.conf', on: '{node}'}
+  - {changes: 'echo fs.inotify.max_user_watches=1048576 > /etc/sysctl.d/99-inotify-watches.conf && sysctl -p /etc/sysctl.d/99-inotify-watches.conf', on: '{node}', if: 'if the limit is lower now'}
   seen: 'failed to create the configuration manager for the primary CNI plugin: failed to add watch on "/host/etc/cni/net.d" for cni config: no space left on device'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-add-watch-cni-config-no-such-file
@@ -52,17 +52,17 @@ messages:
   says: 'cannot create regular file {...}: Text file busy'
   in: [kube-multus-ds, multus, install-multus-binary, rke2-multus]
   means: the init container overwrites the Multus binary with cp while the container runtime is running that same file, as it does after a reboot
-  cure: Replace the command of init container install-multus-binary in DaemonSet kube-multus-ds with the one from the Multus 4.2.3 manifest (install_multus -d /host/opt/cni/bin -t thick), which swaps the file safely. Until then delete /opt/cni/bin/multus-shim on the node; the next attempt of the init container then works.
+  cure: Give DaemonSet kube-multus-ds the image of Multus 4.2.3 or later, and its init container install-multus-binary the command from that manifest (install_multus -d /host/opt/cni/bin -t thick), which swaps the file safely. Until then delete /opt/cni/bin/multus-shim on the node; the next attempt of the init container then works.
   look: ['DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command']
   run:
   - {changes: 'rm -f /opt/cni/bin/multus-shim', on: '{node}'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'for good, to give install-multus-binary the command of the 4.2.3 manifest'}
+  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'for good, to use the image and the install-multus-binary command of 4.2.3 or later'}
   seen: "cp: cannot create regular file '/host/opt/cni/bin/multus-shim': Text file busy"
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1221
 - id: multus-cannot-stat-usr-src-multus-cni-bin
   says: "cannot stat '/usr/src/multus-cni/bin/passthru'"
   means: the manifest is newer than the image on this node, which has no passthru binary
-  cure: Pin the image of DaemonSet kube-multus-ds to the release of the manifest, or set imagePullPolicy to Always for a floating tag; the init container then works.
+  cure: Pin the image of DaemonSet kube-multus-ds to the release of the manifest; the init container then works.
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.image'
   - 'DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command'
@@ -148,7 +148,7 @@ messages:
 - id: multus-exec-cp-executable-file-not-found
   says: 'exec: "cp": executable file not found'
   means: the Multus 4 image has no shell tools, but the init container of the older manifest calls cp
-  cure: 'Use the DaemonSet manifest of the same version as the image: its init container calls /install_multus (thin) or install_multus -t thick. Pin the image to a version instead of stable or latest, so that image and manifest no longer drift apart.'
+  cure: 'Use the DaemonSet manifest of the same version as the image, keeping your CNI paths and limits: its init container calls /install_multus (thin) or install_multus -t thick. Pin the image to a version instead of stable or latest, so that image and manifest no longer drift apart.'
   look:
   - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.image'
   - 'DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command'
@@ -168,7 +168,10 @@ messages:
 - id: multus-failed-complete-ceph-network-canary-job
   says: 'failed to complete ceph "{network}" network canary job'
   means: 'the pod with which Rook tests the {network} network did not come up: its interface could not be created, or no node would take it'
-  cure: Fix what keeps the pod of Job rook-ceph-network-{network}-canary from getting a node or its interface. If the network cannot be tested, write its ranges into spec.network.addressRanges.{network} of the CephCluster; Rook then skips the test.
+  cure: Fix what keeps the pod of Job rook-ceph-network-{network}-canary from getting a node or its interface.
+  risky:
+    interrupts: Rook then goes on to restart daemons, which stay down if the network is broken or the ranges are wrong, so check first that other pods get addresses in them
+    advice: If the network cannot be tested, write its ranges into spec.network.addressRanges.{network} of the CephCluster; Rook then skips the test.
   look: ['Pods {ns} app=rook-ceph-network-canary', 'CephCluster spec.network.addressRanges']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the network cannot be tested, to write spec.network.addressRanges.{network}', hazard: stop-io}
@@ -177,10 +180,10 @@ messages:
 - id: multus-failed-connect-ovsdb
   says: failed to connect to ovsdb
   means: 'the ovs plugin finds no Open vSwitch on this node: it is not running, or its socket is elsewhere'
-  cure: Start Open vSwitch on the node (service openvswitch-switch, or the pods ovs-ovn of Kube-OVN). If it is running, set socket_file in /etc/cni/net.d/ovs.d/ovs.conf to its db.sock, for example unix:/run/openvswitch/db.sock.
+  cure: 'Start Open vSwitch on the node: with Kube-OVN its pod ovs-ovn, otherwise service openvswitch-switch, never both. If it is running, set socket_file in /etc/cni/net.d/ovs.d/ovs.conf to its db.sock, for example unix:/run/openvswitch/db.sock.'
   look: ['Pods kube-system app=ovs']
   run:
-  - {changes: 'systemctl enable --now openvswitch-switch', on: '{node}', if: 'if no pod runs Open vSwitch on the node, on Debian and Ubuntu'}
+  - {changes: 'systemctl enable --now openvswitch-switch', on: '{node}', if: 'if no DaemonSet provides Open vSwitch for the node, on Debian and Ubuntu'}
   - {reads: 'ls -l /run/openvswitch/db.sock; cat /etc/cni/net.d/ovs.d/ovs.conf', on: '{node}'}
   seen: '"ovs": error in getting result from AddNetwork: failed to connect to ovsdb error: Invalid socket file'
   source: https://github.com/k8snetworkplumbingwg/ovs-cni/issues/119
@@ -239,7 +242,7 @@ messages:
 - id: multus-failed-find-plugin-path
   says: 'failed to find plugin "{plugin}" in path'
   means: the CNI plugin {plugin} is not installed in the plugin directory of this node
-  cure: Install the reference plugins (containernetworking/plugins) in /opt/cni/bin of every node, ideally with a DaemonSet so that new nodes have them; whereabouts, sriov, ovs and the default network install theirs with their own DaemonSets. On k3s and Talos make sure that Multus mounts the directory which the runtime really uses.
+  cure: Install the missing reference plugin (containernetworking/plugins) in /opt/cni/bin of the nodes that lack it, in the version of the others, ideally with a DaemonSet so that new nodes have it; whereabouts, sriov, ovs and the default network install theirs with their own DaemonSets. On k3s and Talos make sure that Multus mounts the directory which the runtime really uses.
   run:
   - {changes: 'curl -fsSL https://github.com/containernetworking/plugins/releases/download/<release>/cni-plugins-linux-<arch>-<release>.tgz | tar -xz -C /opt/cni/bin ./{plugin}', on: '{node}', if: 'for a reference plugin, in the same version as on the other nodes'}
   - {disrupts: 'kubectl delete pod -A -l app=whereabouts --field-selector spec.nodeName={node}', if: 'if it is whereabouts, which its pod copies when it starts'}
@@ -349,7 +352,7 @@ messages:
   says: 'kubernetes.io~csi/{volume}/mount: input/output error'
   lasts: true
   means: 'the mount of volume {volume} failed on this node: Ceph was unreachable for too long, or has blocklisted the address of the node'
-  cure: Restore Ceph to health and fix the network of this node first. Then delete all pods on this node that use the volume, so that it is remounted; if that hangs, drain and reboot the node. The data in Ceph is intact.
+  cure: Restore Ceph to health and fix the network of this node first. Then delete all pods on this node that use the volume, so that it is remounted; if that hangs, drain and reboot the node. Writes that had not reached Ceph are lost.
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph and the network are healthy, together with all other pods of the node that use the volume'}
   - {disrupts: 'kubectl drain {node} --ignore-daemonsets --delete-emptydir-data', if: 'if that hangs, before the node is rebooted'}
@@ -400,7 +403,7 @@ messages:
   says: 'number of ''Ready'' host checkers'
   lasts: true
   means: the nodes cannot reach the pods in the Ceph public network, or those pods cannot reply to them; volumes would not mount
-  cure: 'Give every node an interface in that network (a macvlan "shim" on the same NIC, since macvlan never talks to its own host) and a route to the pod range over it. Add a route back to the node range under ipam.routes of the NetworkAttachmentDefinition. With IPv6 use Rook 1.19.9, 1.20.4 or later: older tools fail there in any case.'
+  cure: 'Give every node that has none an interface with an unused address in that network (a macvlan "shim" on the same NIC, since macvlan never talks to its own host) and a route to the pod range over it. Add a route back to the node range under ipam.routes of the NetworkAttachmentDefinition. With IPv6 use Rook 1.19.9, 1.20.4 or later: older tools fail there in any case.'
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ip link add public-shim link <master interface> type macvlan mode bridge && ip addr add <address of the node with length> dev public-shim && ip link set public-shim up', on: 'every node', if: 'if the node has no interface in that network, with an unused address, until its next boot'}
@@ -415,7 +418,7 @@ messages:
   cure: Raise the memory limit of container kube-multus to at least 256Mi in the manifest, chart or operator that created the DaemonSet. Waiting pods start automatically as soon as Multus stays up.
   look: ['Object spec.containers.*.resources.limits.memory']
   run:
-  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi --requests=memory=64Mi', if: 'if no chart or operator owns the DaemonSet (restarts every Multus pod)'}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi --requests=memory=64Mi', if: 'if its limit is below 512Mi and no chart or operator owns the DaemonSet (restarts every Multus pod)'}
   seen: 'container kube-multus: last state Terminated, reason OOMKilled, exit code 137'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/pull/1383
 - id: multus-pkg-netutils-delete-defaultgwresult-routes
@@ -474,7 +477,7 @@ messages:
   says: 'failed to remove volatile sandbox root directory {...}: device or resource busy'
   lasts: true
   means: another container on the node still has files of the pod mounted, so the pod cannot terminate
-  cure: 'Look for pods on the node that mount / or /run of the host without mountPropagation: HostToContainer (agents for logs, metrics or security), correct them and restart them. The pod then terminates on its own.'
+  cure: 'Look for pods on the node that mount / or /run of the host without mountPropagation: HostToContainer (agents for logs, metrics or security), correct them and restart them. Leave the CSI node plugins alone. The pod then terminates on its own.'
   run:
   - {disrupts: 'kubectl -n <namespace> edit daemonset <name>', if: 'for the agent that mounts / or /run, to set mountPropagation'}
   seen: 'failed to remove volatile sandbox root directory "/run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a": unlinkat /run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a/shm: device or resource busy'
@@ -510,7 +513,7 @@ messages:
   says: 'saveScratchNetConf: failed to {...}: read-only file system'
   lasts: true
   means: 'Multus may not write to /var/lib/cni on this node: the disk has become read-only, usually after an error, or the directory is not writable on this system'
-  cure: Look for system disk errors in the kernel log of the node (dmesg). If there are any, drain the node, with Ceph in noout, and repair or replace the disk. Otherwise set cniDir in the configuration of Multus to a writable directory.
+  cure: Look for system disk errors in the kernel log of the node (dmesg). If there are any, drain the node, with Ceph in noout, copy /var/lib/rook (it may hold the data of a monitor), and repair or replace the disk. Otherwise set cniDir in the configuration of Multus to a directory that is writable on all nodes.
   run:
   - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the disk has no errors, to set cniDir of thick Multus'}
   - {reads: 'findmnt -T /var/lib/cni; dmesg -T | grep -iE ''i/o error|read-only''', on: '{node}'}
@@ -536,7 +539,7 @@ messages:
   cure: Remove SYS_MODULE from its capabilities. For Cilium set securityContext.capabilities.ciliumAgent and cleanCiliumState of the chart to the lists in the Talos guide, cgroup.autoMount.enabled to false and cgroup.hostRoot to /sys/fs/cgroup.
   look: ['Object spec.containers.*.securityContext.capabilities.add']
   run:
-  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values -f <file with the values of the talos guide>', if: 'for Cilium'}
+  - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values -f <file with the values of the talos guide>', if: 'for Cilium, with only the capabilities and cgroup values in the file, not ipam.mode or kubeProxyReplacement'}
   - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod, to take SYS_MODULE out'}
   seen: 'OCI runtime create failed: runc create failed: unable to start container process: error during container init: unable to apply caps: operation not permitted'
   source: https://github.com/siderolabs/talos/issues/11352
@@ -561,12 +564,15 @@ messages:
   if: ['CephCluster spec.network.provider = multus']
   lasts: true
   means: the CephCluster requests IPv6, and the Multus network gave this pod no IPv6 address in {networks}
-  cure: Give the NetworkAttachmentDefinition an IPv6 range, and write the same into spec.network.addressRanges of the CephCluster. If its annotation network-status lacks the whole interface, delete the pod, so that Multus creates it.
+  cure: If its annotation network-status lacks the whole interface, delete the pod, so that Multus creates it. If the cluster ran on IPv4, roll back the change to IPv6. Otherwise compare the IPv6 range of the NetworkAttachmentDefinition with {networks}.
+  risky:
+    interrupts: daemons without an address in these ranges do not start, so keep the ranges that running daemons use in the list
+    advice: If it has no IPv6 range, give it one, and add the same to spec.network.addressRanges of the CephCluster.
   look: ['CephCluster spec.network.addressRanges', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod {pod}', if: 'if network-status lacks the whole interface'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the network has no range of IPv6'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'and to write the same into spec.network.addressRanges', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'and to add the same to spec.network.addressRanges', hazard: stop-io}
   seen: 'unable to find any IPv6 address in networks ''fd00:20::/64'' interfaces '''''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/network-providers.md
 - id: multus-unsupported-cni-result-version
@@ -581,12 +587,12 @@ messages:
 - id: multus-user-system-serviceaccount-multus-cannot-api-group
   says: 'User "system:serviceaccount:{sa_ns}:multus" cannot {...} in API group'
   means: the ClusterRoleBinding multus does not give the service account in namespace {sa_ns} its permissions, often because two installations fight over it
-  cure: Apply the manifest or chart of the installed Multus once more and set subjects[0].namespace of ClusterRoleBinding multus to {sa_ns}. If that is reverted, look for a second installation (RKE2, operator, chart).
+  cure: Apply only ClusterRole and ClusterRoleBinding multus from the manifest or chart of the installed Multus, and add service account multus of {sa_ns} to the subjects of the binding. If that is reverted, look for a second installation (RKE2, operator, chart).
   risky:
     loses: uninstalling Multus can delete its CRD and with it every NetworkAttachmentDefinition, so save them first
     advice: Remove one of the two installations but keep the CRD, then apply the other again.
   run:
-  - {changes: 'kubectl apply -f <manifest of the installed multus>', if: 'if permissions are missing'}
+  - {changes: 'kubectl apply -f <those objects from the manifest of the installed multus>', if: 'if permissions are missing'}
   - {changes: 'kubectl patch clusterrolebinding multus --type json -p ''[{"op":"replace","path":"/subjects/0/namespace","value":"{sa_ns}"}]''', if: 'if the Multus in {sa_ns} is the one to keep', hazard: loosen-security}
   seen: 'error waiting for pod: pods "web-0" is forbidden: User "system:serviceaccount:kube-system:multus" cannot get resource "pods" in API group "" in the namespace "default"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1256

@@ -4,7 +4,7 @@ settings:
   of: DaemonSet kube-multus-ds
   value: 'the manifest deployments/multus-daemonset-thick.yml, container kube-multus; its default limit of 50Mi is too small, use at least 256Mi'
   run:
-  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi --requests=memory=64Mi'}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset kube-multus-ds -c kube-multus --limits=memory=512Mi --requests=memory=64Mi', if: 'if the limit is below 512Mi'}
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/deployments/multus-daemonset-thick.yml
 - id: multus-setting-daemonset-kube-multus-ds-tolerations
   setting: tolerations
@@ -48,7 +48,7 @@ settings:
   of: DaemonSet whereabouts
   value: 'doc/crds/daemonset-install.yaml of whereabouts, or resources in the values of its chart; the memory limit is 200Mi in the manifest and 50Mi in the chart'
   run:
-  - {disrupts: 'kubectl -n kube-system set resources daemonset whereabouts -c whereabouts --limits=memory=512Mi'}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset whereabouts -c whereabouts --limits=memory=512Mi', if: 'if the limit is below 512Mi'}
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/daemonset-install.yaml
 - id: multus-setting-daemonset-whereabouts-tolerations
   setting: tolerations
@@ -67,7 +67,7 @@ settings:
   of: Deployment whereabouts-reconciler
   value: 'doc/crds/reconciler-deployment.yaml of whereabouts; default limits are 100m and 50Mi, and replicas must stay 1'
   run:
-  - {disrupts: 'kubectl -n kube-system set resources deployment whereabouts-reconciler --limits=memory=200Mi'}
+  - {disrupts: 'kubectl -n kube-system set resources deployment whereabouts-reconciler --limits=memory=200Mi', if: 'if the limit is below 200Mi'}
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/reconciler-deployment.yaml
 - id: multus-setting-daemonset-whereabouts-image
   setting: image

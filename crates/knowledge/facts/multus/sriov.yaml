@@ -26,10 +26,10 @@ messages:
   says: 'failed to get VF information: "lstat /sys/bus/pci/devices/{pci}/physfn'
   lasts: true
   means: 'the device plugin gave the pod the device {pci}, which is not a virtual function: it is a whole NIC, or the NIC of a virtual machine'
-  cure: On hardware let the selectors of the device plugin match virtual functions only (their own device ID, driver and pfNames), and check that sriov_numvfs is above 0 after a reboot. In a virtual machine use the host-device plugin instead of sriov.
+  cure: 'On hardware let the selectors of the device plugin match virtual functions only (their own device ID, driver and pfNames), and check that sriov_numvfs is above 0 after a reboot. In a virtual machine use the host-device plugin instead of sriov, but first exclude the NICs that the node uses from the selectors: the pod takes the NIC away.'
   run:
   - {changes: 'kubectl -n kube-system edit configmap sriovdp-config', if: 'on hardware, to correct the selectors'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'in a virtual machine, to use host-device'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'in a virtual machine, to use host-device, once the selectors match no NIC that a node uses', hazard: stop-io}
   - {reads: 'grep -H . /sys/class/net/*/device/sriov_numvfs', on: '{node}'}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): failed to get VF information: "lstat /sys/bus/pci/devices/0000:41:00.0/physfn/net: no such file or directory"'
   source: https://github.com/k8snetworkplumbingwg/sriov-network-device-plugin/issues/352
@@ -76,7 +76,7 @@ messages:
   says: ipam type dhcp is not supported
   lasts: true
   means: the network runs over InfiniBand, whose plugin cannot get addresses through DHCP
-  cure: Use whereabouts (or host-local with a range for each node) under ipam of the NetworkAttachmentDefinition.
+  cure: Use whereabouts (or host-local with a range for each node) under ipam of the NetworkAttachmentDefinition, with addresses that no other machine or DHCP server uses.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -149,10 +149,10 @@ messages:
   says: RDMA subsystem namespace awareness mode is set to shared
   lasts: true
   means: this node shares its RDMA devices among all containers, and the network wants to move one into the pod
-  cure: Write "options ib_core netns_mode=0" into a file under /etc/modprobe.d of the node, drain it and reboot it; the mode cannot change while containers run. Or set rdmaIsolation to false in the network.
+  cure: If no other pod of the node relies on shared RDMA devices, write "options ib_core netns_mode=0" into a file under /etc/modprobe.d of the node, drain it and reboot it; the mode cannot change while containers run. Or set rdmaIsolation to false in the network.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'echo ''options ib_core netns_mode=0'' >> /etc/modprobe.d/ib_core.conf', on: '{node}', if: 'to isolate RDMA, before the node is drained and rebooted'}
+  - {changes: 'echo ''options ib_core netns_mode=0'' >> /etc/modprobe.d/ib_core.conf', on: '{node}', if: 'if no pod there relies on shared RDMA devices, before the node is drained and rebooted'}
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to set rdmaIsolation to false'}
   seen: RDMA subsystem namespace awareness mode is set to shared, expecting it to be set to exclusive
   source: https://github.com/k8snetworkplumbingwg/rdma-cni/blob/v1.6.0/README.md
@@ -193,7 +193,7 @@ messages:
   says: 'failed to set vf {vf} trust flag to {state} operation not supported'
   lasts: true
   means: the SR-IOV network requests a trusted virtual function, which the driver of this NIC does not support
-  cure: Remove trust from spec.config of the NetworkAttachmentDefinition (trust in the SriovNetwork), or use a newer NIC driver.
+  cure: Remove trust from spec.config of the NetworkAttachmentDefinition (trust in the SriovNetwork), or drain the node and install a newer NIC driver.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n <namespace of the operator> edit sriovnetworks.sriovnetwork.openshift.io {nad}', if: 'if an SriovNetwork created the definition'}
@@ -213,7 +213,7 @@ messages:
   says: 'sriov_numvfs: no space left on device'
   lasts: true
   means: the NIC has no interrupts left for virtual functions, since its drivers took them all for the many CPUs of this node
-  cure: If you need no RDMA on this NIC, add irdma to the blacklist of kernel modules, then drain and reboot the node. Otherwise request fewer virtual functions, or use a newer NIC driver.
+  cure: If you need no RDMA on this NIC, add irdma to the blacklist of kernel modules, then drain and reboot the node. Otherwise drain it and install a newer NIC driver, or request fewer virtual functions on this node only.
   run:
   - {changes: 'echo ''blacklist irdma'' > /etc/modprobe.d/blacklist-irdma.conf', on: '{node}', if: 'if you need no RDMA on this card, before the node is drained and rebooted'}
   - {disrupts: 'kubectl -n <namespace> edit sriovnetworknodepolicies.sriovnetwork.openshift.io <policy>', if: 'otherwise, with the SR-IOV operator (it drains the nodes), to lower numVfs', hazard: stop-io}
@@ -251,19 +251,19 @@ messages:
 - id: multus-vf-pci-addr-required
   says: 'VF pci addr is required'
   means: the pod got no virtual function, since the NetworkAttachmentDefinition and the SR-IOV device plugin do not match
-  cure: 'Set annotation k8s.v1.cni.cncf.io/resourceName of the NetworkAttachmentDefinition to a resource that the node offers, and request that resource in the pod.'
+  cure: Request the resource in the pod that annotation k8s.v1.cni.cncf.io/resourceName of the NetworkAttachmentDefinition names. If the annotation is missing or no node offers that resource, set it to the one of the NIC for this network.
   look:
   - 'NetworkAttachmentDefinition/{nad_ns}/{nad} metadata.annotations.k8s\.v1\.cni\.cncf\.io/resourceName'
   - 'Node status.allocatable'
   run:
-  - {changes: 'kubectl -n {nad_ns} annotate network-attachment-definitions {nad} k8s.v1.cni.cncf.io/resourceName=<resource> --overwrite', if: 'with a resource that the node offers'}
+  - {changes: 'kubectl -n {nad_ns} annotate network-attachment-definitions {nad} k8s.v1.cni.cncf.io/resourceName=<resource> --overwrite', if: 'if it is missing or no node offers its resource, with that of the NIC for this network'}
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): VF pci addr is required'
   source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go
 - id: multus-vf-pci-addr-required-in-network
   says: 'VF pci addr is required'
   in: ['rook-ceph-network']
   means: the pod with which Rook learns the range of an SR-IOV network requests no virtual function
-  cure: Write the ranges of both storage networks into spec.network.addressRanges of the CephCluster (public and cluster, as lists of CIDRs). Rook then needs no such pod, and continues automatically.
+  cure: 'Write the ranges that both storage networks really hand out into spec.network.addressRanges of the CephCluster (public and cluster, as lists of CIDRs): daemons without an address in them do not start. Rook then needs no such pod, and continues automatically.'
   look: ['CephCluster spec.network.addressRanges']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with the ranges that the two networks really hand out', hazard: stop-io}

@@ -65,7 +65,7 @@ messages:
   releases: 'whereabouts >=0.6, whereabouts <0.9.0'
   lasts: true
   means: this version of whereabouts requests its lock without a namespace when it cleans up after a deleted pod; it never gets the lock, and addresses that pods of this node leave behind stay allocated
-  cure: 'Upgrade whereabouts to 0.9.0 or later with its whole manifest. Until then let the reconciler run more often, which frees such addresses: set cron-expression in ConfigMap whereabouts-config to "*/10 * * * *" (0.6.3 and later).'
+  cure: 'Upgrade whereabouts to 0.9.0 or later with its whole manifest, keeping your CNI paths and namespace. Until then let the reconciler run more often, which frees such addresses: set cron-expression in ConfigMap whereabouts-config to "*/10 * * * *" (0.6.3 and later).'
   look: ['ConfigMap/whereabouts-config data.cron-expression']
   run:
   - {changes: 'kubectl -n kube-system patch configmap whereabouts-config --type merge -p ''{"data":{"cron-expression":"*/10 * * * *"}}''', if: 'until the upgrade, with 0.6.3 or later'}
@@ -75,7 +75,7 @@ messages:
   says: 'env var for WHEREABOUTS_NAMESPACE not set'
   lasts: true
   means: 'the node slice controller of Whereabouts lacks the variable WHEREABOUTS_NAMESPACE, so pods on networks with node_slice_size get no address'
-  cure: Apply the whole manifest or chart of the running Whereabouts release, which sets the variable.
+  cure: Add env WHEREABOUTS_NAMESPACE with fieldRef metadata.namespace to the controller, as in the manifest of the running release.
   look: ['Object spec.containers.*.image']
   run:
   - {changes: 'kubectl apply -f <node-slice-controller.yaml of the release that runs>', if: 'without a chart'}
@@ -130,10 +130,10 @@ messages:
   overrides: [multus-user-system-serviceaccount-whereabouts]
   lasts: true
   means: since 0.9.2 whereabouts checks whether a new pod has taken the name of a deleted one, and its ClusterRole does not let it read pods, so no address is freed
-  cure: 'Apply the manifest of the installed whereabouts once more: its ClusterRole whereabouts-cni needs the verb get on pods.'
+  cure: 'Apply only ClusterRole whereabouts-cni from the manifest of the installed whereabouts: it needs the verb get on pods.'
   look: ['DaemonSet/whereabouts spec.template.spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <manifest of the installed whereabouts>', if: 'without a chart'}
+  - {changes: 'kubectl apply -f <that object from the manifest of the installed whereabouts>', if: 'without a chart'}
   seen: 'failed to get pod to verify allocation: pods "web-0" is forbidden: User "system:serviceaccount:kube-system:whereabouts" cannot get resource "pods" in API group "" in the namespace "default"'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/commit/313ddf01
 - id: multus-failed-implicitly-generate-kubeconfig
@@ -193,7 +193,7 @@ messages:
 - id: multus-invalid-cidr-do-you-range-parameter-set
   says: "invalid CIDR (do you have the 'range' parameter set for Whereabouts?)"
   means: the ipam section of the NetworkAttachmentDefinition has no valid range
-  cure: 'Set ipam.range in spec.config to an address block such as 192.168.20.0/24, or 192.168.20.10-192.168.20.99/24 for a part of it.'
+  cure: Set ipam.range in spec.config to an address block such as 192.168.20.0/24, or 192.168.20.10-192.168.20.99/24 for a part of it. Leave out the addresses of nodes and other machines.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -278,7 +278,7 @@ messages:
 - id: multus-net-mask-too-short-subnet-no-usable
   says: 'net mask is too short, subnet {subnet} has no usable IP addresses'
   means: 'the range {subnet} in the NetworkAttachmentDefinition is too small to hold a pod'
-  cure: 'Write a larger block into range. Each mon, mgr, MDS and RGW needs one address, each OSD one per network, and Rook one more while it tests the network.'
+  cure: Write a larger block into range, and exclude the addresses of nodes and other machines. Each mon, mgr, MDS and RGW needs one address, each OSD one per network, and Rook one more while it tests the network.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
@@ -297,7 +297,7 @@ messages:
 - id: multus-no-allocated-node-slice
   says: 'no allocated node slice for node'
   means: the network gives every node a slice of addresses (node_slice_size), and whereabouts finds none under the name of this host
-  cure: 'Check whether the NodeSlicePool lists this node. If it does, the host has a different name than its Node: upgrade whereabouts to 0.9.4 or later, or write the name of the Node into /etc/cni/net.d/whereabouts.d/nodename on the host. If not, run the node slice controller (node-slice-controller.yaml), and give the range a free slice for each node. Pods start automatically.'
+  cure: 'Check whether the NodeSlicePool lists this node. If it does, the host has a different name than its Node: upgrade whereabouts to 0.9.4 or later, or write the name of the Node into /etc/cni/net.d/whereabouts.d/nodename on the host. If not, run the node slice controller (node-slice-controller.yaml), and check that the range has a free slice. Do not change range or node_slice_size while pods use the network.'
   look: ['DaemonSet/whereabouts spec.template.spec.containers.*.image']
   run:
   - {changes: 'echo {node} > /etc/cni/net.d/whereabouts.d/nodename', on: '{node}', if: 'if the NodeSlicePool lists this node'}
@@ -318,7 +318,7 @@ messages:
 - id: multus-no-ip-ranges-whereabouts-config
   says: 'no IP ranges in whereabouts config: {nad}'
   means: 'the NetworkAttachmentDefinition {nad} uses whereabouts but names no range, so no node gets addresses for it'
-  cure: Add range to the ipam section of {nad}, such as 192.168.20.0/24.
+  cure: Add range to the ipam section of {nad}, such as 192.168.20.0/24, and exclude the addresses that are in use.
   run:
   - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'with namespace and name of {nad}'}
   seen: 'Ignoring net-attach-def with no IP ranges ''rook-ceph/public-net'': no IP ranges in whereabouts config: rook-ceph/public-net'
@@ -326,11 +326,11 @@ messages:
 - id: multus-nodeslicepools-whereabouts-cni-cncf-not-found
   says: 'nodeslicepools.whereabouts.cni.cncf.io "{pool}" not found'
   means: the network gives each node a slice of addresses (node_slice_size), but nothing has created the NodeSlicePool {pool} yet
-  cure: Run the node slice controller of whereabouts (node-slice-controller.yaml); it creates the pool from the NetworkAttachmentDefinition. If it is running, its log shows what is blocking it. To do without slices, remove node_slice_size from the ipam section.
+  cure: Run the node slice controller of whereabouts (node-slice-controller.yaml); it creates the pool from the NetworkAttachmentDefinition. If it is running, its log shows what is blocking it. If no pod has an address from a slice yet, you can remove node_slice_size from the ipam section instead.
   look: ['Pods kube-system app=whereabouts-controller']
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/node-slice-controller.yaml', if: 'if there is no node slice controller'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to remove node_slice_size'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, if no pod has an address from a slice, to remove node_slice_size'}
   seen: 'error getting node slice kube-system/public-net nodeslicepools.whereabouts.cni.cncf.io "public-net" not found'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-only-interested-networks-whose-ipam-type-whereabouts
@@ -339,10 +339,10 @@ messages:
   weak: true
   lasts: true
   means: a network of another type ({type}) stops the node slice controller of whereabouts up to version 0.9.3, so that no node gets its part of the range
-  cure: Upgrade whereabouts to 0.9.4 or later, which skips such networks. Until then, leave node_slice_size out of the networks that use whereabouts.
+  cure: Upgrade whereabouts to 0.9.4 or later, which skips such networks. Until then, leave node_slice_size out of the whereabouts networks that no running pod uses.
   look: ['Object spec.containers.*.image']
   run:
-  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'until the upgrade, for each network with node_slice_size'}
+  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'until the upgrade, for each network with node_slice_size that no running pod uses'}
   seen: 'error syncing ''default/storage'': only interested in networks whose IPAM type is ''whereabouts''. This one was: host-local, requeuing'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/commit/5448379c
 - id: multus-oomkilled-in-whereabouts
@@ -352,7 +352,7 @@ messages:
   cure: Raise the memory limit of DaemonSet whereabouts to 512Mi or more. Version 0.9.4 and later read them only once per cluster. Until it runs, addresses of deleted pods stay allocated.
   look: ['DaemonSet/whereabouts spec.template.spec.containers.*.resources.limits.memory']
   run:
-  - {disrupts: 'kubectl -n kube-system set resources daemonset whereabouts --limits=memory=512Mi', if: 'if no chart owns the DaemonSet (restarts every whereabouts pod)'}
+  - {disrupts: 'kubectl -n kube-system set resources daemonset whereabouts --limits=memory=512Mi', if: 'if its limit is below 512Mi and no chart owns the DaemonSet (restarts every whereabouts pod)'}
   seen: 'container whereabouts: last state Terminated, reason OOMKilled, exit code 137'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/commit/5f17aebc
 - id: multus-overlappingrangeipreservation-whereabouts-cni-cncf
@@ -415,10 +415,10 @@ messages:
 - id: multus-server-could-not-find-requested-resource-get
   says: 'the server could not find the requested resource (get ippools.whereabouts.cni.cncf.io'
   means: the CRDs of whereabouts (IPPool and others) are not installed
-  cure: Apply the three CRDs of whereabouts (ippools, overlappingrangeipreservations, nodeslicepools) from doc/crds of the installed release. Waiting pods are retried automatically.
+  cure: 'If running pods have addresses from whereabouts, first exclude those in their NetworkAttachmentDefinitions: the pools start empty and would hand them out again. Apply the three CRDs of whereabouts (ippools, overlappingrangeipreservations, nodeslicepools) from doc/crds of the installed release. Waiting pods are retried automatically.'
   look: ['DaemonSet/whereabouts spec.template.spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_ippools.yaml', if: 'with the running whereabouts version'}
+  - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_ippools.yaml', if: 'with the running whereabouts version, once the addresses of running pods are excluded'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_overlappingrangeipreservations.yaml', if: 'likewise'}
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/whereabouts.cni.cncf.io_nodeslicepools.yaml', if: 'likewise, if that release has node slices'}
   seen: 'error at storage engine: k8s get error: the server could not find the requested resource (get ippools.whereabouts.cni.cncf.io 192.168.20.0-24)'
@@ -446,10 +446,10 @@ messages:
 - id: multus-time-limit-exceeded-while-waiting-become-leader
   says: 'time limit exceeded while waiting to become leader'
   means: 'whereabouts cannot acquire the cluster-wide lock: too many pods request an address at once, or the API server no longer accepts its token'
-  cure: 'Wait a few minutes: the kubelet retries, and the pods come up one after another. If it persists, restart the DaemonSet whereabouts: it writes its kubeconfig on the nodes again, with a new token (0.9 and later renew it automatically). For large clusters set node_slice_size in the NetworkAttachmentDefinition (whereabouts 0.9 or later), so that each node has its own lock.'
+  cure: 'Wait a few minutes: the kubelet retries, and the pods come up one after another. If it persists, restart the DaemonSet whereabouts: it writes its kubeconfig on the nodes again, with a new token (0.9 and later renew it automatically). In large clusters node_slice_size (whereabouts 0.9 or later, with its node slice controller) gives each node its own lock; set it only on a network that no running pod uses.'
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset whereabouts', if: 'if it goes on after some minutes, to restart every whereabouts pod'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'in a large cluster, to set node_slice_size'}
+  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'in a large cluster with the node slice controller, if no running pod uses the network, to set node_slice_size'}
   seen: 'error at storage engine: time limit exceeded while waiting to become leader'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-update-reservation-list-server-rejected-our-request
@@ -463,10 +463,10 @@ messages:
 - id: multus-user-system-serviceaccount-whereabouts
   says: 'User "system:serviceaccount:{sa_ns}:whereabouts" cannot'
   means: ClusterRole whereabouts-cni lacks a permission that this version of whereabouts needs, or is not bound to namespace {sa_ns}
-  cure: 'Apply the manifest or chart of the installed release again, not only its image: it includes ClusterRole whereabouts-cni (ippools, overlappingrangeipreservations, nodeslicepools, leases).'
+  cure: Apply only ClusterRole whereabouts-cni (ippools, overlappingrangeipreservations, nodeslicepools, leases) and its binding from the manifest or chart of the installed release. The binding must name namespace {sa_ns}.
   look: ['DaemonSet/whereabouts spec.template.spec.containers.*.image']
   run:
-  - {changes: 'kubectl apply -f <manifest of the installed whereabouts>', if: 'without a chart'}
+  - {changes: 'kubectl apply -f <those objects from the manifest of the installed whereabouts>', if: 'without a chart'}
   seen: 'leases.coordination.k8s.io "whereabouts" is forbidden: User "system:serviceaccount:kube-system:whereabouts" cannot get resource "leases"'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/doc/crds/daemonset-install.yaml
 - id: multus-whereabouts-d-kubeconfig-no-such-file-directory
