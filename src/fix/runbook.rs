@@ -226,10 +226,10 @@ mod tests {
     }
 
     #[test]
-    fn a_step_shows_its_declaration_and_the_bare_command() {
+    fn advice_shows_its_declaration_and_stays_a_comment() {
         let page = page(Command::disrupts("systemctl restart kubelet").on("w1").when("if the host answers"));
         let lines: Vec<&str> = page.lines().map(str::trim).collect();
-        let step = ["1. disruptive; run it on w1", "condition: if the host answers", "systemctl restart kubelet"];
+        let step = ["1. disruptive; run it on w1", "condition: if the host answers", "# systemctl restart kubelet"];
         assert!(lines.windows(3).any(|window| window == step), "{page}");
     }
 

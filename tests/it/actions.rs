@@ -124,6 +124,25 @@ fn no_output_of_a_capture_makes_advice_runnable() {
     });
 }
 
+/// An action in a cluster where its preconditions hold.
+pub fn passed(write: Write) -> Command {
+    struct Healthy;
+    impl action::State for Healthy {
+        fn holds(&self, _: &action::Precondition) -> Option<bool> {
+            Some(true)
+        }
+        fn current(&self, _: &Command, _: rookdoctor_knowledge::hazard::Replaced<'_>) -> Option<Value> {
+            None
+        }
+        fn has_blank_disks(&self) -> bool {
+            false
+        }
+    }
+    let mut steps = vec![write.into()];
+    action::check(&mut steps, &Healthy);
+    steps.remove(0)
+}
+
 /// The line of one action, or the summary if it is dropped.
 fn checked(tree: Tree, write: Write) -> String {
     let cluster =
@@ -208,7 +227,8 @@ fn node_plugins_are_replaced_only_if_mounts_survive() {
     let off_host = edited(tree(HEALTHY), SETS, "*", |it| it["spec"]["template"]["spec"]["hostNetwork"] = false.into());
     assert_decided(&patch, [tree(HEALTHY), off_host, with("tryOtherMounters", "true")]);
     let pods = "namespaces/rook-ceph/core/pods.yaml";
-    let not_yet_replaced = edited(tree(HEALTHY), pods, "*", |it| it["status"]["podIP"] = "10.244.9.9".into());
+    let not_yet_replaced =
+        edited(tree(HEALTHY), pods, "*", |it| it["status"]["podIPs"] = json!([{"ip": "10.244.9.9"}]));
     assert!(checked(not_yet_replaced, patch.clone()).starts_with("# if the node plugins are on the host network"));
     assert!(checked(with("mounter", "rbd-nbd"), patch).starts_with("not now, as mounted volumes would hang"));
 }

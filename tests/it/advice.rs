@@ -211,7 +211,8 @@ fn no_fact_completes_a_deletion_without_a_condition() {
     ]
     .map(|it| Regex::new(it).unwrap());
     let facts = FILES.iter().flat_map(|(_, text)| text.split("\n- id: ")).filter(|it| is_blocked.is_match(it));
-    let cures = facts.flat_map(str::lines).filter_map(|it| it.strip_prefix("  cure: "));
+    let cures =
+        facts.flat_map(str::lines).filter_map(|it| it.strip_prefix("  cure: ").or(it.strip_prefix("    advice: ")));
     let (safe, wrong): (Vec<&str>, Vec<&str>) =
         cures.flat_map(|it| deletes.find_iter(it)).map(|it| it.as_str()).partition(|it| condition.is_match(it));
     assert!(safe.len() > 5 && wrong.is_empty(), "{wrong:#?}");

@@ -183,7 +183,16 @@ fn a_facts_fix_keeps_to_the_allowlist() {
         r#"the legacy hostNetwork setting is only valid with the default network provider ("") and not with '"host"'"#,
     );
     patch(&fixture, CLUSTER, json!({"spec": {"network": {"provider": "host", "hostNetwork": true}}}));
-    assert!(runbooks(&fixture, "OPR004").contains("patch cephcluster"));
+    assert!(!runbooks(&fixture, "OPR004").contains("patch cephcluster"));
+
+    let site = tempfile::tempdir().unwrap();
+    let fact = json!({
+        "id": "rook-legacy-hostnetwork-setting", "says": "the legacy hostNetwork setting", "means": "a", "cure": "B.",
+        "run": [{"disrupts": r#"kubectl -n {ns} patch cephcluster {cluster} --type merge -p '{"spec":{"network":{"hostNetwork":null}}}'"#}],
+        "fix": ["CephCluster no spec.network.hostNetwork"], "seen": "the legacy hostNetwork setting", "source": "c",
+    });
+    std::fs::write(site.path().join("site.yaml"), json!({"messages": [fact]}).to_string()).unwrap();
+    assert!(runbooks(&fixture, &format!("OPR004 --knowledge {}", site.path().display())).contains("patch cephcluster"));
 }
 
 #[test]

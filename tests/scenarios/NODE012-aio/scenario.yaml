@@ -12,4 +12,4 @@ write:
     2024-07-09T07:39:59.100Z 2024-07-09 07:39:59.100000 I | cephosd: stderr: 2024-07-09T07:39:59.000+0000 7f7c0e3bd540 -1 bdev(0x55d0 /var/lib/ceph/osd/ceph-9//block) _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr
     2024-07-09T07:40:00.100Z 2024-07-09 07:40:00.100000 C | rookcmd: failed to configure devices: failed to initialize osd
 expect:
-  finds: [{code: NODE012, id: "NODE012/Node/birch-w2#fs.aio-max-nr", severity: critical, reason: kubernetes-host-limit-fs-aio-max-nr, says: ["rook-ceph-osd-prepare-birch-w2-jmns8 failed", "sysctl --system"]}]
+  finds: [{code: NODE012, id: "NODE012/Node/birch-w2#fs.aio-max-nr", severity: critical, reason: kubernetes-host-limit-fs-aio-max-nr, says: ["rook-ceph-osd-prepare-birch-w2-jmns8 failed", "sysctl -p /etc/sysctl.d/90-ceph-aio.conf"]}]

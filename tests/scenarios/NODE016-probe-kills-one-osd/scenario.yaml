@@ -14,7 +14,6 @@ expect:
   finds:
     - code: NODE016
       severity: warning
-      says:
-        - spec.healthCheck.livenessProbe.osd.disabled, which restarts every daemon of that type
-        - "# if it is healthy, and every daemon of that type may restart: kubectl -n rook-ceph patch cephcluster"
+      says: [liveness probe fails, timeoutSeconds]
+      never: ['"disabled":true']
   roots: [NODE016]

@@ -86,7 +86,7 @@ messages:
   releases: ceph <18.0.0
   lasts: true
   means: ceph-exporter of Ceph 17 is unfinished and crashes, and this Rook version starts it anyway
-  cure: Upgrade Rook, one minor version at a time, to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18 if this Rook version supports it. No data is affected. Archive the crash reports afterwards.
+  cure: Upgrade Rook, one minor version at a time, to the newest 1.11 release or later, which starts the exporter only with Ceph 18; or upgrade Ceph to 18 if this Rook version supports it. No data is affected. Archive the crash reports afterwards. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after the upgrade', hazard: irreversible}
   seen: '"(DaemonMetricCollector::dump_asok_metrics()+0x4e4) [0x5655544a3e04]",'

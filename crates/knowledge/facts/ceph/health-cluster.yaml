@@ -93,7 +93,7 @@ messages:
   says: 'AUTH_INSECURE_SERVICE_KEY_TYPE'
   releases: 'ceph >=19.2.6'
   means: mons, mgrs, OSDs or MDS still have cephx keys of the old type aes; the data is safe, but the cluster stays in HEALTH_ERR
-  cure: Upgrade Rook to v1.19.10 or v1.20.6 at least, and let all daemons reach the new Ceph version first. Then set spec.security.cephx.daemon of the CephCluster to keyRotationPolicy KeyGeneration and keyGeneration to a number above the one in status.cephx. The error clears when the daemons have restarted.
+  cure: Upgrade Rook to v1.19.10 or v1.20.6 at least, and let all daemons reach the new Ceph version first. Then set spec.security.cephx.daemon of the CephCluster to keyRotationPolicy KeyGeneration and keyGeneration to a number above the one in status.cephx. The error clears when the daemons have restarted. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.security.cephx.daemon']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'with Rook 1.19.10, 1.20.6 or newer and all daemons on the new Ceph (a higher number if status.cephx has 2 already)'}

@@ -286,7 +286,7 @@ messages:
   says: 'invalid ValidBatchDataDevice value: ''{device}'''
   lasts: true
   means: ceph-volume lvm batch rejects {device}, usually because it is the kernel name (dm-N) of a multipath disk, which Rook 1.19.0 and 1.19.1 pass with a metadataDevice
-  cure: 'Upgrade Rook to 1.19.2 or later. Until then remove metadataDevice from the multipath disks: they are then prepared in raw mode, which accepts these names.'
+  cure: 'Upgrade Rook to 1.19.2 or later. Until then remove metadataDevice from the multipath disks: they are then prepared in raw mode, which accepts these names. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   seen: 'ceph-volume lvm batch: error: argument DEVICES: invalid ValidBatchDataDevice value: ''/dev/dm-0'''
   source: https://github.com/rook/rook/issues/17057
 - id: ceph-matched-more-than-1-lv-present-host

@@ -127,7 +127,7 @@ messages:
   releases: ceph <18.0.0
   lasts: true
   means: the mgr module rook does not recognize the ceph-exporter pods that newer Rook versions start, and throws an exception when it lists services
-  cure: Upgrade Rook to the newest 1.11 release or later, which starts these pods only with Ceph 18, or disable the mgr module rook in spec.mgr.modules of the CephCluster. No data is affected. Archive the crash reports afterwards.
+  cure: Upgrade Rook to the newest 1.11 release or later, which starts these pods only with Ceph 18, or disable the mgr module rook in spec.mgr.modules of the CephCluster. No data is affected. Archive the crash reports afterwards. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mgr.modules enables rook, to set enabled to false'}

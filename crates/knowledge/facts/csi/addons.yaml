@@ -127,7 +127,7 @@ messages:
   releases: 'ceph-csi >=3.7.1, ceph-csi <3.8.0'
   lasts: true
   means: Ceph has blocklisted {ip}, but this ceph-csi version treats its success message as an error, so the NetworkFence shows Failed
-  cure: If the Ceph blocklist has {ip}, the node is locked out, and its volumes may be used elsewhere. Upgrade ceph-csi to 3.8 or later (Rook 1.11), so that the NetworkFence shows it.
+  cure: If the Ceph blocklist has {ip}, the node is locked out, and its volumes may be used elsewhere. Upgrade ceph-csi to 3.8 or later (Rook 1.11), so that the NetworkFence shows it. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd blocklist ls'}
   seen: 'failed to blocklist IP "10.1.114.75/32": "blocklisting cidr:10.1.114.75:0/32 until 2027-11-10T12:00:00.000000+0000 (157784760 sec)\n"'

@@ -161,7 +161,7 @@ messages:
   releases: 'ceph-csi <3.10.2'
   lasts: true
   means: this ceph-csi version requires fsName even in a CephFS volume that was created by hand, though the mount does not need it
-  cure: Upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5), which does not need it.
+  cure: Upgrade ceph-csi to 3.10.2 or later (Rook 1.13.5), which does not need it. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: deleting a PVC or PersistentVolume can delete its data, so set persistentVolumeReclaimPolicy to Retain and save the manifests first
     advice: 'Or recreate the PersistentVolume with fsName, the name of the filesystem, in spec.csi.volumeAttributes and with persistentVolumeReclaimPolicy: Retain; the directory in Ceph is not touched.'
@@ -241,7 +241,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.1'
   lasts: true
   means: 'Rook 1.18.0 ignores the mount options {value} in CSI_CEPHFS_KERNEL_MOUNT_OPTIONS, without which the kernel does not speak the protocol of the monitors'
-  cure: 'Upgrade Rook to 1.18.1 or later. Until then write the options into spec.csi.cephfs.kernelMountOptions of the CephCluster or into mountOptions of the StorageClass.'
+  cure: Upgrade Rook to 1.18.1 or later. Until then write the options into spec.csi.cephfs.kernelMountOptions of the CephCluster or into mountOptions of the StorageClass. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"{value}"}}}}''', if: 'until then, if no other options are set there'}

@@ -43,7 +43,7 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.10.0'
   lasts: true
   means: this ceph-csi version rounds the size of a CephFS volume down if it is not a whole number of MiB, so the volume ends up smaller than the {wanted} bytes of the PVC
-  cure: Recreate the PVC with a size in Gi or Mi, such as 10Gi in place of 10G. Or upgrade ceph-csi to 3.10 or later (Rook 1.13); the PVC is then retried automatically. Delete only a PVC that is Pending and was never bound.
+  cure: Recreate the PVC with a size in Gi or Mi, such as 10Gi in place of 10G. Or upgrade ceph-csi to 3.10 or later (Rook 1.13); the PVC is then retried automatically. Delete only a PVC that is Pending and was never bound. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.resources.requests.storage']
   seen: 'created volume capacity 9999220736 less than requested capacity 10000000000'
   source: https://github.com/ceph/ceph-csi/issues/4179
@@ -82,7 +82,7 @@ messages:
   releases: 'ceph-csi =3.10.0'
   lasts: true
   means: ceph-csi 3.10.0 cannot read the addresses of CephFS clients that connect over the newer protocol or IPv6, so it cannot lock any of them out
-  cure: Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then make sure that the dead node stays powered off.
+  cure: Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then make sure that the dead node stays powered off. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: a blocklist entry cuts off every Ceph client at that address, so make sure that the node is down and that no other node shares the address
     advice: Then lock it out by hand with "ceph osd blocklist add <address> <seconds>", for a time that outlasts the repair.
@@ -170,7 +170,7 @@ messages:
   releases: 'ceph-csi >=3.7.0, ceph-csi <3.7.2'
   lasts: true
   means: this ceph-csi version gives up on a CephFS volume if the Ceph cluster is too old to store the name of its PVC
-  cure: 'Upgrade ceph-csi to 3.7.2 or later (Rook 1.10.4), which continues without the name. Until then set CSI_ENABLE_METADATA to "false" in the ConfigMap rook-ceph-operator-config (manifests: --setmetadata=false).'
+  cure: 'Upgrade ceph-csi to 3.7.2 or later (Rook 1.10.4), which continues without the name. Until then set CSI_ENABLE_METADATA to "false" in the ConfigMap rook-ceph-operator-config (manifests: --setmetadata=false). The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_METADATA":"false"}}'''}
   seen: 'API call not implemented server-side: No handler found for ''fs subvolume metadata set'''

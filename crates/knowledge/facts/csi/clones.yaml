@@ -63,7 +63,7 @@ messages:
   says: 'cloning snapshot-backed volumes is currently not supported'
   lasts: true
   means: the volume to clone is itself only a view of a CephFS snapshot, and ceph-csi before 3.10 cannot clone such volumes
-  cure: Restore the new PVC from the VolumeSnapshot itself instead, or upgrade Rook to 1.13 or later.
+  cure: Restore the new PVC from the VolumeSnapshot itself instead, or upgrade Rook to 1.13 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'rpc error: code = InvalidArgument desc = cloning snapshot-backed volumes is currently not supported'
   source: https://github.com/ceph/ceph-csi/blob/v3.9.0/internal/cephfs/controllerserver.go
 - id: csi-creating-read-only-clone-snapshot-backed-volume

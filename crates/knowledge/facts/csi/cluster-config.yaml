@@ -3,7 +3,7 @@ messages:
   says: 'ailed to lock volume ID {volume}: rados: ret=-36'
   lasts: true
   means: this version of ceph-csi builds its lock name from the whole volume ID, which is too long for Ceph when clusterID is an fsid or a long namespace
-  cure: Upgrade to ceph-csi 3.17 or later, which Rook 1.20 has. Only encrypted CephFS volumes are affected, and their data is intact.
+  cure: Upgrade to ceph-csi 3.17 or later, which Rook 1.20 has. Only encrypted CephFS volumes are affected, and their data is intact. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.clusterID']
   seen: 'rpc error: code = Internal desc = failed to lock volume ID 0001-0024-23fcac3f-1dd2-11b2-8000-080027b246c3-0000000000000001-5554c604: rados: ret=-36, File name too long'
   source: https://github.com/ceph/ceph-csi/pull/6204
@@ -158,7 +158,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.19.1'
   lasts: true
   means: Rook before 1.19.1 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are unreachable
-  cure: Upgrade Rook to 1.19.1 or later. Waiting PVCs continue automatically.
+  cure: Upgrade Rook to 1.19.1 or later. Waiting PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: ROOK_ENFORCE_HOST_NETWORK also moves the Ceph daemons of every other CephCluster of this operator to the host network, which can break that cluster
     advice: Only if the operator manages external clusters alone, and is 1.18.2 or later, set it to "true" in the ConfigMap rook-ceph-operator-config until the upgrade.

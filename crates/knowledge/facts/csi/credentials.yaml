@@ -244,7 +244,7 @@ messages:
   releases: 'ceph-csi =3.10.0'
   lasts: true
   means: ceph-csi 3.10.0 looks for userID and userKey in the Secret when it fences CephFS clients, and the Secret for that has adminID and adminKey
-  cure: Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then make sure that the dead node stays powered off.
+  cure: Upgrade ceph-csi to 3.10.1 or later (Rook 1.13.1). Until then make sure that the dead node stays powered off. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: a blocklist entry cuts off every Ceph client at that address, so make sure that the node is down and that no other node shares the address
     advice: Then lock it out by hand with "ceph osd blocklist add <address> <seconds>", for a time that outlasts the repair.

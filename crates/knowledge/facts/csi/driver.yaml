@@ -164,7 +164,7 @@ messages:
   says: 'occurred while running modprobe args: [ceph]'
   lasts: true
   means: 'the CSI plugin cannot load the kernel module ceph on this node: the kernel lacks it, the node hides it (k3d, strict snaps), or it is built in, which ceph-csi before 3.10.2 does not see'
-  cure: Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every boot. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi. Drain the node before you boot another kernel.
+  cure: Run "modprobe ceph" on the node itself. If that works, add ceph to /etc/modules-load.d, so that it is loaded at every boot. If the module does not exist, install the package with the extra kernel modules (linux-modules-extra on Ubuntu) or another kernel. If it is built in, update ceph-csi. Drain the node before you boot another kernel. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   look: ['Node status.nodeInfo.kernelVersion']
   run:
   - {changes: 'modprobe ceph && echo ceph >> /etc/modules-load.d/ceph.conf', on: '{node}'}

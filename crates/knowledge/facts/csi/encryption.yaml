@@ -108,7 +108,7 @@ messages:
   says: 'encrypted volumes do not support resize'
   lasts: true
   means: this old version of ceph-csi cannot expand encrypted volumes
-  cure: Upgrade Rook to 1.8 or later; the volume is then expanded automatically. Until then, copy the data into a new PVC of the size you need.
+  cure: Upgrade Rook to 1.8 or later; the volume is then expanded automatically. Until then, copy the data into a new PVC of the size you need. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'rpc error: code = InvalidArgument desc = encrypted volumes do not support resize (replicapool/csi-vol-1)'
   source: https://github.com/ceph/ceph-csi/blob/v3.3.1/internal/rbd/controllerserver.go
 - id: csi-failed-get-device-path-w-nil
@@ -123,14 +123,14 @@ messages:
   says: 'Failed to open key file'
   lasts: true
   means: this version of ceph-csi passes the passphrase to cryptsetup in a way that does not work on this node, as on Talos 1.9
-  cure: Upgrade to ceph-csi 3.14.2 or later, which Rook 1.18 has. The volume and its key are intact.
+  cure: Upgrade to ceph-csi 3.14.2 or later, which Rook 1.18 has. The volume and its key are intact. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'an error (exit status 1) occurred while running cryptsetup args: [luksOpen /dev/rbd5 luks-rbd-1 --disable-keyring -d /dev/stdin] Failed to open key file.'
   source: https://github.com/ceph/ceph-csi/issues/5306
 - id: csi-found-mounted-unexpected-encryption-status
   says: 'found mounted with unexpected encryption status'
   means: the image lacks the marker that it is encrypted, because the provisioner was stopped while it created the volume
-  cure: Upgrade ceph-csi to 3.7.2 or later, which fixes this automatically. Do not delete a PVC that was in use.
+  cure: Upgrade ceph-csi to 3.7.2 or later, which fixes this automatically. Do not delete a PVC that was in use. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     loses: deleting a bound PVC deletes its volume, so make sure that it never held data
     advice: If the PVC is new and empty, delete it and recreate it.
@@ -253,7 +253,7 @@ messages:
   releases: 'ceph-csi =3.8.0'
   lasts: true
   means: 'ceph-csi 3.8.0 treats encrypted: "false" in the StorageClass {class} as a request to encrypt'
-  cure: Upgrade ceph-csi to 3.8.1 or later (Rook 1.12). Until then recreate the StorageClass {class} without the parameter encrypted; its volumes are not touched by that.
+  cure: Upgrade ceph-csi to 3.8.1 or later (Rook 1.12). Until then recreate the StorageClass {class} without the parameter encrypted; its volumes are not touched by that. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {reads: 'kubectl get storageclass {class} -o yaml > {class}.yaml'}
   - {changes: 'kubectl replace --force -f {class}.yaml', if: 'until the upgrade, without the parameter encrypted'}
@@ -293,7 +293,7 @@ messages:
   if: ['Node status.nodeInfo.osImage has Talos']
   lasts: true
   means: this version of ceph-csi passes the passphrase to cryptsetup through /dev/stdin, which fails on Talos 1.9 and later
-  cure: Upgrade to ceph-csi 3.14.2 or later (Rook 1.17.7). The volume and its key are intact; do not reformat it.
+  cure: Upgrade to ceph-csi 3.14.2 or later (Rook 1.17.7). The volume and its key are intact; do not reformat it. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = an error (exit status 1) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/siderolabs/talos/issues/10473

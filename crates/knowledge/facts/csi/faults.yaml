@@ -16,7 +16,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.rbd.csi.ceph.com spec.fsGroupPolicy = File']
   explains: [CSI021]
   means: the kubelet still changes the owner of all files in RBD volumes although CSI_RBD_FSGROUPPOLICY says otherwise, as Rook always passes File to the CSI operator
-  cure: Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly. Do not skip a minor version.
+  cure: Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for RBD. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -25,7 +25,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_FSGROUPPOLICY != File', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.cephfs.csi.ceph.com spec.fsGroupPolicy = File']
   explains: [CSI021]
   means: the kubelet still changes the owner of all files in CephFS volumes although CSI_CEPHFS_FSGROUPPOLICY says otherwise, as Rook always passes File to the CSI operator
-  cure: Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly. Do not skip a minor version.
+  cure: Upgrade Rook to 1.20, and set spec.fsGroupPolicy of the Driver for CephFS. Until then set fsGroupChangePolicy to OnRootMismatch in the pods that start slowly. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {changes: 'kubectl -n <namespace> patch <workload> --type merge -p ''{"spec":{"template":{"spec":{"securityContext":{"fsGroupChangePolicy":"OnRootMismatch"}}}}}''', if: 'until the upgrade, for each workload that starts slowly'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
@@ -70,7 +70,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin no spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution']
   explains: [CSI003]
   means: 'the CSI node plugins run on all nodes although CSI_PLUGIN_NODE_AFFINITY names some, as ceph-csi-operator before 0.5.0 leaves the affinity out of their DaemonSets'
-  cure: 'First make CSI_PLUGIN_NODE_AFFINITY cover every node that mounts volumes: the others lose their plugins. Then upgrade Rook, one minor version at a time, to 1.19.1 or later, which ships ceph-csi-operator 0.5.0.'
+  cure: 'First make CSI_PLUGIN_NODE_AFFINITY cover every node that mounts volumes: the others lose their plugins. Then upgrade Rook, one minor version at a time, to 1.19.1 or later, which ships ceph-csi-operator 0.5.0. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.'
   source: https://github.com/ceph/ceph-csi-operator/commit/d2971b53e656a3465ea50312ca08928e7fb76f2f
 - id: csi-rbd-plugin-volumes-ignored
   releases: 'rook >=1.16.0, rook <1.18.3'
@@ -141,7 +141,7 @@ faults:
   if: ['CephCluster spec.csi.cephfs.kernelMountOptions has recover_session=', 'CephCluster spec.csi.cephfs.kernelMountOptions has ms_mode=', 'ClientProfile/{ns} spec.cephFs.kernelMountOptions.* has ,']
   explains: [CSI011]
   means: 'CephFS is mounted with garbled options, as Rook before 1.18.9 cuts kernelMountOptions of the CephCluster off at the second equals sign'
-  cure: Upgrade Rook to 1.18.9 or later. Until then leave only one option with an equals sign in spec.csi.cephfs.kernelMountOptions of the CephCluster, and keep ms_mode if the network is encrypted. Do not skip a minor version.
+  cure: Upgrade Rook to 1.18.9 or later. Until then leave only one option with an equals sign in spec.csi.cephfs.kernelMountOptions of the CephCluster, and keep ms_mode if the network is encrypted. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"ms_mode=<mode>"}}}}''', if: 'until then, to keep only ms_mode'}
@@ -151,7 +151,7 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_ENCRYPTION = true', 'ConfigMap/rook-ceph-csi-kms-config data.* has .svc', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin spec.template.spec.hostNetwork', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin spec.template.spec.dnsPolicy = ClusterFirst']
   explains: [CSI010]
   means: the CSI provisioner cannot resolve the Service of the KMS, as it runs on the host network with the DNS of the node, so no encrypted volume can be created
-  cure: Specify the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there. Do not skip a minor version.
+  cure: Specify the KMS by an address that the nodes can resolve. Or upgrade Rook to 1.20, whose ceph-csi-operator 1.0 uses the DNS of the cluster there. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to give an address that the nodes can resolve'}
   - {reads: 'kubectl rookdoctor diagnose'}

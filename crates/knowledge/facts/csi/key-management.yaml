@@ -379,7 +379,7 @@ messages:
   releases: 'ceph-csi =3.7.0'
   lasts: true
   means: ceph-csi 3.7.0 sends the KMIP server a wrong value when it requests the key of a volume, so volumes are created but never mounted
-  cure: 'Upgrade ceph-csi to 3.7.1 or later (Rook 1.10.3). The keys and the data are intact: do not recreate the volumes.'
+  cure: 'Upgrade ceph-csi to 3.7.1 or later (Rook 1.10.3). The keys and the data are intact: do not recreate the volumes. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'unexpected result status OperationFailed expected success Success'
   source: https://github.com/ceph/ceph-csi/commit/f3675f4f2

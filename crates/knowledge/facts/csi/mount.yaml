@@ -61,7 +61,7 @@ messages:
   says: 'ceph-csi/internal/rbd.RunVolumeHealer'
   lasts: true
   means: 'the RBD node plugin exits with an error in ceph-csi before 3.13: a volume that no CSI driver created is attached somewhere, and it does not expect that'
-  cure: Upgrade ceph-csi to 3.13 or later. Until then stop the pod that uses the volume without CSI source, or move it away, and the plugin starts. Do not detach the volume under a running pod.
+  cure: Upgrade ceph-csi to 3.13 or later. Until then stop the pod that uses the volume without CSI source, or move it away, and the plugin starts. Do not detach the volume under a running pod. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
   source: https://github.com/ceph/ceph-csi/issues/4807
@@ -70,7 +70,7 @@ messages:
   releases: 'ceph-csi >=3.4.0, ceph-csi <3.12.2'
   lasts: true
   means: a volume that is not a CSI volume is attached to a node, and this version of ceph-csi crashes on it each time its RBD node plugin starts
-  cure: 'Upgrade ceph-csi to 3.12.2 or later (Rook 1.15.2). Until then find the VolumeAttachment whose PersistentVolume has no CSI driver, and move the pod that uses it to another node; the plugin then starts.'
+  cure: Upgrade ceph-csi to 3.12.2 or later (Rook 1.15.2). Until then find the VolumeAttachment whose PersistentVolume has no CSI driver, and move the pod that uses it to another node; the plugin then starts. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
   source: https://github.com/ceph/ceph-csi/issues/4807
@@ -128,7 +128,7 @@ messages:
   says: 'error mounting ceph root: {...}modprobe [ceph]'
   lasts: true
   means: 'the provisioner mounts the filesystem itself, and cannot load the kernel module ceph from its pod'
-  cure: 'Mount /lib/modules of the host into the container csi-cephfsplugin of the provisioner, as the node plugin has it, or load the module on the nodes with "modprobe ceph". Better still, upgrade ceph-csi: later versions create volumes without a mount.'
+  cure: 'Mount /lib/modules of the host into the container csi-cephfsplugin of the provisioner, as the node plugin has it, or load the module on the nodes with "modprobe ceph". Better still, upgrade ceph-csi: later versions create volumes without a mount. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.'
   run:
   - {changes: 'modprobe ceph', on: '{node}', if: 'on each node that may run the provisioner'}
   seen: 'error mounting ceph root: an error occurred while running (45) modprobe [ceph]: exit status 1: '
@@ -154,7 +154,7 @@ messages:
   overrides: [csi-failed-get-device-stagingtarget-path]
   lasts: true
   means: the kubelet of newer Kubernetes does not tell ceph-csi where the volume is staged, and ceph-csi before 3.8 needs that to expand its file system
-  cure: 'Upgrade Rook to 1.11 or later, which ships ceph-csi 3.8; the file system then grows automatically. The image of the volume is large enough already: until then its file system can be expanded by hand on the node, with resize2fs (ext4) or xfs_growfs (xfs), while the pod runs.'
+  cure: 'Upgrade Rook to 1.11 or later, which ships ceph-csi 3.8; the file system then grows automatically. The image of the volume is large enough already: until then its file system can be expanded by hand on the node, with resize2fs (ext4) or xfs_growfs (xfs), while the pod runs. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {changes: 'resize2fs <device>', on: '{node}', if: 'until the upgrade, for ext4'}
   - {changes: 'xfs_growfs <mount point>', on: '{node}', if: 'for XFS'}
@@ -271,7 +271,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.1'
   lasts: true
   means: 'Rook 1.18.0 writes the ClientProfile of the CSI driver once and never changes it, so later mount options ({value}) do not reach the nodes'
-  cure: 'Upgrade Rook to 1.18.1 or later. Until then write the options into mountOptions of the StorageClass, or into the ClientProfile by hand.'
+  cure: Upgrade Rook to 1.18.1 or later. Until then write the options into mountOptions of the StorageClass, or into the ClientProfile by hand. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} edit clientprofiles.csi.ceph.io <name>', if: 'until then, for spec.cephFs.kernelMountOptions'}
@@ -307,7 +307,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.9'
   lasts: true
   means: Rook before 1.18.9 mistakes several mount options ({value}) for one and cuts off the last letter, so the kernel rejects them
-  cure: 'Upgrade Rook to 1.18.9 or later. Until then leave a single option in spec.csi.cephfs.kernelMountOptions of the CephCluster and write the others into mountOptions of the StorageClass.'
+  cure: Upgrade Rook to 1.18.9 or later. Until then leave a single option in spec.csi.cephfs.kernelMountOptions of the CephCluster and write the others into mountOptions of the StorageClass. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"<option>"}}}}''', if: 'until then, with ms_mode if it is among them'}
@@ -446,7 +446,7 @@ messages:
   means: this is MicroK8s, whose kubelet does not use /var/lib/kubelet, and the CSI driver was not configured for that
   cure: If all nodes run MicroK8s, set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}''', if: 'if all nodes run MicroK8s'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = InvalidArgument desc = staging path /var/snap/microk8s/common/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount does not exist on node'
   source: 'https://github.com/rook/rook/issues/12219'

@@ -130,7 +130,7 @@ messages:
   says: 'Module nvme_{module} not found in directory'
   lasts: true
   means: 'the NVMe-oF driver wants to load the kernel module nvme_{module}, which this node has built into its kernel or does not have at all'
-  cure: On Talos and other systems that have it built in, upgrade ceph-csi beyond 3.16.1, which fails there. On others install the package with the extra modules of the running kernel, then delete the node plugin pod.
+  cure: On Talos and other systems that have it built in, upgrade ceph-csi beyond 3.16.1, which fails there. On others install the package with the extra modules of the running kernel, then delete the node plugin pod. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   look: ['Node status.nodeInfo.kernelVersion', 'Node status.nodeInfo.osImage']
   run:
   - {changes: 'apt-get install linux-modules-extra-$(uname -r)', on: '{node}', if: 'on Ubuntu'}

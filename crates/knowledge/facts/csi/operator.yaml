@@ -115,7 +115,7 @@ messages:
   releases: 'rook >=1.16.0, rook <1.16.2'
   lasts: true
   means: with ROOK_USE_CSI_OPERATOR Rook 1.16.0 and 1.16.1 name the drivers after a different namespace than the volumes do, if operator and cluster have separate namespaces
-  cure: Upgrade Rook to 1.16.2 or later, which names them after the namespace of the operator again. Do not rename the driver in existing volumes.
+  cure: Upgrade Rook to 1.16.2 or later, which names them after the namespace of the operator again. Do not rename the driver in existing volumes. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['PersistentVolume/{pv} spec.csi.driver']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9', if: 'on Rook 1.16, without Helm'}

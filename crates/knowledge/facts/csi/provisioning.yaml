@@ -172,7 +172,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.2'
   lasts: true
   means: Rook 1.18.0 and 1.18.1 do not put the CSI controller pods on the host network, though ROOK_ENFORCE_HOST_NETWORK requires it
-  cure: Upgrade Rook to 1.18.2 or later. Waiting PVCs continue automatically.
+  cure: Upgrade Rook to 1.18.2 or later. Waiting PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'

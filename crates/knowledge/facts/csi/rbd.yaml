@@ -64,7 +64,7 @@ messages:
   says: 'error creating a temporary keyfile{...}/tmp/csi/keys/{file}: no such file'
   lasts: true
   means: the CSI pods lack the directory /tmp/csi/keys, since their manifests are older than the ceph-csi image
-  cure: 'Use the image that belongs to this version: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the version of the image, which have an emptyDir at /tmp/csi/keys. Keep your own ConfigMaps: the stock csi-config-map.yaml empties the list of Ceph clusters.'
+  cure: 'Use the image that belongs to this version: with Rook, remove ROOK_CSI_CEPH_IMAGE or upgrade Rook. Without Rook, apply the manifests of the version of the image, which have an emptyDir at /tmp/csi/keys. Keep your own ConfigMaps: the stock csi-config-map.yaml empties the list of Ceph clusters. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'with Rook'}
@@ -120,7 +120,7 @@ messages:
   releases: 'ceph-csi >=3.10.0'
   lasts: true
   means: 'the ceph-csi image is newer than what starts it: ceph-csi 3.10 dropped this flag, and Rook before 1.13 still passes it'
-  cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same version as the image. Keep your own ConfigMaps: the stock csi-config-map.yaml empties the list of Ceph clusters.'
+  cure: 'Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.13 or later. Without Rook apply the manifests or the chart of the same version as the image. Keep your own ConfigMaps: the stock csi-config-map.yaml empties the list of Ceph clusters. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}'''}
@@ -358,7 +358,7 @@ messages:
   says: 'size mismatches, requested volume size {size} and source {kind} size {wanted}'
   lasts: true
   means: this old version of ceph-csi only creates clones of exactly the size of their source, which is {wanted} bytes
-  cure: Recreate the PVC with {wanted} bytes, and expand it when it is bound; or upgrade Rook to 1.8 or later, which supports larger clones. Delete only a PVC that is Pending and was never bound.
+  cure: Recreate the PVC with {wanted} bytes, and expand it when it is bound; or upgrade Rook to 1.8 or later, which supports larger clones. Delete only a PVC that is Pending and was never bound. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'rpc error: code = InvalidArgument desc = size mismatches, requested volume size 2147483648 and source snapshot size 1073741824'
   source: https://github.com/ceph/ceph-csi/blob/v3.4.0/internal/rbd/controllerserver.go
 - id: csi-unrecognized-feature-gate

@@ -178,7 +178,7 @@ messages:
   releases: 'rook >=1.13.0, rook <1.13.3'
   lasts: true
   means: csi-provisioner 3.6.2, which this Rook version deploys, drops its idle connection to the driver after half an hour and exits at the next PVC; the other replica then waits for the lease and does the same
-  cure: 'Use csi-provisioner v3.6.3: upgrade Rook to 1.13.3 or later, or set ROOK_CSI_PROVISIONER_IMAGE in the ConfigMap rook-ceph-operator-config. Until then a PVC is provisioned a few minutes late; the driver and Ceph are healthy.'
+  cure: 'Use csi-provisioner v3.6.3: upgrade Rook to 1.13.3 or later, or set ROOK_CSI_PROVISIONER_IMAGE in the ConfigMap rook-ceph-operator-config. Until then a PVC is provisioned a few minutes late; the driver and Ceph are healthy. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":"registry.k8s.io/sig-storage/csi-provisioner:v3.6.3"}}'''}
   seen: 'Lost connection to unix:///csi/csi-provisioner.sock.'
@@ -274,7 +274,7 @@ messages:
   means: 'the kubelet of MicroK8s keeps its files in /var/snap/microk8s/common/var/lib/kubelet, and the CSI driver registers in another directory'
   cure: If all nodes run MicroK8s, set ROOK_CSI_KUBELET_DIR_PATH in ConfigMap rook-ceph-operator-config (csi.kubeletDirPath of the chart) to /var/snap/microk8s/common/var/lib/kubelet. The CSI pods update automatically.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}''', if: 'if all nodes run MicroK8s'}
+  - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_KUBELET_DIR_PATH":"/var/snap/microk8s/common/var/lib/kubelet"}}'''}
   fix: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_KUBELET_DIR_PATH = /var/snap/microk8s/common/var/lib/kubelet']
   seen: 'driver name rook-ceph.rbd.csi.ceph.com not found in the list of registered CSI drivers'
   source: 'https://github.com/rook/rook/issues/12219'

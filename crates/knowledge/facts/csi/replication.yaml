@@ -19,7 +19,7 @@ messages:
   releases: 'ceph-csi <3.10.0'
   lasts: true
   means: both sites wrote to the volume, so this copy is recreated from the other site; this version of ceph-csi does not remember that it requested that, and may start the copy again on each attempt
-  cure: Check with "rbd mirror image status" whether the copy has begun. If so, set spec.autoResync of the VolumeReplication to false and replicationState to secondary until it is done, so that nothing requests it again. Upgrade ceph-csi to 3.10 or later (Rook 1.13). Copy data that exists only here before you let it be overwritten.
+  cure: Check with "rbd mirror image status" whether the copy has begun. If so, set spec.autoResync of the VolumeReplication to false and replicationState to secondary until it is done, so that nothing requests it again. Upgrade ceph-csi to 3.10 or later (Rook 1.13). Copy data that exists only here before you let it be overwritten. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['PersistentVolume/{pv} spec.csi.volumeAttributes.imageName']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image status {pool}/<rbd image>', if: 'to see whether the copy has begun'}
@@ -81,7 +81,7 @@ messages:
 - id: csi-driver-does-not-support-volumegroup
   says: 'for driver "{driver}" does not support VolumeGroup'
   means: the PVCs are meant to be mirrored as a group, which the version of ceph-csi behind driver {driver} cannot do, or it has no container csi-addons with that capability
-  cure: Upgrade ceph-csi and CSI-Addons to versions that mirror groups (VolumeGroupReplication), or replicate each PVC with its own VolumeReplication.
+  cure: Upgrade ceph-csi and CSI-Addons to versions that mirror groups (VolumeGroupReplication), or replicate each PVC with its own VolumeReplication. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   seen: 'leading CSIAddonsNode "node-1" for driver "rook-ceph.rbd.csi.ceph.com" does not support VolumeGroup'
   source: https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplicationcontent_controller.go
 - id: csi-driver-does-not-support-volumereplication

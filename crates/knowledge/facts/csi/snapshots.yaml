@@ -43,7 +43,7 @@ messages:
   says: 'cannot set pool for snapshot-backed volume'
   lasts: true
   means: a PVC that only reads a CephFS snapshot becomes a view of it, and ceph-csi before 3.10 rejects that if the StorageClass has the parameter pool
-  cure: 'Upgrade Rook to 1.13 or later. Until then, create a second StorageClass without pool for such PVCs, or one with backingSnapshot: "false", which makes full copies.'
+  cure: 'Upgrade Rook to 1.13 or later. Until then, create a second StorageClass without pool for such PVCs, or one with backingSnapshot: "false", which makes full copies. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl create -f {storageclass}.yaml', if: 'until the upgrade, with another name and without pool in the file'}
@@ -91,7 +91,7 @@ messages:
   releases: 'ceph-csi >=3.5.0, ceph-csi <3.13.0'
   lasts: true
   means: the RBD image of a deleted PVC or snapshot is gone already, only the record that ceph-csi keeps of it is left, and this version crashes on that
-  cure: Upgrade ceph-csi to 3.13 or later (Rook 1.16, one minor version at a time); the deletion then completes automatically.
+  cure: Upgrade ceph-csi to 3.13 or later (Rook 1.16, one minor version at a time); the deletion then completes automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.(*rbdImage).ensureImageCleanup(0xc000b06000, {0x2b3f5a8, 0xc000c8e1b0})'
   source: https://github.com/ceph/ceph-csi/commit/d33e6b14f
@@ -142,7 +142,7 @@ messages:
   releases: 'rook >=1.16.0, rook <1.16.1'
   lasts: true
   means: Rook 1.16.0 gives csi-snapshotter a flag with a typo, so the CSI controller pods do not start
-  cure: 'Upgrade Rook to 1.16.1 or later. Until then set CSI_ENABLE_VOLUME_GROUP_SNAPSHOT: "false" in the ConfigMap rook-ceph-operator-config.'
+  cure: 'Upgrade Rook to 1.16.1 or later. Until then set CSI_ENABLE_VOLUME_GROUP_SNAPSHOT: "false" in the ConfigMap rook-ceph-operator-config. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_VOLUME_GROUP_SNAPSHOT":"false"}}'''}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.9', if: 'on Rook 1.16, without Helm'}

@@ -16,7 +16,7 @@ messages:
   says: 'on devicePath /dev/mapper/{...}Could not parse fs info on given filesystem format'
   lasts: true
   means: ceph-csi before 3.10 looks for a file system on every encrypted volume, but this raw block volume has partitions, like the disk of a virtual machine
-  cure: Upgrade ceph-csi to 3.10 or later (Rook 1.13 or later ships it). The data is intact; do not format the volume.
+  cure: Upgrade ceph-csi to 3.10 or later (Rook 1.13 or later ships it). The data is intact; do not format the volume. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'MapVolume.SetUpDevice failed for volume "pvc-1" : need resize check failed on devicePath /dev/mapper/luks-rbd-0001 and staingPath /var/lib/kubelet/x, error: Could not parse fs info on given filesystem format: unknown data, probably partitions. Supported fs types are: xfs, ext3, ext4'
   source: https://github.com/ceph/ceph-csi/issues/3945

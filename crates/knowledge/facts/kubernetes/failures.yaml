@@ -257,7 +257,7 @@ failures:
   means: asynchronous I/O requests (fs.aio-max-nr)
   cure: raise fs.aio-max-nr on the host, then delete the pods that failed
   run:
-  - {changes: 'sudo sh -c ''echo fs.aio-max-nr=1048576 > /etc/sysctl.d/90-ceph-aio.conf'' && sudo sysctl --system', on: '{node}', if: 'if fs.aio-max-nr is lower than that'}
+  - {changes: 'sudo sh -c ''echo fs.aio-max-nr=1048576 > /etc/sysctl.d/90-ceph-aio.conf'' && sudo sysctl -p /etc/sysctl.d/90-ceph-aio.conf', on: '{node}', if: 'if fs.aio-max-nr is lower than that'}
   seen: bdev(0x56212de88700 /var/lib/ceph/osd/ceph-0//block) _aio_start io_setup(2) failed with EAGAIN; try increasing /proc/sys/fs/aio-max-nr
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
 - id: kubernetes-host-limit-open-files

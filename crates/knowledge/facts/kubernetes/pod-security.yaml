@@ -52,7 +52,7 @@ messages:
   releases: 'rook <1.18.9'
   lasts: true
   means: this cluster checks who may own what, as OpenShift does, and the container watch-active of the Ceph manager lacks a permission for that, so the services of the manager keep pointing to the wrong pod
-  cure: 'Upgrade Rook to 1.18.9 or later with its roles. Until then add cephclusters/finalizers with the verb update to the Role rook-ceph-mgr.'
+  cure: Upgrade Rook to 1.18.9 or later with its roles. Until then add cephclusters/finalizers with the verb update to the Role rook-ceph-mgr. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch role rook-ceph-mgr --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["ceph.rook.io"],"resources":["cephclusters/finalizers"],"verbs":["update"]}}]''', hazard: loosen-security}
   seen: 'services "rook-ceph-mgr" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on'

@@ -37,7 +37,7 @@ messages:
   says: 'empty subnet from network attachment definition'
   releases: 'rook <1.12.4'
   means: this version of Rook finds no range in the NetworkAttachmentDefinition, since it does not look into a list of plugins
-  cure: Upgrade Rook, one minor version at a time, to 1.12.4 or later, which finds the range with a test pod. Until then write a single plugin with the same ipam into spec.config instead of a list under plugins.
+  cure: Upgrade Rook, one minor version at a time, to 1.12.4 or later, which finds the range with a test pod. Until then write a single plugin with the same ipam into spec.config instead of a list under plugins. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}

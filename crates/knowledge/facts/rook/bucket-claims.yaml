@@ -79,7 +79,7 @@ messages:
   releases: 'rook <1.10.3'
   lasts: true
   means: the operator does not trust the certificate of the object store, and when it creates a bucket it ignores insecureSkipVerify in this version
-  cure: Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef; the OBC is then provisioned automatically. Or upgrade Rook to 1.10.3 or later, which honors insecureSkipVerify.
+  cure: Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef; the OBC is then provisioned automatically. Or upgrade Rook to 1.10.3 or later, which honors insecureSkipVerify. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with certificate and CA in one file'}
@@ -126,7 +126,7 @@ messages:
   if: ['Object metadata.deletionTimestamp']
   releases: 'rook <1.19.3'
   means: the object store is to be deleted, and this version of Rook first tries to query it for buckets, which fails when its pools do not exist
-  cure: Upgrade Rook to 1.19.3 or later, which deletes a store without pools. If the pools exist, get their placement groups active; Rook then continues automatically. If the deletion was a mistake, follow "Restoring CRDs After Deletion" of the disaster recovery guide instead.
+  cure: Upgrade Rook to 1.19.3 or later, which deletes a store without pools. If the pools exist, get their placement groups active; Rook then continues automatically. If the deletion was a mistake, follow "Restoring CRDs After Deletion" of the disaster recovery guide instead. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.3', if: 'on Rook 1.19, without Helm'}
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to get admin ops API context: failed to create or retrieve rgw admin ops user'
@@ -315,7 +315,7 @@ messages:
   says: 'Please run the command on master zone'
   lasts: true
   means: this object store is a second zone, and users and buckets can be created only in the master zone
-  cure: Create users and OBCs on the cluster of the master zone; they are replicated to the second one. If the operator itself reports this, upgrade Rook to 1.8 or later.
+  cure: Create users and OBCs on the cluster of the master zone; they are replicated to the second one. If the operator itself reports this, upgrade Rook to 1.8 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'Please run the command on master zone. Performing this operation on non-master zone leads to inconsistent metadata between zones'
   source: https://github.com/rook/rook/issues/8671
 - id: rook-s3-user-uid-following-buckets

@@ -31,7 +31,7 @@ messages:
   releases: 'rook <1.10.11'
   lasts: true
   means: the operator does not trust the certificate of the object store, and when it sets up notifications it ignores insecureSkipVerify in this version
-  cure: Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef. Or upgrade Rook to 1.10.11 or later, which honors insecureSkipVerify.
+  cure: Append the certificate of the issuing CA to tls.crt (or cert) of the Secret in spec.gateway.sslCertificateRef. Or upgrade Rook to 1.10.11 or later, which honors insecureSkipVerify. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with certificate and CA in one file'}
@@ -116,7 +116,7 @@ messages:
   releases: 'rook <1.18.9'
   lasts: true
   means: the object store can report events of lifecycle rules, but this Rook version does not let a CephBucketNotification request them
-  cure: 'Upgrade Rook to 1.18.9 or later, together with its CRDs. Until then leave these events out of spec.events of the CephBucketNotification; s3:ObjectRemoved:* and s3:ObjectCreated:* are allowed.'
+  cure: Upgrade Rook to 1.18.9 or later, together with its CRDs. Until then leave these events out of spec.events of the CephBucketNotification; s3:ObjectRemoved:* and s3:ObjectCreated:* are allowed. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'The CephBucketNotification "uploads" is invalid: spec.events[0]: Unsupported value: "s3:ObjectLifecycle:Expiration:Current": supported values: "s3:ObjectCreated:*", "s3:ObjectCreated:Put"'
   source: https://github.com/rook/rook/commit/c103c72f0
 - id: rook-spec-events-unsupported-value-s3-objectsynced
@@ -124,7 +124,7 @@ messages:
   releases: 'rook <1.18.9'
   lasts: true
   means: the object store can report objects that came from another zone, but this Rook version does not let a CephBucketNotification request that
-  cure: 'Upgrade Rook to 1.18.9 or later, together with its CRDs. Until then leave these events out of spec.events of the CephBucketNotification.'
+  cure: Upgrade Rook to 1.18.9 or later, together with its CRDs. Until then leave these events out of spec.events of the CephBucketNotification. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'The CephBucketNotification "uploads" is invalid: spec.events[0]: Unsupported value: "s3:ObjectSynced:Create": supported values: "s3:ObjectCreated:*", "s3:ObjectCreated:Put"'
   source: https://github.com/rook/rook/commit/c103c72f0
 - id: rook-unknown-field-spec-endpoint-kafka-secretref
@@ -132,7 +132,7 @@ messages:
   releases: 'rook >=1.17.0, rook <1.17.2'
   lasts: true
   means: 'the CRD of Rook 1.17.0 and 1.17.1 has this field of the CephBucketTopic with a capital letter'
-  cure: 'Upgrade Rook with its CRDs to 1.17.2 or later. Until then write UserSecretRef and PasswordSecretRef.'
+  cure: Upgrade Rook with its CRDs to 1.17.2 or later. Until then write UserSecretRef and PasswordSecretRef. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'CephBucketTopic in version "v1" cannot be handled as a CephBucketTopic: strict decoding error: unknown field "spec.endpoint.kafka.userSecretRef"'
   source: https://github.com/rook/rook/commit/e0ff72faf
 - id: rook-unknown-field-spec-endpoint-kafka-secretref-since-1-17-2

@@ -98,7 +98,7 @@ messages:
   says: 'failed to recover from prior admin cephx key rotation'
   releases: 'rook >=1.18'
   means: a change of the admin key was interrupted, and the operator can use neither the old nor the new key
-  cure: Upgrade to Rook 1.19.10, 1.20.6 or later, which fix several such cases. If it persists, read the valid key in a mon pod (ceph -n mon. -k /etc/ceph/keyring-store/keyring -m $ROOK_CEPH_MON_HOST auth get client.admin) and compare it with ceph-secret in the Secret rook-ceph-mon. Never go back to an older Rook release.
+  cure: Upgrade to Rook 1.19.10, 1.20.6 or later, which fix several such cases. If it persists, read the valid key in a mon pod (ceph -n mon. -k /etc/ceph/keyring-store/keyring -m $ROOK_CEPH_MON_HOST auth get client.admin) and compare it with ceph-secret in the Secret rook-ceph-mon. Never go back to an older Rook release. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19 before 1.19.10, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.6', if: 'on Rook 1.20 before 1.20.6, without Helm'}
@@ -110,7 +110,7 @@ messages:
   releases: 'rook <1.19.9'
   lasts: true
   means: this Ceph version reports the older keys of its daemons as an error, and this Rook version creates and changes nothing while there is one
-  cure: Update Rook to 1.19.9 or newer; it continues despite this error and can renew the keys. Then follow its guide for CVE-2025-30156, which gives the order.
+  cure: Update Rook to 1.19.9 or newer; it continues despite this error and can renew the keys. Then follow its guide for CVE-2025-30156, which gives the order. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["AUTH_INSECURE_SERVICE_KEY_TYPE":{"ERROR" "12 auth service entities with insecure key types"}]}'
@@ -121,7 +121,7 @@ messages:
   releases: 'rook >=1.20.0, rook <1.20.5'
   lasts: true
   means: this Ceph version reports the older keys of its daemons as an error, and this Rook version creates and changes nothing while there is one
-  cure: Update Rook to 1.20.5 or newer; it continues despite this error and can renew the keys. Then follow its guide for CVE-2025-30156, which gives the order.
+  cure: Update Rook to 1.20.5 or newer; it continues despite this error and can renew the keys. Then follow its guide for CVE-2025-30156, which gives the order. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.6', if: 'on Rook 1.20, without Helm'}
   seen: 'CephCluster "rook-ceph" found but skipping reconcile since ceph health is &{"HEALTH_ERR" map["AUTH_INSECURE_SERVICE_KEY_TYPE":{"ERROR" "12 auth service entities with insecure key types"}]}'

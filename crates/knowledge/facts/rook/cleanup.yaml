@@ -42,7 +42,7 @@ messages:
   releases: 'rook >=1.17.8, rook <1.19.0'
   lasts: true
   means: the cleanup job of this Rook version cannot query udev of the node if the OSDs were on volumes (storageClassDeviceSets), and Ceph 20 needs that, so the disk stays as it was
-  cure: The disk still holds the data of the deleted cluster; check whether anybody needs it. Upgrade Rook to 1.19 or later before you delete the next cluster.
+  cure: The disk still holds the data of the deleted cluster; check whether anybody needs it. Upgrade Rook to 1.19 or later before you delete the next cluster. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: cleaning erases the old cluster for good, so make sure that nobody needs it, and check the serial number of each disk
     advice: Before a new cluster uses the disks or directories, clean them by hand as Rook's teardown guide describes.
@@ -110,7 +110,7 @@ messages:
   releases: 'rook >=1.17.0, rook <1.17.8'
   lasts: true
   means: the pool {pool} still holds volume images, or it no longer exists in Ceph, which this Rook version treats as the same
-  cure: If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. If "ceph osd pool ls" no longer lists {pool}, upgrade Rook to 1.17.8 or later, or remove the finalizer from the CephBlockPool.
+  cure: If the deletion was a mistake, delete nothing, and follow "Restoring CRDs After Deletion" of the disaster recovery guide. If "ceph osd pool ls" no longer lists {pool}, upgrade Rook to 1.17.8 or later, or remove the finalizer from the CephBlockPool. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: deleted volumes and snapshots cannot be brought back, so back up what is needed first
     advice: If the pool exists and nobody needs its data, delete the PVCs and snapshots that use it.
@@ -124,7 +124,7 @@ messages:
   says: 'failed to sanitize osd {id}. {...}No udev data could be retrieved'
   releases: 'rook <1.17.8'
   means: the cleanup job of this Rook version cannot query udev of the node, so the disk of the deleted osd.{id} stays as it was
-  cure: The disk still holds the data of the deleted cluster; check whether anybody needs it. Upgrade Rook to 1.17.8 or later before you delete the next cluster.
+  cure: The disk still holds the data of the deleted cluster; check whether anybody needs it. Upgrade Rook to 1.17.8 or later before you delete the next cluster. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: cleaning erases the old cluster for good, so make sure that nobody needs it, and check the serial number of each disk
     advice: Before a new cluster uses the disks or directories, clean them by hand as Rook's teardown guide describes.

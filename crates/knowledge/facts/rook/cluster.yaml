@@ -75,7 +75,7 @@ messages:
   releases: 'rook <1.10.8'
   lasts: true
   means: the name of a device set has a dot, and volume names cannot have one
-  cure: Remove the dot from the name of the entry in spec.storage.storageClassDeviceSets, if it has no OSDs yet, or upgrade Rook to 1.10.8 or later, which writes a dash instead.
+  cure: Remove the dot from the name of the entry in spec.storage.storageClassDeviceSets, if it has no OSDs yet, or upgrade Rook to 1.10.8 or later, which writes a dash instead. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only if the set has no OSDs yet'}

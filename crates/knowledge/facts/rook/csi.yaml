@@ -71,7 +71,7 @@ messages:
   if: ['CephCluster spec.network.connections.requireMsgr2 = true', 'CephConnection/{ns} spec.monitors has :6789']
   releases: 'rook >=1.18.0, rook <1.18.5'
   means: requireMsgr2 is on, so the mons listen only on port 3300, and this Rook version gives the CSI drivers the old port 6789
-  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically.
+  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.5', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io {ns}', if: 'until the upgrade, to write 3300 for 6789'}
@@ -82,7 +82,7 @@ messages:
   if: ['CephCluster spec.network.connections.encryption.enabled = true', 'CephConnection/{ns} spec.monitors has :6789']
   releases: 'rook >=1.18.0, rook <1.18.5'
   means: the Ceph network is encrypted, so the mons listen only on port 3300, and this Rook version gives the CSI drivers the old port 6789
-  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically.
+  cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.5', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io {ns}', if: 'until the upgrade, to write 3300 for 6789'}
@@ -122,7 +122,7 @@ messages:
   releases: 'rook <1.15.0'
   lasts: true
   means: the provisioner image is newer than this Rook version and looks up nodes, which the roles of this version do not allow for CephFS
-  cure: Remove ROOK_CSI_PROVISIONER_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching image. Or upgrade Rook to 1.15 or later with its roles.
+  cure: Remove ROOK_CSI_PROVISIONER_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the matching image. Or upgrade Rook to 1.15 or later with its roles. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null}}'''}
@@ -155,7 +155,7 @@ messages:
   releases: 'rook <1.16.0'
   lasts: true
   means: this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook version do not let the CSI-Addons sidecar delete its own CSIAddonsNode
-  cure: 'Upgrade Rook to 1.16 or later with its roles. Until then add the verb delete for csiaddonsnodes to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg.'
+  cure: Upgrade Rook to 1.16 or later with its roles. Until then add the verb delete for csiaddonsnodes to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["csiaddons.openshift.io"],"resources":["csiaddonsnodes"],"verbs":["delete"]}}]''', hazard: loosen-security}
   seen: 'csiaddonsnodes.csiaddons.openshift.io "node-a-rook-ceph-daemonset-csi-rbdplugin" is forbidden: cannot set an ownerRef on a resource you can''t delete: , <nil>'
@@ -165,7 +165,7 @@ messages:
   releases: 'rook <1.16.0'
   lasts: true
   means: this Kubernetes cluster checks owner references strictly, as OpenShift does, and the roles of this Rook version do not let the CSI-Addons sidecar tie its CSIAddonsNode to the Deployment or DaemonSet
-  cure: 'Upgrade Rook to 1.16 or later with its roles. Until then add the verb update for deployments/finalizers and daemonsets/finalizers (group apps) to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg.'
+  cure: Upgrade Rook to 1.16 or later with its roles. Until then add the verb update for deployments/finalizers and daemonsets/finalizers (group apps) to the Roles rbd-csi-nodeplugin, rbd-external-provisioner-cfg and cephfs-external-provisioner-cfg. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {operator_ns} patch role rbd-csi-nodeplugin rbd-external-provisioner-cfg cephfs-external-provisioner-cfg --type json -p ''[{"op":"add","path":"/rules/-","value":{"apiGroups":["apps"],"resources":["deployments/finalizers","daemonsets/finalizers"],"verbs":["update"]}}]''', hazard: loosen-security}
   seen: 'csiaddonsnodes.csiaddons.openshift.io "node-a-rook-ceph-daemonset-csi-rbdplugin" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can''t set finalizers on: , <nil>'
@@ -191,7 +191,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
   means: the CSI controller is being updated, and this Rook version starts the new pod before an old one stops, for which there is no free node
-  cure: 'Upgrade Rook to 1.18.3 or later. Until then set CSI_PROVISIONER_REPLICAS: "1" in the ConfigMap rook-ceph-operator-config, so that a node becomes free. Mounted volumes are not affected.'
+  cure: 'Upgrade Rook to 1.18.3 or later. Until then set CSI_PROVISIONER_REPLICAS: "1" in the ConfigMap rook-ceph-operator-config, so that a node becomes free. Mounted volumes are not affected. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_REPLICAS":"1"}}'''}
   seen: '0/2 nodes are available: 2 node(s) didn''t match pod anti-affinity rules.'
@@ -231,7 +231,7 @@ messages:
   releases: 'rook >=1.11.2, rook <1.11.3'
   overrides: [csi-empty-monitor-list-cluster-id-config]
   means: this Rook version loses the IPv6 addresses of the mons when it writes the settings of the CSI driver for requireMsgr2
-  cure: Upgrade Rook to 1.11.3 or later, which rewrites the mon list.
+  cure: Upgrade Rook to 1.11.3 or later, which rewrites the mon list. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.3', if: 'on Rook 1.11, without Helm'}
   seen: 'rpc error: code = InvalidArgument desc = empty monitor list for cluster ID (rook-ceph) in config'
@@ -410,7 +410,7 @@ messages:
   releases: 'rook =1.16.0'
   lasts: true
   means: 'Rook 1.16.0 gives the snapshot sidecar a misspelt option as soon as the CRDs of VolumeGroupSnapshot are installed, so the controller pods of the CSI drivers do not start'
-  cure: Upgrade Rook to 1.16.1 or later. Mounted volumes keep working meanwhile.
+  cure: Upgrade Rook to 1.16.1 or later. Mounted volumes keep working meanwhile. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.1', if: 'on Rook 1.16, without Helm'}
   seen: 'flag provided but not defined: -feature-gate'
@@ -644,7 +644,7 @@ messages:
   releases: 'rook >=1.10.0, rook <1.10.1'
   lasts: true
   means: this Rook version runs the holder pods of the CSI driver with the ServiceAccount default, which OpenShift does not let use the host
-  cure: Upgrade Rook to 1.10.1 or later. Until then allow the ServiceAccount default of the namespace {operator_ns} to use the SCC rook-ceph-csi, and revoke that afterwards.
+  cure: Upgrade Rook to 1.10.1 or later. Until then allow the ServiceAccount default of the namespace {operator_ns} to use the SCC rook-ceph-csi, and revoke that afterwards. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'oc -n {operator_ns} adm policy add-scc-to-user rook-ceph-csi -z default', if: 'until the upgrade', hazard: loosen-security}
   - {changes: 'oc -n {operator_ns} adm policy remove-scc-from-user rook-ceph-csi -z default', if: 'after the upgrade'}
@@ -666,7 +666,7 @@ messages:
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_RBD = false', 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_ENABLE_CEPHFS = false']
   releases: 'rook >=1.14.2, rook <1.14.3'
   means: the CSI drivers are switched off, and Rook 1.14.2 then never creates the ConfigMap rook-ceph-csi-config that it waits for
-  cure: Upgrade Rook to 1.14.3 or later. Until then switch one CSI driver on with ROOK_CSI_ENABLE_RBD in the ConfigMap rook-ceph-operator-config. Do not switch a driver on if a ceph-csi of your own runs under the same driver name.
+  cure: Upgrade Rook to 1.14.3 or later. Until then switch one CSI driver on with ROOK_CSI_ENABLE_RBD in the ConfigMap rook-ceph-operator-config. Do not switch a driver on if a ceph-csi of your own runs under the same driver name. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_ENABLE_RBD":"true"}}''', if: 'until the upgrade, and only if no ceph-csi of your own runs under the same driver names'}
@@ -678,7 +678,7 @@ messages:
   releases: 'rook >=1.14.0, rook <1.14.3'
   lasts: true
   means: the CSI drivers are switched off by ROOK_CSI_DISABLE_DRIVER, and this version then never creates the ConfigMap rook-ceph-csi-config that it waits for before the monitors
-  cure: Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config, at least until the cluster is up, or upgrade Rook to 1.14.3 or later. The operator then continues automatically. Do not switch a driver on if a ceph-csi of your own runs under the same driver name.
+  cure: Set ROOK_CSI_DISABLE_DRIVER to "false" in the ConfigMap rook-ceph-operator-config, at least until the cluster is up, or upgrade Rook to 1.14.3 or later. The operator then continues automatically. Do not switch a driver on if a ceph-csi of your own runs under the same driver name. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_DISABLE_DRIVER":"false"}}''', if: 'unless you upgrade, and only if no ceph-csi of your own runs under the same driver names'}
   seen: 'failed to save mons: failed to update csi cluster config: waiting for CSI config map to be created: configmaps "rook-ceph-csi-config" not found'

@@ -28,7 +28,7 @@ messages:
   releases: 'rook <1.17.7'
   lasts: true
   means: an OSD still belongs to the node {name}, which no longer exists, and this Rook version stops adjusting the disruption budgets of all OSDs as a result
-  cure: Upgrade Rook to 1.17.7 or later, or bring the node {name} back.
+  cure: Upgrade Rook to 1.17.7 or later, or bring the node {name} back. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
     advice: If the node is gone for good, remove its OSDs.
@@ -206,7 +206,7 @@ messages:
   says: 'PGs are not clean from previous drain event{...}StateName:active+clean+snaptrim'
   releases: 'rook <1.18.8'
   means: Ceph is only trimming deleted snapshots, which this Rook version mistakes for damage, so it allows no further drain
-  cure: 'The data is complete. Upgrade Rook to 1.18.8 or later, or set spec.disruptionManagement.pgHealthyRegex of the CephCluster as below; the next drain then succeeds.'
+  cure: The data is complete. Upgrade Rook to 1.18.8 or later, or set spec.disruptionManagement.pgHealthyRegex of the CephCluster as below; the next drain then succeeds. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":"^active([+](clean|deep|scrubbing|snaptrim|snaptrim_wait))+$"}}}'''}
   seen: 'OSDs are up but PGs are not clean from previous drain event. PGs Status: "cluster is not fully clean. PGs: [{StateName:active+clean Count:120} {StateName:active+clean+snaptrim_wait Count:9}]"'

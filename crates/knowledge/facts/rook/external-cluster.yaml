@@ -81,7 +81,7 @@ messages:
   releases: 'rook >=1.18.0, rook <1.19.0'
   lasts: true
   means: Rook 1.18 always writes the addresses of an external cluster as IPv4, but these are IPv6
-  cure: 'Upgrade Rook to 1.19 or later. Until then leave out the IPv6 address: monitoring.externalMgrEndpoints of the CephCluster is only for metrics and may be empty.'
+  cure: 'Upgrade Rook to 1.19 or later. Until then leave out the IPv6 address: monitoring.externalMgrEndpoints of the CephCluster is only for metrics and may be empty. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   look: ['CephCluster spec.monitoring.externalMgrEndpoints']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"externalMgrEndpoints":null}}}''', if: 'until the upgrade, without metrics of the external cluster'}
@@ -121,7 +121,7 @@ messages:
   says: 'external cluster ceph version is a major version higher'
   weak: true
   means: the external Ceph cluster runs a newer major version than the operator's Ceph binaries, which can then fail in odd ways
-  cure: Upgrade Rook to a version that supports the Ceph version of the provider, and set spec.cephVersion.image of the external CephCluster, if it has one, to the same version.
+  cure: Upgrade Rook to a version that supports the Ceph version of the provider, and set spec.cephVersion.image of the external CephCluster, if it has one, to the same version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.cephVersion.image']
   seen: 'external cluster ceph version is a major version higher "20.2.1-0 tentacle" than the local cluster "19.2.3-0 squid", consider upgrading'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/version/version.go
@@ -238,7 +238,7 @@ messages:
   releases: 'rook >=1.12.0, rook <1.12.8'
   lasts: true
   means: this Rook version queries an external cluster as client.admin which nodes use a volume, and it has no key for that user
-  cure: Upgrade Rook to 1.12.8 or later, and run its create-external-cluster-resources.py with --upgrade on the external cluster, which gives client.healthchecker the cap "profile rbd-read-only". Until then confirm that the lost node is off before its volumes are used elsewhere.
+  cure: Upgrade Rook to 1.12.8 or later, and run its create-external-cluster-resources.py with --upgrade on the external cluster, which gives client.healthchecker the cap "profile rbd-read-only". Until then confirm that the lost node is off before its volumes are used elsewhere. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: all Ceph clients at that address are cut off, so check that only the lost node uses it
     advice: If you cannot confirm that, fence the node by hand with "ceph osd blocklist add".

@@ -32,7 +32,7 @@ failures:
   says: ['no disk found with OSD ID']
   name: unlisted
   means: its disk no longer has the name in ROOK_BLOCK_PATH, as disk names can change at a reboot, and the search over all disks of the node (ceph-volume raw list) lists no OSD at all
-  cure: 'do not replace the OSD, as its disk may be intact: check each disk of the node separately (ceph-volume raw list /dev/sdX). Upgrade Rook to 1.20.4 or later, which does so, or set ROOK_BLOCK_PATH of the Deployment to the disk that you find'
+  cure: 'do not replace the OSD, as its disk may be intact: check each disk of the node separately (ceph-volume raw list /dev/sdX). Upgrade Rook to 1.20.4 or later, which does so, or set ROOK_BLOCK_PATH of the Deployment to the disk that you find. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook'
   run:
   - {disrupts: 'kubectl -n {ns} patch deployment rook-ceph-osd-{osd} -p ''{"spec":{"template":{"spec":{"initContainers":[{"name":"activate","env":[{"name":"ROOK_BLOCK_PATH","value":"<device>"}]}]}}}}''', if: 'with the disk that has this OSD'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.4', if: 'instead, on Rook 1.20 before 1.20.4, without Helm'}
@@ -64,7 +64,7 @@ failures:
   says: ['allowUnsupported must be set']
   name: version
   means: this Rook version does not support this Ceph
-  cure: set an image of a version that this Rook supports and that is not older than the one that runs, or upgrade Rook first
+  cure: set an image of a version that this Rook supports and that is not older than the one that runs, or upgrade Rook first. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: allowUnsupported must be set to true to run with this version "19.2.1-0 squid"'
@@ -264,7 +264,7 @@ failures:
   says: ['failed the ceph version check']
   weak: true
   means: 'the image''s version could not be read or is not supported'
-  cure: set an image of a version that this Rook supports and that is not older than the one that runs, or upgrade Rook first
+  cure: set an image of a version that this Rook supports and that is not older than the one that runs, or upgrade Rook first. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with a version that this Rook supports, not older than the one that runs'}
   seen: 'failed the ceph version check: failed to detect ceph image version: failed to extract ceph version: failed to parse version from: ""'

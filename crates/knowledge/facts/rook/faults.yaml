@@ -40,7 +40,7 @@ faults:
   if: ['Deployment/rook-ceph-osd-0 spec.template.spec.containers.0.name != osd']
   explains: [OPR004]
   means: 'the operator cannot update the OSDs, as it reads their settings from the first container of the Deployment, and something has put another one before the container osd'
-  cure: 'Upgrade Rook to 1.18.10 or later, which looks for the container by its name. Until then exempt the namespace from the webhook that changes the Deployments, or let it add its container at the end.'
+  cure: Upgrade Rook to 1.18.10 or later, which looks for the container by its name. Until then exempt the namespace from the webhook that changes the Deployments, or let it add its container at the end. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.10', if: 'on Rook 1.18, without Helm'}
   source: https://github.com/rook/rook/pull/16969
@@ -49,7 +49,7 @@ faults:
   if: ['Deployment/rook-ceph-osd-0 spec.template.spec.containers.0.name != osd']
   explains: [OPR004]
   means: 'the operator cannot update the OSDs, as it reads their settings from the first container of the Deployment, and something has put another one before the container osd'
-  cure: 'Upgrade Rook to 1.19.1 or later, which looks for the container by its name. Until then exempt the namespace from the webhook that changes the Deployments, or let it add its container at the end.'
+  cure: Upgrade Rook to 1.19.1 or later, which looks for the container by its name. Until then exempt the namespace from the webhook that changes the Deployments, or let it add its container at the end. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.1', if: 'on Rook 1.19, without Helm'}
   source: https://github.com/rook/rook/pull/16969
@@ -67,7 +67,7 @@ faults:
   if: ['CephCluster spec.disruptionManagement.managePodBudgets', 'Ceph pgmap.pgs_by_state.0.state_name = active+clean', 'Ceph no pgmap.pgs_by_state.1', 'PodDisruptionBudget/rook-ceph-osd spec.maxUnavailable = 1', 'PodDisruptionBudget/rook-ceph-osd status.expectedPods', 'PodDisruptionBudget/rook-ceph-osd no status.disruptionsAllowed']
   explains: [NODE011]
   means: no other OSD can be evicted and a drain hangs, as an OSD is down whose loss harms no data, and this version does not treat that as a drain
-  cure: Upgrade Rook to 1.13.4 or later. Until then let the OSD that is down start again, for which its node must be uncordoned.
+  cure: Upgrade Rook to 1.13.4 or later. Until then let the OSD that is down start again, for which its node must be uncordoned. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
     advice: If its disk is dead, remove the OSD as Rook describes.
@@ -79,7 +79,7 @@ faults:
   if: ['CephCluster spec.disruptionManagement.managePodBudgets', 'Ceph pgmap.pgs_by_state.0.state_name = active+clean', 'Ceph no pgmap.pgs_by_state.1', 'ConfigMap/rook-ceph-pdbstatemap data.draining-failure-domain']
   explains: [NODE011]
   means: 'as long as one OSD is down, only its own failure domain can be drained, although all placement groups are active+clean'
-  cure: Upgrade Rook to 1.16.6 or later, which lets one healthy OSD go in that state. Until then start the OSD again.
+  cure: Upgrade Rook to 1.16.6 or later, which lets one healthy OSD go in that state. Until then start the OSD again. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
     advice: If its disk is dead, remove the OSD as Rook describes.
@@ -99,7 +99,7 @@ faults:
   releases: 'rook >=1.15.2, rook <1.15.4'
   if: ['CephCluster no spec.external.enable', 'CephCluster no spec.healthCheck.daemonHealth.mon.disabled', 'Ceph health.checks.MON_DOWN']
   means: 'when the operator replaces the monitor that is down, it removes a healthy one as well, which can cost the quorum'
-  cure: Upgrade Rook to 1.15.4 or later before that happens, ten minutes after the monitor went down. Or set spec.healthCheck.daemonHealth.mon.disabled of the CephCluster to true until the upgrade, and bring the monitor back.
+  cure: Upgrade Rook to 1.15.4 or later before that happens, ten minutes after the monitor went down. Or set spec.healthCheck.daemonHealth.mon.disabled of the CephCluster to true until the upgrade, and bring the monitor back. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":true}}}}}''', if: 'at once, unless you upgrade now (no lost monitor is replaced from then on)'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.4', if: 'on Rook 1.15, without Helm'}
@@ -109,7 +109,7 @@ faults:
   releases: 'rook >=1.13.0, rook <1.14.3'
   if: ['CephCluster spec.mon.volumeClaimTemplate', 'CephCluster spec.mon.count = 3', 'CephCluster no spec.network.hostNetwork', 'CephCluster no spec.network.provider', 'CephCluster no spec.mon.stretchCluster', 'Ceph monmap.num_mons = 5']
   means: five monitors keep running although three are requested, as this version removes none that is on a PersistentVolumeClaim
-  cure: 'Upgrade Rook to 1.14.3 or later, which removes them one by one. Until then leave them, or set spec.mon.count back to 5: five monitors do no harm.'
+  cure: 'Upgrade Rook to 1.14.3 or later, which removes them one by one. Until then leave them, or set spec.mon.count back to 5: five monitors do no harm. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":5}}}''', if: 'instead, to keep five'}
@@ -119,7 +119,7 @@ faults:
   if: ['CephCluster spec.network.ipFamily = IPv6', 'CephCluster no spec.network.hostNetwork', 'CephCluster no spec.network.provider', 'ConfigMap/rook-ceph-mon-endpoints data.data has :3300']
   explains: [MON001, MON004, MON012]
   means: monitors crash when they start, as this version writes the port 3300 after their IPv6 address without brackets
-  cure: Upgrade Rook to 1.14.5 or later. No setting of the CephCluster works around it; do not delete any monitor or its data meanwhile.
+  cure: Upgrade Rook to 1.14.5 or later. No setting of the CephCluster works around it; do not delete any monitor or its data meanwhile. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.5', if: 'on Rook 1.14, without Helm'}
   source: https://github.com/rook/rook/commit/ccafc2b7159a67c7a734f9dda2c62d143d2c0efa
@@ -128,7 +128,7 @@ faults:
   if: ['CephCluster spec.mon.failureDomainLabel', 'CephCluster spec.mon.zones', 'CephCluster no spec.mon.stretchCluster.failureDomainLabel']
   explains: [OPR004, MON004]
   means: the operator cannot create a monitor in its zone, as it ignores spec.mon.failureDomainLabel and looks for nodes with an empty label
-  cure: 'Upgrade Rook to 1.14.11 or later. Until then, if the label is topology.kubernetes.io/zone, remove spec.mon.failureDomainLabel from the CephCluster: it is the default.'
+  cure: 'Upgrade Rook to 1.14.11 or later. Until then, if the label is topology.kubernetes.io/zone, remove spec.mon.failureDomainLabel from the CephCluster: it is the default. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.11', if: 'on Rook 1.14, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"failureDomainLabel":null}}}''', if: 'until then, if the label is topology.kubernetes.io/zone'}
@@ -138,7 +138,7 @@ faults:
   if: ['CephCluster spec.mon.failureDomainLabel', 'CephCluster spec.mon.zones', 'CephCluster no spec.mon.stretchCluster.failureDomainLabel']
   explains: [OPR004, MON004]
   means: the operator cannot create a monitor in its zone, as it ignores spec.mon.failureDomainLabel and looks for nodes with an empty label
-  cure: 'Upgrade Rook to 1.15.1 or later. Until then, if the label is topology.kubernetes.io/zone, remove spec.mon.failureDomainLabel from the CephCluster: it is the default.'
+  cure: 'Upgrade Rook to 1.15.1 or later. Until then, if the label is topology.kubernetes.io/zone, remove spec.mon.failureDomainLabel from the CephCluster: it is the default. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.1', if: 'on Rook 1.15, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"failureDomainLabel":null}}}''', if: 'until then, if the label is topology.kubernetes.io/zone'}
@@ -148,7 +148,7 @@ faults:
   if: ['CephCluster spec.mon.floatingMon.name = c', 'Service/rook-ceph-mon-c spec.selector.app = rook-ceph-mon']
   explains: [MON002]
   means: nothing can reach the floating monitor c, as its Service looks for pods with the label app=rook-ceph-mon, and its pod has another one
-  cure: 'Upgrade Rook to 1.20.4 or later, which corrects the Service.'
+  cure: Upgrade Rook to 1.20.4 or later, which corrects the Service. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.4', if: 'on Rook 1.20, without Helm'}
   source: https://github.com/rook/rook/pull/18097
@@ -157,7 +157,7 @@ faults:
   if: ['CephCluster spec.monitoring.enabled', 'CephCluster no spec.monitoring.metricsDisabled', 'CephCluster no spec.external.enable', 'Service/rook-ceph-exporter no metadata.name']
   is_broken: true
   means: 'Prometheus gets no performance counters of the daemons, as the operator deletes the Service rook-ceph-exporter whenever it looks at a node without Ceph pods'
-  cure: 'Upgrade Rook to 1.13.4 or later. Until then create a Service and a ServiceMonitor with other names for the pods with the label app=rook-ceph-exporter: the operator leaves those alone.'
+  cure: 'Upgrade Rook to 1.13.4 or later. Until then create a Service and a ServiceMonitor with other names for the pods with the label app=rook-ceph-exporter: the operator leaves those alone. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
   source: https://github.com/rook/rook/pull/13653
@@ -166,7 +166,7 @@ faults:
   if: ['CephCluster spec.external.enable', 'CephCluster spec.monitoring.enabled', 'CephCluster spec.monitoring.externalMgrEndpoints.*.ip has :']
   explains: [OPR004, EXT001]
   means: 'the operator cannot set up the metrics of the external cluster, as it cuts the IPv6 address of the active manager off at its first colon'
-  cure: 'Upgrade Rook to 1.18.3 or later. Until then set spec.monitoring.enabled of the CephCluster to false, so that the rest is set up.'
+  cure: Upgrade Rook to 1.18.3 or later. Until then set spec.monitoring.enabled of the CephCluster to false, so that the rest is set up. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"monitoring":{"enabled":false}}}'''}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.3', if: 'on Rook 1.18, without Helm'}
@@ -194,7 +194,7 @@ faults:
   releases: 'rook >=1.14.1, rook <1.14.11'
   if: ['CephCluster spec.cleanupPolicy.confirmation = yes-really-destroy-data']
   means: 'the files of the monitors stay on the hosts when this CephCluster is deleted, so the monitors of a new cluster will not start there: the cleanup of this version is not given dataDirHostPath'
-  cure: If you want to delete the cluster for good, upgrade Rook to 1.14.11 or later first. If not, remove spec.cleanupPolicy.confirmation from the CephCluster now.
+  cure: If you want to delete the cluster for good, upgrade Rook to 1.14.11 or later first. If not, remove spec.cleanupPolicy.confirmation from the CephCluster now. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}''', if: 'if the cluster shall live'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.11', if: 'otherwise first, on Rook 1.14, without Helm'}
@@ -203,7 +203,7 @@ faults:
   releases: 'rook >=1.15.0, rook <1.15.1'
   if: ['CephCluster spec.cleanupPolicy.confirmation = yes-really-destroy-data']
   means: 'the files of the monitors stay on the hosts when this CephCluster is deleted, so the monitors of a new cluster will not start there: the cleanup of this version is not given dataDirHostPath'
-  cure: If you want to delete the cluster for good, upgrade Rook to 1.15.1 or later first. If not, remove spec.cleanupPolicy.confirmation from the CephCluster now.
+  cure: If you want to delete the cluster for good, upgrade Rook to 1.15.1 or later first. If not, remove spec.cleanupPolicy.confirmation from the CephCluster now. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}''', if: 'if the cluster shall live'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.1', if: 'otherwise first, on Rook 1.15, without Helm'}
@@ -212,7 +212,7 @@ faults:
   releases: 'rook >=1.13.0, rook <1.17.6, ceph >=19.0.0'
   if: ['CephCluster spec.cleanupPolicy.confirmation = yes-really-destroy-data', 'CephCluster spec.cleanupPolicy.sanitizeDisks.method = quick']
   means: a new cluster will not accept the disks after this CephCluster is deleted, as the quick cleanup wipes only their first 10 MB, and Ceph keeps copies of its label further on
-  cure: If you want to delete the cluster for good, upgrade Rook to 1.17.6 or later first, or set spec.cleanupPolicy.sanitizeDisks.method to complete, which takes long. If not, remove spec.cleanupPolicy.confirmation from the CephCluster now.
+  cure: If you want to delete the cluster for good, upgrade Rook to 1.17.6 or later first, or set spec.cleanupPolicy.sanitizeDisks.method to complete, which takes long. If not, remove spec.cleanupPolicy.confirmation from the CephCluster now. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cleanupPolicy":{"confirmation":""}}}''', if: 'if the cluster shall live'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.6', if: 'otherwise first, on Rook 1.17, without Helm'}
@@ -222,7 +222,7 @@ faults:
   if: ['CephCluster spec.external.enable', 'EndpointSlice/rook-ceph-mgr-external endpoints', 'EndpointSlice/rook-ceph-mgr-external no metadata.labels.kubernetes\.io/service-name']
   is_broken: true
   means: Prometheus gets no metrics of the external cluster, as the EndpointSlice of the Service rook-ceph-mgr-external lacks the label kubernetes.io/service-name
-  cure: Upgrade Rook to 1.18.5 or later. Until then set the label by hand; the operator leaves it as it is until it recreates the EndpointSlice.
+  cure: Upgrade Rook to 1.18.5 or later. Until then set the label by hand; the operator leaves it as it is until it recreates the EndpointSlice. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} label endpointslice rook-ceph-mgr-external kubernetes.io/service-name=rook-ceph-mgr-external'}
   source: https://github.com/rook/rook/issues/16607

@@ -11,7 +11,7 @@ messages:
   releases: 'rook <1.13.2'
   lasts: true
   means: the CRDs of Rook before 1.13.2 allow at most 10 active MDS for a filesystem
-  cure: 'Set spec.metadataServer.activeCount of the CephFilesystem to 10 or less, or upgrade Rook with its crds.yaml to 1.13.2 or later, which allow 50.'
+  cure: Set spec.metadataServer.activeCount of the CephFilesystem to 10 or less, or upgrade Rook with its crds.yaml to 1.13.2 or later, which allow 50. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'CephFilesystem.ceph.rook.io "myfs" is invalid: spec.metadataServer.activeCount: Invalid value: 12: spec.metadataServer.activeCount in body should be less than or equal to 10'
   source: https://github.com/rook/rook/commit/3c6d13996
 - id: rook-cannot-create-subvolume-group
@@ -25,7 +25,7 @@ messages:
   releases: 'rook <1.16.7'
   lasts: true
   means: Ceph gave an MDS an ID that is larger than this Rook version can read, so the operator cannot read the status of the cluster
-  cure: 'Upgrade Rook to 1.16.7 or later. Until then restart the MDS pods one at a time: they get new IDs, which may be small enough. After each wait until "ceph fs status" shows all ranks active and a standby.'
+  cure: 'Upgrade Rook to 1.16.7 or later. Until then restart the MDS pods one at a time: they get new IDs, which may be small enough. After each wait until "ceph fs status" shows all ranks active and a standby. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.7', if: 'on Rook 1.16, without Helm'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-mds-<name>', if: 'until the upgrade, for one MDS after the other'}
@@ -209,7 +209,7 @@ messages:
   releases: 'rook >=1.13.1, rook <1.13.5'
   lasts: true
   means: no client has this CephFS volume open any more, and this Rook version treats that as an error when it fences a lost node
-  cure: 'Upgrade Rook to 1.13.5 or later. The volume itself needs no fence, since nothing writes to it.'
+  cure: Upgrade Rook to 1.13.5 or later. The volume itself needs no fence, since nothing writes to it. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.5', if: 'on Rook 1.13, without Helm'}
   seen: 'failed to fence cephFS volumes: failed to unmarshal cephfs mds  output. <nil>'
@@ -225,7 +225,7 @@ messages:
   releases: rook <1.17.7
   lasts: true
   means: a startupProbe or livenessProbe in the CephFilesystem makes this Rook version crash
-  cure: Upgrade Rook to 1.17.7 or later. Until then remove startupProbe from spec.metadataServer of the CephFilesystem.
+  cure: Upgrade Rook to 1.17.7 or later. Until then remove startupProbe from spec.metadataServer of the CephFilesystem. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.7', if: 'on Rook 1.17, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"startupProbe":null}}}''', if: 'until the upgrade'}
@@ -236,7 +236,7 @@ messages:
   - 'insufficient standby MDS daemons available'
   - 'MDS_INSUFFICIENT_STANDBY'
   means: 'a filesystem wants a standby MDS and has none: its pod does not run, or activeStandby is false and Rook before 1.19.5 lets Ceph wait for one anyway'
-  cure: 'If the second MDS is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise its memory limit. Such a change also restarts the active MDS, which pauses the filesystem. If activeStandby: false is intended, upgrade Rook to 1.19.5 or later, or set standby_count_wanted of the filesystem to 0.'
+  cure: 'If the second MDS is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise its memory limit. Such a change also restarts the active MDS, which pauses the filesystem. If activeStandby: false is intended, upgrade Rook to 1.19.5 or later, or set standby_count_wanted of the filesystem to 0. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.activeStandby']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs set {filesystem} standby_count_wanted 0', if: 'if no spare MDS is wanted'}
@@ -276,7 +276,7 @@ messages:
   if: ['Object spec.containers.*.livenessProbe.exec.command.* = timeout']
   releases: 'rook <1.14.12'
   means: the probe queries the mons, and this Rook version kills a healthy MDS when they answer too slowly, such as while the node of a mon is down
-  cure: 'Upgrade Rook to 1.14.12, 1.15.4 or later. Until then set spec.metadataServer.livenessProbe.disabled of the CephFilesystem to true before you drain a node.'
+  cure: Upgrade Rook to 1.14.12, 1.15.4 or later. Until then set spec.metadataServer.livenessProbe.disabled of the CephFilesystem to true before you drain a node. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.12', if: 'on Rook 1.14, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"livenessProbe":{"disabled":true}}}}''', if: 'until the upgrade, before a node is drained'}
@@ -289,7 +289,7 @@ messages:
   if: ['Object spec.containers.*.livenessProbe.exec.command.* = timeout']
   releases: 'rook >=1.15.0, rook <1.15.4'
   means: the probe queries the mons, and this Rook version kills a healthy MDS when they answer too slowly, such as while the node of a mon is down
-  cure: Upgrade Rook to 1.15.4 or later. Until then set spec.metadataServer.livenessProbe.disabled of the CephFilesystem to true before you drain a node.
+  cure: Upgrade Rook to 1.15.4 or later. Until then set spec.metadataServer.livenessProbe.disabled of the CephFilesystem to true before you drain a node. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.4', if: 'on Rook 1.15, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"livenessProbe":{"disabled":true}}}}''', if: 'until the upgrade, before a node is drained'}
@@ -319,7 +319,7 @@ messages:
   releases: 'rook >=1.12.0, rook <1.17.7'
   lasts: true
   means: the CephFilesystem has a custom startupProbe, on which this Rook version stops before it creates the MDS
-  cure: Remove startupProbe from spec.metadataServer of the CephFilesystem, or upgrade Rook to 1.17.7 or later. The operator then creates the MDS pods automatically.
+  cure: Remove startupProbe from spec.metadataServer of the CephFilesystem, or upgrade Rook to 1.17.7 or later. The operator then creates the MDS pods automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {object} --type json -p ''[{"op":"remove","path":"/spec/metadataServer/startupProbe"}]'''}
   seen: 'MDS_ALL_DOWN: fs shared is offline because no MDS is active for it'
@@ -338,7 +338,7 @@ messages:
   releases: 'rook <1.17.7'
   lasts: true
   means: the shell sh of this Ceph image is not bash, which the probe of this Rook version needs, so healthy MDS are restarted repeatedly
-  cure: Upgrade Rook to 1.17.7 or later, or set spec.cephVersion.image to the official quay.io/ceph/ceph image of the same version.
+  cure: Upgrade Rook to 1.17.7 or later, or set spec.cephVersion.image to the official quay.io/ceph/ceph image of the same version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.7', if: 'on Rook 1.17, without Helm'}
   seen: 'Liveness probe failed: sh: 27: [[: not found'

@@ -17,7 +17,7 @@ messages:
   releases: 'kubernetes >=1.25'
   lasts: true
   means: 'the last Helm release, or a manifest, has a {kind} in the version policy/v1beta1, which Kubernetes 1.25 removed'
-  cure: 'Helm: run the plugin mapkubeapis on the release, then the upgrade again. Manifests: use those of a Rook version that supports this Kubernetes version. In future upgrade Rook before Kubernetes. On an existing cluster keep your settings, and go one minor version of Rook at a time.'
+  cure: 'Helm: run the plugin mapkubeapis on the release, then the upgrade again. Manifests: use those of a Rook version that supports this Kubernetes version. In future upgrade Rook before Kubernetes. On an existing cluster keep your settings, and go one minor version of Rook at a time. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.'
   run:
   - {changes: 'helm plugin install https://github.com/helm/helm-mapkubeapis', if: 'with Helm, if the plugin is missing'}
   - {changes: 'helm mapkubeapis <release> -n <namespace>', if: 'with Helm, for the release that fails (usually rook-ceph)'}

@@ -235,7 +235,7 @@ messages:
   if: ['Object spec.gateway.caBundleRef']
   releases: 'rook =1.19.0, ceph >=20.0.0'
   means: Rook 1.19.0 gives the gateway the certificates of {value} in a file that it is not allowed to read, so it trusts no server that needs them
-  cure: Upgrade Rook to 1.19.1 or later, and let it restart the gateways. The objects are intact; never delete the keys.
+  cure: Upgrade Rook to 1.19.1 or later, and let it restart the gateways. The objects are intact; never delete the keys. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.1', if: 'on Rook 1.19, without Helm'}
   seen: 'ERROR: Request to Vault failed with error -5'

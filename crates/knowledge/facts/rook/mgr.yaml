@@ -76,7 +76,7 @@ messages:
   releases: 'rook >=1.11.0, rook <1.11.1'
   lasts: true
   means: 'Rook 1.11.0 marks the standby mgr as not ready on purpose, so that no request goes to it'
-  cure: 'Nothing is broken: the other mgr serves. Upgrade Rook to 1.11.1 or later, where both are ready and alerts about it stop.'
+  cure: 'Nothing is broken: the other mgr serves. Upgrade Rook to 1.11.1 or later, where both are ready and alerts about it stop. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.1', if: 'on Rook 1.11, without Helm'}
   seen: 'Readiness probe failed: Ceph standby manager does not process requests.'
@@ -304,7 +304,7 @@ messages:
   releases: 'rook <1.14.9'
   weak: true
   means: with SSL this Rook version restarts the dashboard each time it reconciles the cluster, and the active mgr may change as a result
-  cure: Upgrade Rook to 1.14.9 or later, which restarts it only after a change. Storage is not affected meanwhile.
+  cure: Upgrade Rook to 1.14.9 or later, which restarts it only after a change. Storage is not affected meanwhile. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.9', if: 'on Rook 1.14, without Helm'}
   seen: 'I | op-mgr: restarting the mgr module: dashboard'

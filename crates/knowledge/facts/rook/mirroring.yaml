@@ -226,7 +226,7 @@ messages:
   releases: 'rook <1.16.8'
   lasts: true
   means: Ceph returned no mirroring status for a moment, such as while OSDs restart, and this Rook version crashes on that
-  cure: 'Upgrade Rook to 1.16.8, 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read.'
+  cure: 'Upgrade Rook to 1.16.8, 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.8', if: 'on Rook 1.16, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"statusCheck":{"mirror":{"disabled":true}}}}''', if: 'until the upgrade, for each mirrored pool'}
@@ -237,7 +237,7 @@ messages:
   releases: 'rook >=1.17.0, rook <1.17.5'
   lasts: true
   means: Ceph returned no mirroring status for a moment, such as while OSDs restart, and this Rook version crashes on that
-  cure: 'Upgrade Rook to 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read.'
+  cure: 'Upgrade Rook to 1.17.5 or later. Until then set spec.statusCheck.mirror.disabled of the mirrored CephBlockPools to true: the mirroring itself continues, only its status is no longer read. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.5', if: 'on Rook 1.17, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephblockpool <pool> --type merge -p ''{"spec":{"statusCheck":{"mirror":{"disabled":true}}}}''', if: 'until the upgrade, for each mirrored pool'}
@@ -269,7 +269,7 @@ messages:
   if: ['CephCluster spec.network.provider = multus']
   releases: 'rook <1.18'
   means: 'with Multus Rook before 1.18 writes the token of the peer in the operator''s pod and reads it in another one'
-  cure: 'Upgrade Rook to 1.18 or later. Until then import the peer by hand in the toolbox: write the token of the peer''s Secret to a file and run "rbd mirror pool peer bootstrap import".'
+  cure: 'Upgrade Rook to 1.18 or later. Until then import the peer by hand in the toolbox: write the token of the peer''s Secret to a file and run "rbd mirror pool peer bootstrap import". The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {changes: 'kubectl -n {ns} exec -i deploy/rook-ceph-tools -- rbd mirror pool peer bootstrap import --direction rx-tx {pool} - < <file>', if: 'until the upgrade, with the token of the peer in a file'}
   seen: 'rbd: error opening /tmp/rbd-mirror-token-replicapool2653082916'

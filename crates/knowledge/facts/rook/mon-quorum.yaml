@@ -24,7 +24,7 @@ messages:
   if: ['CephCluster spec.mon.floatingMon.name', 'Service/rook-ceph-mon-{value} spec.selector.app = rook-ceph-mon']
   releases: 'rook >=1.20.0, rook <1.20.4'
   means: the Service of the floating mon {value} points to no pod in this Rook version, so the other mons cannot reach it
-  cure: 'Upgrade Rook to 1.20.4 or later, which corrects the selector of the Service. The two other mons keep quorum as long as both run: restart no node meanwhile.'
+  cure: 'Upgrade Rook to 1.20.4 or later, which corrects the selector of the Service. The two other mons keep quorum as long as both run: restart no node meanwhile. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.4', if: 'on Rook 1.20, without Helm'}
   seen: 'failed to check mon quorum a: failed to wait for mon quorum: exceeded max retry count waiting for monitors to reach quorum'
@@ -34,7 +34,7 @@ messages:
   releases: 'rook >=1.12.8, rook <1.12.10'
   lasts: true
   means: this Rook version wrongly detects on each check that mon {mon} changed between a directory of the node and a volume, and endlessly replaces one monitor after another
-  cure: 'Stop the replacements at once: set spec.healthCheck.daemonHealth.mon.disabled of the CephCluster to true. Then upgrade Rook to 1.12.10 or later and set it back.'
+  cure: 'Stop the replacements at once: set spec.healthCheck.daemonHealth.mon.disabled of the CephCluster to true. Then upgrade Rook to 1.12.10 or later and set it back. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"disabled":true}}}}}''', if: 'at once, though no lost monitor is replaced from then on'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.10', if: 'on Rook 1.12, without Helm'}
@@ -106,7 +106,7 @@ messages:
   means: the timeout for lost mons is set to 0, which turns off their replacement
   cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s, and remove ROOK_MON_OUT_TIMEOUT from the operator if it is set to 0 there; then restart the operator. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_MON_OUT_TIMEOUT-', if: 'if ROOK_MON_OUT_TIMEOUT is 0 in the Deployment of the operator'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
@@ -164,7 +164,7 @@ messages:
   means: the timeout for lost mons is 0 in the CephCluster, which turns off their replacement
   cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'W | op-mon: monitor failover is disabled'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
@@ -174,7 +174,7 @@ messages:
   means: the timeout for lost mons is 0 in the CephCluster, which turns off their replacement
   cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
   source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go'
@@ -184,7 +184,7 @@ messages:
   means: the timeout for lost mons is 0 in the CephCluster, which turns off their replacement
   cure: Set spec.healthCheck.daemonHealth.mon.timeout of the CephCluster to 600s. Until then bring lost mons back yourself. If it was turned off for a maintenance, wait until that is over.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}''', if: 'unless it was turned off for a maintenance that still goes on'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"daemonHealth":{"mon":{"timeout":"600s"}}}}}'''}
   fix: ['CephCluster spec.healthCheck.daemonHealth.mon.timeout = 600s']
   seen: 'mon "a" NOT found in quorum and health timeout is 0, mon will never fail over'
   source: 'https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go'
@@ -201,7 +201,7 @@ messages:
   releases: rook >=1.18.0, rook <1.18.3
   lasts: true
   means: Rook 1.18.0 to 1.18.2 crashes when it checks mons that are on PVCs
-  cure: Upgrade Rook to 1.18.3 or later. The mons themselves keep working meanwhile, but none is replaced if it fails.
+  cure: Upgrade Rook to 1.18.3 or later. The mons themselves keep working meanwhile, but none is replaced if it fails. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.3', if: 'on Rook 1.18, without Helm'}
   seen: github.com/rook/rook/pkg/operator/ceph/cluster/mon.(*Cluster).shouldFailoverMonImmediately(0xc0006a8000)
@@ -211,7 +211,7 @@ messages:
   releases: 'rook >=1.15.2, rook <1.15.4'
   weak: true
   means: while Rook 1.15.2 and 1.15.3 replace a mon they may also remove a healthy one, and the mons can lose their quorum as a result
-  cure: Upgrade Rook to 1.15.4 or later. If the quorum is lost already, stop the operator, and try to bring the missing mons back. Do not delete any mon directory or PVC.
+  cure: Upgrade Rook to 1.15.4 or later. If the quorum is lost already, stop the operator, and try to bring the missing mons back. Do not delete any mon directory or PVC. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     loses: all other mons are removed with their data, so choose the one that is most up to date, and copy the mon directories first
     advice: If they cannot be brought back, restore the quorum from a healthy mon with kubectl rook-ceph mons restore-quorum.

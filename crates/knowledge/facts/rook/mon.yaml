@@ -30,7 +30,7 @@ messages:
   in: [rook-ceph-mon]
   releases: 'rook >=1.20.0, rook <1.20.3'
   means: this Rook version reads the name of the node from /etc/hostname before it starts the floating mon, and this node has no such file
-  cure: Upgrade Rook to 1.20.3 or later, which gets the name from Kubernetes. Until then write the name of the node into /etc/hostname there; the mon then starts automatically.
+  cure: Upgrade Rook to 1.20.3 or later, which gets the name from Kubernetes. Until then write the name of the node into /etc/hostname there; the mon then starts automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'sh -c ''test -e /etc/hostname || echo {node} > /etc/hostname''', on: '{node}'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.3', if: 'on Rook 1.20, without Helm'}

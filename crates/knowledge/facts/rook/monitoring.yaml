@@ -5,7 +5,7 @@ messages:
   releases: 'rook >=1.12.5, rook <1.12.7'
   lasts: true
   means: this Rook version gives client.crash too few caps for the job that deletes old crash reports
-  cure: Upgrade Rook to 1.12.7 or later, which restores the caps. Storage is not affected; only old crash reports stay.
+  cure: Upgrade Rook to 1.12.7 or later, which restores the caps. Storage is not affected; only old crash reports stay. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.7', if: 'on Rook 1.12, without Helm'}
   seen: 'Error EACCES: access denied: does your client key have mgr caps? See http://docs.ceph.com/en/latest/mgr/administrator/#client-authentication'
@@ -139,7 +139,7 @@ messages:
   in: [rook-ceph-crashcollector-pruner]
   releases: 'rook <1.16.2'
   means: this Rook version does not give the tolerations of spec.placement.all to the job that prunes old crash reports; storage does not need it
-  cure: 'Upgrade Rook to 1.16.2 or later. Until then set spec.crashCollector.daysToRetain of the CephCluster to 0, so that the job is not started.'
+  cure: Upgrade Rook to 1.16.2 or later. Until then set spec.crashCollector.daysToRetain of the CephCluster to 0, so that the job is not started. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.2', if: 'on Rook 1.16, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"crashCollector":{"daysToRetain":0}}}''', if: 'until the upgrade'}

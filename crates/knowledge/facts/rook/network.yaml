@@ -58,7 +58,7 @@ messages:
   releases: 'rook <1.10.2'
   lasts: true
   means: with Multus a Ceph command only printed a warning, and Rook before 1.10.2 treats that as an error that it does not have, and panics
-  cure: Upgrade Rook to 1.10.2 or later. Volumes and data are not affected; the daemons keep running without the operator.
+  cure: Upgrade Rook to 1.10.2 or later. Volumes and data are not affected; the daemons keep running without the operator. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.2', if: 'on Rook 1.10, without Helm'}
   seen: 'github.com/rook/rook/pkg/daemon/ceph/client.(*CephToolCommand).run(0xc0015f7a10)'
@@ -83,7 +83,7 @@ messages:
   says: 'didn''t have free ports for the requested pod ports'
   releases: 'rook >=1.11.0, rook <1.11.1'
   means: 'Rook 1.11.0 declares port 6800 for every OSD, so on the host network only one of them fits on a node'
-  cure: 'Upgrade Rook to 1.11.1 or newer: it no longer declares the port, and the OSDs start automatically.'
+  cure: 'Upgrade Rook to 1.11.1 or newer: it no longer declares the port, and the OSDs start automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.1', if: 'on Rook 1.11, without Helm'}
   seen: '0/4 nodes are available: 1 node(s) didn''t have free ports for the requested pod ports'
@@ -404,7 +404,7 @@ messages:
   releases: 'rook <1.14.5'
   lasts: true
   means: these Rook versions join IPv6 address and port of the mon without brackets when requireMsgr2 is on, so the port becomes a part of the address
-  cure: Upgrade Rook to 1.14.5 or later. Until then set spec.network.connections.requireMsgr2 of the CephCluster to false while the cluster is created.
+  cure: Upgrade Rook to 1.14.5 or later. Until then set spec.network.connections.requireMsgr2 of the CephCluster to false while the cluster is created. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.5', if: 'on Rook 1.14, without Helm'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"connections":{"requireMsgr2":false}}}}''', if: 'until the upgrade, while the cluster is created'}

@@ -13,7 +13,7 @@ messages:
   releases: 'rook <1.12.1'
   lasts: true
   means: it wants to fence a node that is tainted as out of service, and this version expects every PersistentVolume to be a CSI volume, which NFS and local volumes are not
-  cure: 'Keep the lost node powered off: Rook does not fence it, so it could still write to its volumes. Upgrade Rook to 1.12.1 or later. Until then remove the taint node.kubernetes.io/out-of-service from the node once its pods run elsewhere, or set ROOK_WATCH_FOR_NODE_FAILURE to false; the operator then runs at once.'
+  cure: 'Keep the lost node powered off: Rook does not fence it, so it could still write to its volumes. Upgrade Rook to 1.12.1 or later. Until then remove the taint node.kubernetes.io/out-of-service from the node once its pods run elsewhere, or set ROOK_WATCH_FOR_NODE_FAILURE to false; the operator then runs at once. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}''', if: 'until the upgrade, if Rook need not fence lost nodes'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.1', if: 'on Rook 1.12, without Helm'}
@@ -46,7 +46,7 @@ messages:
   says: Failed to PR_SET_IO_FLUSHER with EPERM
   lasts: true
   means: the NFS server of this Ceph image requests a permission that its pod does not have
-  cure: Upgrade Rook to 1.16.7 or later, which tells the server to continue without it. Until then set allow_set_io_flusher_fail = true in the NFS_CORE_PARAM block of its configuration.
+  cure: Upgrade Rook to 1.16.7 or later, which tells the server to continue without it. Until then set allow_set_io_flusher_fail = true in the NFS_CORE_PARAM block of its configuration. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.7', if: 'on Rook 1.16 before 1.16.7, without Helm'}
   seen: ganesha.nfsd-1[main] main :NFS STARTUP :FATAL :Failed to PR_SET_IO_FLUSHER with EPERM. Take a look at config option allow_set_io_flusher_fail to see if you should allow it
@@ -57,7 +57,7 @@ messages:
   releases: 'rook <1.12.2'
   lasts: true
   means: the D-Bus container of the NFS server runs as root in this Rook version, and its program refuses that
-  cure: 'Upgrade Rook to 1.12.2 or later, which runs it as the user dbus.'
+  cure: Upgrade Rook to 1.12.2 or later, which runs it as the user dbus. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.2', if: 'on Rook 1.12, without Helm'}
   seen: 'Failed to start message bus: Failed to drop capabilities: Operation not permitted'
@@ -215,7 +215,7 @@ messages:
   releases: 'rook <1.11.2'
   lasts: true
   means: the NFS server is set to export a bucket, and these Rook versions give it no settings for the object gateway
-  cure: 'Upgrade Rook to 1.11.2 or later. Until then delete the export of the bucket ("ceph nfs export rm"), so that the server starts again and serves its CephFS exports.'
+  cure: Upgrade Rook to 1.11.2 or later. Until then delete the export of the bucket ("ceph nfs export rm"), so that the server starts again and serves its CephFS exports. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.11.2', if: 'on Rook 1.11, without Helm'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs export rm <nfs cluster> <pseudo path>', if: 'until the upgrade, for the export of the bucket'}
@@ -228,7 +228,7 @@ messages:
   releases: 'rook <1.20.0'
   lasts: true
   means: the SecurityContextConstraints rook-ceph of this Rook version do not permit what the NVMe-oF gateway needs on OpenShift
-  cure: 'Upgrade Rook and its SecurityContextConstraints to 1.20 or later. Or add SYS_ADMIN to allowedCapabilities there, and the service account rook-ceph-nvmeof to users.'
+  cure: Upgrade Rook and its SecurityContextConstraints to 1.20 or later. Or add SYS_ADMIN to allowedCapabilities there, and the service account rook-ceph-nvmeof to users. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl edit securitycontextconstraints rook-ceph', if: 'until the upgrade, to add the capability and the account', hazard: loosen-security}
   seen: 'Error creating: pods "rook-ceph-nvmeof-gw-a-5b6959d889-" is forbidden: unable to validate against any security context constraint: [provider "anyuid": Forbidden]'
@@ -238,7 +238,7 @@ messages:
   releases: 'rook <1.15.9'
   lasts: true
   means: this NFS-Ganesha does not accept single-quoted values, and this Rook version writes its settings that way, so the server does not keep its state in the cluster
-  cure: Upgrade Rook to 1.15.9, 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically.
+  cure: Upgrade Rook to 1.15.9, 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.9', if: 'on Rook 1.15, without Helm'}
   seen: 'ganesha.nfsd-2[main] config_errs_to_log :CONFIG :WARN :Config File (/etc/ganesha/ganesha.conf:13): Unknown token (''rados_cluster'')'
@@ -248,7 +248,7 @@ messages:
   releases: 'rook >=1.16.0, rook <1.16.4'
   lasts: true
   means: this NFS-Ganesha does not accept single-quoted values, and this Rook version writes its settings that way, so the server does not keep its state in the cluster
-  cure: Upgrade Rook to 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically.
+  cure: Upgrade Rook to 1.16.4 or later. The operator then restarts the NFS servers with settings that they can read; clients reconnect automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.16.4', if: 'on Rook 1.16, without Helm'}
   seen: 'ganesha.nfsd-2[main] config_errs_to_log :CONFIG :WARN :Config File (/etc/ganesha/ganesha.conf:13): Unknown token (''rados_cluster'')'

@@ -361,7 +361,7 @@ messages:
   releases: rook <1.11
   lasts: true
   means: Rook before 1.11 requests a Swift endpoint from the gateway, which this object store does not offer
-  cure: Upgrade Rook to 1.11 or later, which probes differently. Until then set spec.healthCheck.readinessProbe.disabled of the CephObjectStore to true.
+  cure: Upgrade Rook to 1.11 or later, which probes differently. Until then set spec.healthCheck.readinessProbe.disabled of the CephObjectStore to true. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"healthCheck":{"readinessProbe":{"disabled":true}}}}''', if: 'until the upgrade'}
   seen: 'Readiness probe failed: HTTP probe failed with statuscode: 404'

@@ -4,7 +4,7 @@ messages:
   releases: 'rook <1.13'
   lasts: true
   means: newer versions of Ceph report in a different format whether a zone group is the master, and Rook before 1.13 cannot read it
-  cure: Upgrade Rook to 1.13 or later. Running gateways and their buckets are not affected; only changes to the CephObjectStore wait.
+  cure: Upgrade Rook to 1.13 or later. Running gateways and their buckets are not affected; only changes to the CephObjectStore wait. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'failed to parse master zone id: failed to unmarshal json: json: cannot unmarshal bool into Go struct field zoneGroupType.is_master of type string'
   source: https://github.com/rook/rook/commit/80244fa6b
 - id: rook-cannot-unmarshal-string-into-go-struct-field
@@ -59,7 +59,7 @@ messages:
   releases: 'rook <1.15.3'
   lasts: true
   means: the CRD of this Rook version requires metadataPool and dataPool in a CephObjectZone even if it uses existing pools through sharedPools
-  cure: Upgrade Rook with its CRDs to 1.15.3 or later. Until then a new zone can have pools of its own; do not switch one that holds data.
+  cure: Upgrade Rook with its CRDs to 1.15.3 or later. Until then a new zone can have pools of its own; do not switch one that holds data. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'CephObjectZone.ceph.rook.io "zone-a" is invalid: [spec.dataPool: Required value, spec.metadataPool: Required value]'
   source: https://github.com/rook/rook/commit/76fa77679
 - id: rook-cephobjectzonegroup-ceph-rook-not-found
@@ -95,7 +95,7 @@ messages:
   releases: 'rook >=1.13.0, rook <1.13.4'
   lasts: true
   means: this Rook version looks for the zone group outside of its realm, does not find it there, and fails when it creates it a second time
-  cure: Upgrade Rook to 1.13.4 or later. The zone group and its buckets are intact; do not delete either. Running gateways keep working; only changes to the CephObjectStore wait.
+  cure: Upgrade Rook to 1.13.4 or later. The zone group and its buckets are intact; do not delete either. Running gateways keep working; only changes to the CephObjectStore wait. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
   seen: 'failed create ceph multisite for object-store ["my-store"]: failed to create ceph "zonegroup" "--rgw-zonegroup=my-store", for reason "request zonegroup create failed: (17) File exists"'

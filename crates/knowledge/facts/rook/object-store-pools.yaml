@@ -43,7 +43,7 @@ messages:
   in: ['rook-ceph-operator', 'cephcluster', 'cephblockpool', 'cephfilesystem', 'cephobjectstore']
   weak: true
   means: Ceph rejects the command of this step as invalid (EINVAL)
-  cure: 'If it began with a change, correct the value that this step reads from the resource. If it began with an upgrade of Ceph, the new version no longer accepts what this Rook sends: upgrade Rook to its newest patch version. The audit log of the monitors has the command; run by hand, it shows the reason.'
+  cure: 'If it began with a change, correct the value that this step reads from the resource. If it began with an upgrade of Ceph, the new version no longer accepts what this Rook sends: upgrade Rook to its newest patch version. The audit log of the monitors has the command; run by hand, it shows the reason. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph log last 50 debug audit'}
   - {changes: 'kubectl -n {object_ns} edit {object_kind} {object}', if: 'if it began with a change'}
@@ -260,7 +260,7 @@ messages:
   says: 'zone config "{zone}" contains unknown pool "{field}"'
   weak: true
   means: this Ceph version has a pool {field} in its zones that this Rook version does not know, so Rook does not map it to the shared pools
-  cure: The object store works. Upgrade Rook to a version that supports this Ceph version; it then moves the entry. Do not delete the pool.
+  cure: The object store works. Upgrade Rook to a version that supports this Ceph version; it then moves the entry. Do not delete the pool. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'zone config "my-store" contains unknown pool "restore_pool"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-zone-pool-field-being-remapped-still-contains

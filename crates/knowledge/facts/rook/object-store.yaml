@@ -77,7 +77,7 @@ messages:
   releases: 'rook >=1.14.0, rook <1.17.7'
   lasts: true
   means: with Multus this Rook version starts radosgw-admin in the pod of the mgr, and the file with the settings of the shared pools is in the pod of the operator
-  cure: Upgrade Rook to 1.17.7 or later; the object store is then created. Until then give a new store pools of its own (metadataPool and dataPool) in place of sharedPools.
+  cure: Upgrade Rook to 1.17.7 or later; the object store is then created. Until then give a new store pools of its own (metadataPool and dataPool) in place of sharedPools. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.7', if: 'on Rook 1.17, without Helm'}
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". failed to configure rados namespaces for zone: failed to set zone config: command terminated with exit code 2'
@@ -196,7 +196,7 @@ messages:
   releases: 'rook <1.12.9'
   lasts: true
   means: with Multus this Rook version runs radosgw-admin in a pod, loses its exit code there, and treats what does not exist yet as a failure
-  cure: Update Rook to 1.12.9 or newer; realms, zone groups and zones are then created automatically.
+  cure: Update Rook to 1.12.9 or newer; realms, zone groups and zones are then created automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.9', if: 'on Rook 1.12, without Helm'}
   seen: 'failed to create ceph realm: radosgw-admin realm get failed with code 0: command terminated with exit code 2'
@@ -205,14 +205,14 @@ messages:
   says: 'radosgw-admin {...} output: Failed to unmarshal json'
   lasts: true
   means: radosgw-admin prints warnings alongside its output, and this Rook version cannot read the two together
-  cure: Update Rook to the newest patch release, which ignores the warnings. Realms, zone groups and zones that are waiting are then created automatically.
+  cure: Update Rook to the newest patch release, which ignores the warnings. Realms, zone groups and zones that are waiting are then created automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'failed to create ceph zone group: failed to parse `radosgw-admin period get` output: Failed to unmarshal json: invalid character ''p'' looking for beginning of value'
   source: https://github.com/rook/rook/issues/7318
 - id: rook-status-endpoints-invalid-value-null
   says: 'status.endpoints.{field}: Invalid value: "null"'
   lasts: true
   means: the CRDs of Rook are already from a newer version than the operator, which cannot record the state of the object store in them
-  cure: Upgrade the operator to the version of the CRDs, one minor version at a time. The object store itself keeps working.
+  cure: Upgrade the operator to the version of the CRDs, one minor version at a time. The object store itself keeps working. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   seen: 'CephObjectStore.ceph.rook.io "my-store" is invalid: status.endpoints.insecure: Invalid value: "null": status.endpoints.insecure in body must be of type array: "null"'
   source: https://github.com/rook/rook/pull/11283
 - id: rook-waiting-process-radosgw-admin-return-osd-full-settings

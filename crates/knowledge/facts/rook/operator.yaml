@@ -89,7 +89,7 @@ messages:
   releases: 'rook <1.10.12'
   lasts: true
   means: a StorageClass with WaitForFirstConsumer creates the CephFS provisioner look up nodes, and the roles of Rook before 1.10.12 do not allow it
-  cure: 'Upgrade Rook to 1.10.12 or later together with its common.yaml or chart. Until then use a StorageClass for CephFS with volumeBindingMode Immediate.'
+  cure: Upgrade Rook to 1.10.12 or later together with its common.yaml or chart. Until then use a StorageClass for CephFS with volumeBindingMode Immediate. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'failed to list *v1.Node: nodes is forbidden: User "system:serviceaccount:rook-ceph:rook-csi-cephfs-provisioner-sa" cannot list resource "nodes" in API group "" at the cluster scope'
   source: https://github.com/rook/rook/issues/11694
 - id: rook-client-exists-update-caps-exit-status-22
@@ -125,7 +125,7 @@ messages:
   says: 'could not find node "{name}" hostname label'
   releases: 'rook <1.19.7'
   means: no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this Rook version looks it up incorrectly
-  cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later.
+  cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the node was removed for good'}
@@ -136,7 +136,7 @@ messages:
   says: 'could not find node "{name}" hostname label'
   releases: 'rook >=1.20.0, rook <1.20.1'
   means: no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this Rook version looks it up incorrectly
-  cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later.
+  cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the node was removed for good'}
@@ -344,7 +344,7 @@ messages:
   in: [rook-ceph-operator]
   releases: 'rook <1.19'
   means: the Rook operator aborted on a known bug, in which two of its checks write to the same list
-  cure: It restarts automatically and continues; Ceph is not affected. Upgrade Rook to 1.19 or later if it happens often.
+  cure: It restarts automatically and continues; Ceph is not affected. Upgrade Rook to 1.19 or later if it happens often. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'fatal error: concurrent map read and map write'
   source: https://github.com/rook/rook/commit/bf6c295d0
 - id: rook-gave-up-waiting-batch-job-deleted
@@ -430,7 +430,7 @@ messages:
   in: [rook-ceph]
   lasts: true
   means: the daemon is still starting when its liveness probe begins, so Kubernetes kills it before it is ready, repeatedly
-  cure: Upgrade Rook to 1.8.2 or later, which waits with a startup probe. If it happens with a newer version, raise failureThreshold of the daemon in spec.healthCheck.startupProbe of the CephCluster, for an MDS in spec.metadataServer.startupProbe of the CephFilesystem.
+  cure: Upgrade Rook to 1.8.2 or later, which waits with a startup probe. If it happens with a newer version, raise failureThreshold of the daemon in spec.healthCheck.startupProbe of the CephCluster, for an MDS in spec.metadataServer.startupProbe of the CephFilesystem. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.healthCheck.startupProbe']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'from Rook 1.8.2 on, to raise failureThreshold in spec.healthCheck.startupProbe'}
@@ -549,7 +549,7 @@ messages:
   in: [rook-ceph-operator]
   weak: true
   means: a bug in the Rook operator, usually triggered by an odd or half-empty field of an object
-  cure: Upgrade Rook to the newest patch release of its line. Until then undo the last change of the object whose controller appears in the preceding lines.
+  cure: Upgrade Rook to the newest patch release of its line. Until then undo the last change of the object whose controller appears in the preceding lines. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'with the newest patch release of {rook}, after its crds.yaml and common.yaml'}
   seen: 'E | ceph-spec: Panic: runtime error: invalid memory address or nil pointer dereference'
@@ -585,7 +585,7 @@ messages:
   releases: 'rook >=1.12, rook <1.15.4'
   lasts: true
   means: Ceph has blocked the address of this node; after an out-of-service taint this Rook version sometimes fences the wrong node
-  cure: 'Check whether a NetworkFence names this node although it is not the one that failed. Drain and restart the node, so that nothing old writes any more, and only then set spec.fenceState: Unfenced there. Upgrade to Rook 1.15.4 or 1.14.12, which no longer fence, or set ROOK_WATCH_FOR_NODE_FAILURE to "false".'
+  cure: 'Check whether a NetworkFence names this node although it is not the one that failed. Drain and restart the node, so that nothing old writes any more, and only then set spec.fenceState: Unfenced there. Upgrade to Rook 1.15.4 or 1.14.12, which no longer fence, or set ROOK_WATCH_FOR_NODE_FAILURE to "false". The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {changes: 'kubectl patch networkfences.csiaddons.openshift.io <fence> --type merge -p ''{"spec":{"fenceState":"Unfenced"}}''', if: 'only after the node was restarted', hazard: unfence}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_WATCH_FOR_NODE_FAILURE":"false"}}''', if: 'until the upgrade, to fence no more'}
@@ -632,7 +632,7 @@ messages:
   releases: 'rook >=1.14.3, rook <1.14.7'
   lasts: true
   means: the CRDs of these Rook versions allow only 40 characters for the name of a device set, also for sets that exist with a longer one
-  cure: 'Upgrade Rook with its CRDs to 1.14.7 or later, which reverted that limit. Do not rename a device set that has OSDs: for another name Rook creates new PVCs.'
+  cure: 'Upgrade Rook with its CRDs to 1.14.7 or later, which reverted that limit. Do not rename a device set that has OSDs: for another name Rook creates new PVCs. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.storage.storageClassDeviceSets[0].name: Too long: may not be longer than 40'
   source: https://github.com/rook/rook/commit/e8aeb0d26
 - id: rook-starting-rook-arguments
@@ -710,7 +710,7 @@ messages:
   says: 'failed to wait for ceph-cluster-controller caches to sync kind source: *v1.Node'
   releases: 'rook >=1.19.2, rook <1.20.2'
   means: on clusters with hundreds of nodes the operator of these versions handles every node at startup and runs out of time
-  cure: Upgrade Rook to 1.19.8 or 1.20.2 or later.
+  cure: Upgrade Rook to 1.19.8 or 1.20.2 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.8', if: 'on Rook 1.19 before 1.19.8, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.2', if: 'on Rook 1.20, without Helm'}

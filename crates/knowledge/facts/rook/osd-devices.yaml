@@ -166,7 +166,7 @@ messages:
   in: [rook-ceph-osd]
   releases: ceph >=20.2.0, rook <1.20.4
   means: the disk is gone from this node, or no longer has the device name that Rook recorded; then the scan in Ceph 20.2 (ceph-volume raw list) finds none next to a disk with a tiny partition
-  cure: Upgrade Rook to v1.20.4 or later, which scans each device separately; the disks are intact. If "lsblk" on the node does not show the disk, check cable, controller or the attached volume instead.
+  cure: Upgrade Rook to v1.20.4 or later, which scans each device separately; the disks are intact. If "lsblk" on the node does not show the disk, check cable, controller or the attached volume instead. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.4', if: 'on Rook 1.20, without Helm'}
   - {reads: 'lsblk -f', on: '{node}'}
@@ -180,7 +180,7 @@ messages:
   releases: 'rook <1.14.12'
   lasts: true
   means: this Ceph version queries udev of the node about its disks, and this Rook version does not let the pod of the OSD reach it
-  cure: 'Upgrade Rook to 1.14.12, 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk.'
+  cure: 'Upgrade Rook to 1.14.12, 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.12', if: 'on Rook 1.14, without Helm'}
   seen: 'RuntimeError: No udev data could be retrieved for /sys/block/sdb'
@@ -193,7 +193,7 @@ messages:
   releases: 'rook >=1.15.0, rook <1.15.5'
   lasts: true
   means: this Ceph version queries udev of the node about its disks, and this Rook version does not let the pod of the OSD reach it
-  cure: 'Upgrade Rook to 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk.'
+  cure: 'Upgrade Rook to 1.15.5 or later; the OSD then starts. Its data is intact: do not purge the OSD or wipe the disk. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.5', if: 'on Rook 1.15, without Helm'}
   seen: 'RuntimeError: No udev data could be retrieved for /sys/block/sdb'

@@ -77,7 +77,7 @@ messages:
   releases: 'rook >=1.8.2, rook <1.10.7'
   lasts: true
   means: the encrypted disk of an OSD without Deployment is closed, and the prepare job of this Rook version does not open it to read what it is
-  cure: 'Upgrade Rook to 1.10.8 or later: its prepare job opens the disk with the stored key and brings the OSD back. The data is intact: do not wipe anything, and keep the Secrets rook-ceph-osd-encryption-key-*.'
+  cure: 'Upgrade Rook to 1.10.8 or later: its prepare job opens the disk with the stored key and brings the OSD back. The data is intact: do not wipe anything, and keep the Secrets rook-ceph-osd-encryption-key-*. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.8', if: 'on Rook 1.10, without Helm'}
   seen: 'failed to find the encrypted block device for "/mnt/set1-data-0abc", not opened?'
@@ -108,7 +108,7 @@ messages:
   releases: 'rook <1.14'
   lasts: true
   means: 'Rook before 1.14 removes the key file after it opened the encrypted data volume, so the volume with the database of this OSD cannot be opened'
-  cure: 'Upgrade Rook to 1.14 or later, which keeps the file. The data is intact: do not purge the OSD.'
+  cure: 'Upgrade Rook to 1.14 or later, which keeps the file. The data is intact: do not purge the OSD. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   seen: 'Failed to open key file.'
   source: https://github.com/rook/rook/pull/13830
 - id: rook-failed-remove-key-slot-encrypted-device
@@ -116,7 +116,7 @@ messages:
   releases: 'rook >=1.12.0, rook <1.14.8'
   lasts: true
   means: an earlier change of the encryption key was interrupted, and this Rook version wants to clean up after it with a key that the disk does not accept
-  cure: 'Upgrade Rook to 1.14.8 or later, which uses the right key. The OSD keeps running with its current key: leave the disk and the Secret of its key as they are.'
+  cure: 'Upgrade Rook to 1.14.8 or later, which uses the right key. The OSD keeps running with its current key: leave the disk and the Secret of its key as they are. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.8', if: 'on Rook 1.14, without Helm'}
   seen: 'failed to remove key slot "1" of encrypted device "/dev/sdb": exit status 2'
@@ -175,7 +175,7 @@ messages:
   releases: 'rook <1.17.2'
   lasts: true
   means: 'the CephFS volume is encrypted, and the driver may not set the lock that it needs for that in the metadata pool'
-  cure: Upgrade Rook to 1.17.2 or later, which gives the user of the driver that cap. Until then grant it by hand; the operator may revert it when it restarts. Volumes without encryption are not affected.
+  cure: Upgrade Rook to 1.17.2 or later, which gives the user of the driver that cap. Until then grant it by hand; the operator may revert it when it restarts. Volumes without encryption are not affected. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.csi-cephfs-node mon ''allow r'' mgr ''allow rw'' osd ''allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*'' mds ''allow rw'''}
   seen: 'MountVolume.MountDevice failed for volume "pvc-4642810a": rpc error: code = Internal desc = Failed to lock volume ID 0001-0009-rook-ceph-0000000000000001-d71d2949: rados: ret=-1, Operation not permitted'

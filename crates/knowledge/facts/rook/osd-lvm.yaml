@@ -75,7 +75,7 @@ messages:
   releases: 'rook <1.13.4'
   lasts: true
   means: osdsPerDevice is {value} together with a metadataDevice, and this Rook version then counts the OSDs wrongly and gives up
-  cure: 'Upgrade Rook to 1.13.4 or later. Nothing is wrong with the disks, and they need not be wiped.'
+  cure: Upgrade Rook to 1.13.4 or later. Nothing is wrong with the disks, and they need not be wiped. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
   seen: 'failed to configure devices: failed to initialize osd: failed to create enough required devices, required: /dev/sda, actual: [{/dev/sda} {/dev/sda}]'
@@ -86,7 +86,7 @@ messages:
   releases: 'rook <1.13.4'
   lasts: true
   means: osdsPerDevice is {value} together with a metadataDevice, and this Rook version then counts the OSDs wrongly and gives up
-  cure: 'Upgrade Rook to 1.13.4 or later. Nothing is wrong with the disks, and they need not be wiped.'
+  cure: Upgrade Rook to 1.13.4 or later. Nothing is wrong with the disks, and they need not be wiped. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.4', if: 'on Rook 1.13, without Helm'}
   seen: 'failed to configure devices: failed to initialize osd: failed to create enough required devices, required: /dev/sda, actual: [{/dev/sda} {/dev/sda}]'
@@ -144,7 +144,7 @@ messages:
   says: 'as metadataDevice for device /dev/dm-'
   releases: 'rook <1.19.2'
   means: the new OSD is to be on a multipath disk and have a metadata device, and this Rook version hands ceph-volume a name of the disk that it does not know
-  cure: Upgrade Rook to 1.19.2 or later. Until then leave out metadataDevice for this disk in spec.storage of the CephCluster; without it the OSD is created.
+  cure: Upgrade Rook to 1.19.2 or later. Until then leave out metadataDevice for this disk in spec.storage of the CephCluster; without it the OSD is created. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.2', if: 'on Rook 1.19, without Helm'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to create this OSD without metadataDevice'}

@@ -11,7 +11,7 @@ messages:
   in: [hangs]
   lasts: true
   means: ceph-volume waits for a block device that does not respond, usually a mapped RBD volume of a pod on this node, which waits for the very OSDs that are down
-  cure: Cordon the nodes of these OSDs, and stop the pods with RBD volumes there. The data of the OSDs is intact. Upgrade Rook to 1.16.4 or later, where ceph-volume skips such devices.
+  cure: Cordon the nodes of these OSDs, and stop the pods with RBD volumes there. The data of the OSDs is intact. Upgrade Rook to 1.16.4 or later, where ceph-volume skips such devices. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: a restart stops all pods of the node, so move its applications away, and check that the mons keep quorum and the PGs stay active without it
     advice: If the volumes stay mapped, restart these nodes one at a time; the OSDs then start. Uncordon the nodes afterwards.
@@ -50,7 +50,7 @@ messages:
   releases: 'rook >=1.12.4, rook <1.13.2'
   lasts: true
   means: osd.{id} is to be recreated with another store, and the prepare job of this Rook version queries Ceph before it has written the settings to reach it
-  cure: 'Check that all PGs are active+clean and that no pool has a single replica. Then upgrade Rook to 1.13.2 or later: the job wipes and recreates osd.{id} automatically. Do not wipe it by hand, or start another OSD replacement before that.'
+  cure: 'Check that all PGs are active+clean and that no pool has a single replica. Then upgrade Rook to 1.13.2 or later: the job wipes and recreates osd.{id} automatically. Do not wipe it by hand, or start another OSD replacement before that. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.2', if: 'if Rook may wipe osd.{id}, on Rook 1.13, without Helm'}
   seen: 'failed to destroy OSD 3.: failed to destroy osd.3.: exit status 1'

@@ -14,7 +14,7 @@ messages:
   releases: rook <1.13.9
   lasts: true
   means: this Rook version starts OSDs of the old LVM type on PVCs with a wrong command, so that expanding them fails
-  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which skip that step. The data is intact: do not purge the OSD.'
+  cure: 'Upgrade Rook to 1.13.9, 1.14.3 or later, which skip that step. The data is intact: do not purge the OSD. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.9', if: 'on Rook 1.13 before 1.13.9, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
@@ -25,7 +25,7 @@ messages:
   releases: rook >=1.14.0, rook <1.14.3
   lasts: true
   means: this Rook version starts OSDs of the old LVM type on PVCs with a wrong command, so that expanding them fails
-  cure: 'Upgrade Rook to 1.14.3 or later, which skips that step. The data is intact: do not purge the OSD.'
+  cure: 'Upgrade Rook to 1.14.3 or later, which skips that step. The data is intact: do not purge the OSD. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.13.9', if: 'on Rook 1.13 before 1.13.9, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.3', if: 'on Rook 1.14, without Helm'}
@@ -112,7 +112,7 @@ messages:
   releases: 'rook >=1.14.3, rook <1.14.7'
   lasts: true
   means: the name {pvc} has more than 62 characters, and these Rook versions then no longer manage OSDs that already run with such a name
-  cure: 'Upgrade Rook to 1.14.7 or later, which reverted that limit. Do not rename a device set that has OSDs: for another name Rook creates new PVCs. For a new device set choose a shorter name.'
+  cure: 'Upgrade Rook to 1.14.7 or later, which reverted that limit. Do not rename a device set that has OSDs: for another name Rook creates new PVCs. For a new device set choose a shorter name. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.14.7', if: 'on Rook 1.14, without Helm, after its crds.yaml'}
   seen: 'failed to provision PVC for device set "set1" index 0. the OSD PVC name requested is "ocs-deviceset-a-very-long-local-volume-storageclass-0-data-12345" (length 64) is too long and must be less than 63 characters'
@@ -135,7 +135,7 @@ messages:
   releases: 'rook <1.10.8'
   lasts: true
   means: Rook before 1.10.8 accepts no multipath disk for an OSD, not even where a PVC offers it
-  cure: 'Upgrade Rook to 1.10.8 or later, which accepts multipath disks that come through a PVC. Do not wipe the disk: multipath writes nothing on it.'
+  cure: 'Upgrade Rook to 1.10.8 or later, which accepts multipath disks that come through a PVC. Do not wipe the disk: multipath writes nothing on it. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.10.8', if: 'on Rook 1.10, without Helm'}
   seen: 'I | cephosd: skipping device "/mnt/set1-data-0abc" because it contains a filesystem "mpath_member"'

@@ -73,7 +73,7 @@ messages:
   weak: true
   overrides: [ceph-no-disk-found-osd-id]
   means: the disk of this OSD is not under the name that Rook recorded, or is gone from this node
-  cure: 'If the pod starts afterwards, everything is fine: it found the disk under another name. If not, check with "lsblk" on the node whether the disk is there. Missing: check cable, controller or the attached volume. Present, with Ceph 20.2 and Rook before 1.20.4: upgrade Rook, whose search fails there next to disks with an old partition table.'
+  cure: 'If the pod starts afterwards, everything is fine: it found the disk under another name. If not, check with "lsblk" on the node whether the disk is there. Missing: check cable, controller or the attached volume. Present, with Ceph 20.2 and Rook before 1.20.4: upgrade Rook, whose search fails there next to disks with an old partition table. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {reads: 'lsblk -f', on: '{node}'}
   seen: 'no disk found with OSD ID 3'

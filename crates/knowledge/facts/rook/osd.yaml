@@ -26,7 +26,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: this container may not create device files, as the container runtime does not grant MKNOD by default (CRI-O, OpenShift)
-  cure: 'Upgrade Rook to 1.7.8 or later, which requests that permission. If it persists, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator (chart rook-ceph: hostpathRequiresPrivileged).'
+  cure: 'Upgrade Rook to 1.7.8 or later, which requests that permission. If it persists, set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator (chart rook-ceph: hostpathRequiresPrivileged). The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'if it stays with Rook 1.7.8 or later, without Helm', hazard: loosen-security}
   seen: 'cp: cannot create special file ''/mnt/set1-data-0f6v8j'': Operation not permitted'
@@ -80,7 +80,7 @@ messages:
   releases: 'rook <1.18.10'
   lasts: true
   means: another container comes before the container osd in the pods of the OSDs, as a webhook adds it, and this Rook version reads the wrong one
-  cure: 'Update Rook to 1.18.10, or 1.19.1, or newer, which looks the container up by its name. Until then keep that webhook out of the namespace, for example with the label istio-injection=disabled, and let it add no more containers.'
+  cure: Update Rook to 1.18.10, or 1.19.1, or newer, which looks the container up by its name. Until then keep that webhook out of the namespace, for example with the label istio-injection=disabled, and let it add no more containers. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.10', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl label namespace {ns} istio-injection=disabled --overwrite', if: 'until the upgrade, if the webhook is that of Istio'}
@@ -111,7 +111,7 @@ messages:
   if: ['CephCluster spec.storage.allowDeviceClassUpdate = true']
   releases: 'rook <1.19.6'
   means: allowDeviceClassUpdate is on, and this Rook version then puts OSDs back into the class of their disk if their own class is set on an individual device in spec.storage
-  cure: Upgrade Rook to 1.19.6 or later. Or set allowDeviceClassUpdate to false, then give only the OSDs that had the class {class} that class back, one at a time, with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class". Data moves then.
+  cure: Upgrade Rook to 1.19.6 or later. Or set allowDeviceClassUpdate to false, then give only the OSDs that had the class {class} that class back, one at a time, with "ceph osd crush rm-device-class" and "ceph osd crush set-device-class". Data moves then. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.6', if: 'on Rook 1.19, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"allowDeviceClassUpdate":false}}}''', if: 'instead'}
@@ -215,7 +215,7 @@ messages:
   says: 'PGs are not healthy to update OSDs{...}StateName:active+clean+snaptrim'
   releases: 'rook <1.18.8'
   means: Ceph is only trimming deleted snapshots, which this Rook version mistakes for damage, so it updates no OSD meanwhile
-  cure: The data is complete. Upgrade Rook to 1.18.8 or later, or set spec.disruptionManagement.pgHealthyRegex of the CephCluster as below; the update then continues.
+  cure: The data is complete. Upgrade Rook to 1.18.8 or later, or set spec.disruptionManagement.pgHealthyRegex of the CephCluster as below; the update then continues. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":"^active([+](clean|deep|scrubbing|snaptrim|snaptrim_wait))+$"}}}'''}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+clean Count:120} {StateName:active+clean+snaptrim Count:9}]"'

@@ -4,7 +4,7 @@ messages:
   releases: 'rook <1.12.2, ceph >=18.0.0'
   lasts: true
   means: Ceph since Reef refuses to add a data pool that the filesystem already has, and Rook before 1.12.2 treats that as an error
-  cure: Upgrade Rook to 1.12.2 or later. The filesystem itself works meanwhile, only changes to the CephFilesystem are not applied.
+  cure: Upgrade Rook to 1.12.2 or later. The filesystem itself works meanwhile, only changes to the CephFilesystem are not applied. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.12.2', if: 'on Rook 1.12, without Helm'}
   seen: 'failed to add pool "myfs-replicated" to file system "myfs". (exit status 22): exit status 22'
@@ -29,7 +29,7 @@ messages:
   releases: 'rook <1.15.2'
   lasts: true
   means: someone created a CRUSH rule with a negative number in a step, which is allowed, but these Rook versions cannot read it, so no pool is handled
-  cure: 'Upgrade Rook to 1.15.2 or later. The rule may stay as it is.'
+  cure: Upgrade Rook to 1.15.2 or later. The rule may stay as it is. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.2', if: 'on Rook 1.15, without Helm'}
   seen: 'invalid pool CR "replicapool" spec: failed to get crush map: failed to unmarshal crush map: json: cannot unmarshal number -1 into Go struct field stepSpec.rules.steps.num of type uint'
@@ -372,7 +372,7 @@ messages:
   says: 'failed to list images/snapshots in pool {pool}: failed to get pool stats: exit status 2'
   releases: 'rook <1.17.8'
   means: the pool {pool} is already gone from Ceph, and this Rook version still inspects it before it allows its CephBlockPool to be deleted
-  cure: Confirm with "ceph osd pool ls" that the pool is really gone. Then upgrade Rook to 1.17.8 or later, which completes the CephBlockPool deletion automatically.
+  cure: Confirm with "ceph osd pool ls" that the pool is really gone. Then upgrade Rook to 1.17.8 or later, which completes the CephBlockPool deletion automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.17.8', if: 'on Rook 1.17, without Helm'}
   seen: 'failed to reconcile CephBlockPool "rook-ceph/builtin-rgw-root". failed to list images/snapshots in pool .rgw.root: failed to get pool stats: exit status 2'

@@ -35,7 +35,7 @@ messages:
   says: 'failed to enable stretch cluster election strategy: exit status 22'
   lasts: true
   means: since Squid, Ceph refuses to set the election strategy of a cluster that is in stretch mode already, and this Rook version sets it in every reconcile
-  cure: Upgrade Rook to 1.20.7 or later, one minor version at a time; it leaves that step out. Until then Ceph serves as before, but no change of the CephCluster takes effect; do not switch stretch mode off for it.
+  cure: Upgrade Rook to 1.20.7 or later, one minor version at a time; it leaves that step out. Until then Ceph serves as before, but no change of the CephCluster takes effect; do not switch stretch mode off for it. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'from Rook 1.19 or 1.20, with 1.20.7 or a later patch release, after its crds.yaml and common.yaml'}
   seen: 'failed to configure stretch mons: failed to enable stretch cluster: failed to enable stretch cluster election strategy: exit status 22'
@@ -130,7 +130,7 @@ messages:
   releases: 'rook >=1.13.0, rook <1.14.11'
   lasts: true
   means: spec.mon of the CephCluster has zones and a failureDomainLabel, and this Rook version looks for that label in stretchCluster, which does not exist here
-  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.14.11, 1.15.1 or later.
+  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.14.11, 1.15.1 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.mon.failureDomainLabel']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"failureDomainLabel":null}}}''', if: 'if the label is topology.kubernetes.io/zone'}
@@ -142,7 +142,7 @@ messages:
   releases: 'rook =1.15.0'
   lasts: true
   means: spec.mon of the CephCluster has zones and a failureDomainLabel, and this Rook version looks for that label in stretchCluster, which does not exist here
-  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.15.1 or later.
+  cure: Remove failureDomainLabel from spec.mon, if the nodes have the label topology.kubernetes.io/zone, which Rook uses by default. For another label upgrade Rook to 1.15.1 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.mon.failureDomainLabel']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"failureDomainLabel":null}}}''', if: 'if the label is topology.kubernetes.io/zone'}
@@ -163,7 +163,7 @@ messages:
   releases: 'rook <1.15.6'
   lasts: true
   means: this Rook version does not replace the arbiter monitor {mon} of a stretch cluster when its node is lost
-  cure: 'Bring the node of mon {mon} back, or upgrade Rook to 1.15.6 or later, which replaces it in the same zone. Until then no other monitor may fail.'
+  cure: Bring the node of mon {mon} back, or upgrade Rook to 1.15.6 or later, which replaces it in the same zone. Until then no other monitor may fail. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.6', if: 'on Rook 1.15, without Helm'}

@@ -2,7 +2,7 @@ messages:
 - id: rook-allowunsupported-must-set-true-run-version
   says: 'allowUnsupported must be set to true to run with this version "{version} {name}"'
   means: the Ceph image is from a major version that this Rook version does not support yet
-  cure: 'Upgrade the Rook operator first: Ceph 19 needs Rook 1.15 or later, Ceph 20 needs Rook 1.18.8 or later. Or, if no daemon runs the new version yet, set spec.cephVersion.image back to the one that they run. Use allowUnsupported only on test clusters.'
+  cure: 'Upgrade the Rook operator first: Ceph 19 needs Rook 1.15 or later, Ceph 20 needs Rook 1.18.8 or later. Or, if no daemon runs the new version yet, set spec.cephVersion.image back to the one that they run. Use allowUnsupported only on test clusters. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs the new version yet, with the one that they run'}
@@ -383,7 +383,7 @@ messages:
   says: 'unsupported ceph version detected: "{version} {name}", pursuing'
   weak: true
   means: spec.cephVersion.allowUnsupported is true, and this Rook version was never tested with Ceph {version}
-  cure: Upgrade the Rook operator to a version that supports Ceph {version}, then set spec.cephVersion.allowUnsupported back to false.
+  cure: Upgrade the Rook operator to a version that supports Ceph {version}, then set spec.cephVersion.allowUnsupported back to false. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"allowUnsupported":false}}}''', if: 'when Rook is upgraded to a version that supports this Ceph'}
   seen: 'W | ceph-cluster-controller: unsupported ceph version detected: "21.0.0-0 umbrella", pursuing'
@@ -409,7 +409,7 @@ messages:
 - id: rook-version-does-not-meet-minimum
   says: 'the version does not meet the minimum version "{min} {name}"'
   means: the Ceph image of the CephCluster is older than this Rook version accepts
-  cure: Set spec.cephVersion.image to a Ceph version of at least {min}, and not older than any daemon runs. If the running daemons are older than that minimum, first go back to the former Rook version, upgrade Ceph there, then upgrade Rook. Rook 1.13 to 1.15 needs Ceph 17.2, 1.16 to 1.18 needs 18.2, 1.19 and later needs 19.2.
+  cure: Set spec.cephVersion.image to a Ceph version of at least {min}, and not older than any daemon runs. If the running daemons are older than that minimum, first go back to the former Rook version, upgrade Ceph there, then upgrade Rook. Rook 1.13 to 1.15 needs Ceph 17.2, 1.16 to 1.18 needs 18.2, 1.19 and later needs 19.2. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'if no daemon runs a version before {min}, with the newest version that a daemon runs, or {min} in a new cluster'}

@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 use super::{CephShell, CephTask, Kind, Object, Pods, Write};
 use crate::operation::{CephChange, Edit, Resource, UNQUOTED};
-use crate::shell::Body;
+use crate::shell::{Body, placeholder};
 
 /// The tools of Ceph, which run in the toolbox unless the cluster has none.
 const TOOLS: [&str; 4] = ["ceph", "rados", "rbd", "radosgw-admin"];
@@ -45,7 +45,10 @@ fn end(line: &str) -> usize {
 
 /// A line may join several commands with `&&`. `None` unless all of it is understood.
 fn writes(line: &str) -> Option<(Body, CephShell)> {
-    let words = shlex::split(line).filter(|_| !line.contains(['$', '`', '\n']))?;
+    // The spaces of a `<place holder>` end no word.
+    let joined = placeholder::fill(line, |name| Some(format!("<{}>", name.replace(' ', "\0"))));
+    let words = shlex::split(&joined).filter(|_| !line.contains(['$', '`', '\n', '\0']))?;
+    let words = Vec::from_iter(words.iter().map(|word| word.replace('\0', " ")));
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     let (mut writes, mut asks_about, mut shell) = (Vec::new(), Vec::new(), CephShell::Host);
     if let Some(write) = pipeline(&words) {

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{CephTask, Kind, Object, Pods, Write};
-use crate::operation::{Edit, Resource, unquoted_placeholders};
+use crate::operation::{CephChange, Edit, Resource, unquoted_placeholders};
 use crate::shell::{placeholder, quoted};
 
 /// The place where Ceph's tools run.
@@ -90,6 +90,12 @@ fn command(write: &Write, names: &str, shell: &CephShell) -> String {
             word(node),
             word(&format!("/host{file}"))
         ),
+        // Caps have spaces, also those that a person fills in.
+        Write::Ceph(CephChange::Caps { entity, caps }) => shell.line(&format!(
+            "ceph auth caps {} {}",
+            word(entity),
+            Vec::from_iter(caps.iter().map(|it| quoted(it))).join(" ")
+        )),
         Write::Ceph(change) => shell.line(&format!("ceph {}", words(&change.words()))),
         Write::CephTask(task) => shell.line(&format!("ceph {}", of_task(task))),
         Write::Upgrade(upgrade) => upgrade.command(),

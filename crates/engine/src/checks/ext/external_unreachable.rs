@@ -58,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::guided(say!(
         "check the provider first (`ceph -s` on a monitor host); if it is healthy, allow traffic from the operator and CSI pods to the monitors (3300, 6789) and OSDs (6800-7568)"
     ))
-    .step(Command::changes("firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph && firewall-cmd --reload").on("each host of the provider").when("if firewalld closes them"))
+    .step(Command::changes("firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph").on("each host of the provider").when("if firewalld closes them"))
     .step(Command::changes("pvesh create /cluster/firewall/rules --type in --action ACCEPT --macro Ceph --source <network of the nodes> --enable 1").on_external_ceph().when("with the firewall of Proxmox VE"));
     let finding = Finding::critical(object.clone(), summary, remedy)
         .evidence([Evidence::unknown(&unknown)])

@@ -79,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// On the host network a node's firewall sees the ports of a monitor; otherwise monitors meet at their Service addresses.
 fn open_the_way(finding: &mut Finding, is_on_host: bool) {
-    const OPEN: &str = "firewall-cmd --permanent --add-service=ceph-mon && firewall-cmd --reload";
+    const OPEN: &str = "firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon";
     finding.remedy = finding.at.iter().filter_map(Place::as_node).fold(finding.remedy.clone(), |remedy, node| {
         let remedy = Remedy { fix: FixKind::Guided, ..remedy };
         if is_on_host {

@@ -77,7 +77,7 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
                 "allow TCP 3300, 6789 and 6800-7568 between all nodes and their pods; the daemons then recover on their own"
             );
             let open = Command::changes(
-                "firewall-cmd --permanent --add-service=ceph --add-service=ceph-mon && firewall-cmd --reload",
+                "firewall-cmd --add-service=ceph --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph --add-service=ceph-mon",
             );
             let open = open.on(node).when("if the node runs firewalld");
             let is_outgoing = first.from.is_client && first.from.node == node;

@@ -120,7 +120,8 @@ fn unreached(
         nodes()
     ));
     let remedy = here.iter().fold(remedy, |remedy, node| {
-        let open = Command::changes("firewall-cmd --permanent --add-service=ceph && firewall-cmd --reload").on(*node);
+        let open = Command::changes("firewall-cmd --add-service=ceph && firewall-cmd --permanent --add-service=ceph")
+            .on(*node);
         remedy.step(open.when("if the node runs firewalld"))
     });
     Ok(Finding { summary, remedy: remedy.step(restart), ..finding }.inferred().evidence(evidence))
