@@ -19,7 +19,7 @@ messages:
 - id: csi-all-cloner-threads-busy
   says: 'all cloner threads are busy'
   means: CephFS clones only a few snapshots at once, four by default, and accepts no more until one is done
-  cure: 'Wait: the PVC is retried automatically. Raise mgr/volumes/max_concurrent_clones if the MDS and OSDs have room. For read-only use set backingSnapshot: "true" in the StorageClass, which needs no copy.'
+  cure: 'Wait: the PVC is retried automatically. Raise mgr/volumes/max_concurrent_clones if the MDS and OSDs have room. For read-only use restore the snapshot into a ReadOnlyMany PVC, which by default needs no copy.'
   look: ['Setting mgr/volumes/max_concurrent_clones']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/volumes/max_concurrent_clones <number>', if: 'if the MDS and the OSDs have room'}
@@ -38,7 +38,7 @@ messages:
 - id: csi-clone-snapshot-already-progress
   says: 'clone from snapshot is already in progress'
   means: CephFS is still copying the files of the snapshot
-  cure: 'Wait: a CephFS clone is a full copy, Ceph runs four at a time (max_concurrent_clones), and the PVC binds automatically. If none finishes for hours, too many were requested at once: cancel some (ceph fs clone cancel), and clone fewer at a time; Ceph 18.2.4 and later reject the excess. For read-only use set backingSnapshot: "true" in the StorageClass, which needs no copy.'
+  cure: 'Wait: a CephFS clone is a full copy, Ceph runs four at a time (max_concurrent_clones), and the PVC binds automatically. If none finishes for hours, too many were requested at once: cancel some (ceph fs clone cancel), and clone fewer at a time; Ceph 18.2.4 and later reject the excess. For read-only use restore the snapshot into a ReadOnlyMany PVC, which by default needs no copy.'
   look: ['Setting mgr/volumes/max_concurrent_clones']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph fs clone cancel {filesystem} <subvolume> --group_name csi', if: 'if none finishes for hours, for each clone that can wait'}

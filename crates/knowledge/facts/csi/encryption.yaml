@@ -238,7 +238,7 @@ messages:
   releases: 'ceph-csi =3.8.0'
   lasts: true
   means: 'ceph-csi 3.8.0 treats volumes as encrypted although their StorageClass says encrypted: "false", and so asks for a passphrase that nobody set'
-  cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted automatically, and its data is intact. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase to the Secret of the class instead. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
+  cure: 'Upgrade ceph-csi to 3.8.1 or later: set ROOK_CSI_CEPH_IMAGE to quay.io/cephcsi/cephcsi:v3.8.1, or upgrade Rook. The volume is then mounted automatically, and its data is intact. Only if its StorageClass really says encrypted: "true", add encryptionPassphrase (the old one, if volumes exist) to the Secret of the class instead, and keep a copy: Rook overwrites its own Secrets. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.'
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.

@@ -68,7 +68,7 @@ messages:
 - id: csi-label-selector-group-snapshot-not-applied-any
   says: 'label selector {selector} for group snapshot not applied to any PVC'
   means: the VolumeGroupSnapshot takes PVCs with the label {selector}, and no PVC in its namespace has it
-  cure: Label the PVCs that belong to the group, or correct spec.source.selector; the snapshot is retried.
+  cure: Label the PVCs that belong to the group; the snapshot is retried. Or recreate the VolumeGroupSnapshot with the right spec.source.selector.
   run:
   - {changes: 'kubectl -n {object_ns} label pvc <claim> <label>=<value>', if: 'for each PVC that belongs to the group'}
   seen: 'failed to create group snapshot content with error label selector app=shop for group snapshot not applied to any PVC'

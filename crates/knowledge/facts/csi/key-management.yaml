@@ -20,7 +20,7 @@ messages:
 - id: csi-configmap-rook-ceph-csi-kms-config-not-found
   says: 'configmap "rook-ceph-csi-kms-config" not found'
   means: encryption is turned on for the CSI driver, but its KMS ConfigMap is missing
-  cure: 'Create ConfigMap rook-ceph-csi-kms-config in the namespace of the operator, even with an empty config.json "{}". If no volume is encrypted, turn encryption off instead (spec.encryption of the Driver; Rook 1.19 and earlier: CSI_ENABLE_ENCRYPTION "false").'
+  cure: 'Create ConfigMap rook-ceph-csi-kms-config in the namespace of the operator, with the old entries if volumes name a KMS; otherwise an empty config.json "{}" will do. If no volume is encrypted, turn encryption off instead (spec.encryption of the Driver; Rook 1.19 and earlier: CSI_ENABLE_ENCRYPTION "false").'
   run:
   - {changes: 'kubectl -n {operator_ns} create configmap rook-ceph-csi-kms-config --from-literal=config.json=''{}'''}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'instead, if no volume is encrypted, up to Rook 1.19'}
@@ -294,22 +294,22 @@ messages:
 - id: csi-missing-encryption-passphrase-secrets
   says: 'missing encryption passphrase in secrets'
   means: the volume is encrypted with a passphrase from the CSI secret, and that secret has none
-  cure: Add encryptionPassphrase to the secret that the StorageClass names for provisioner and node-stage. For existing volumes it must be the same passphrase they were created with. If another KMS is meant, set encryptionKMSID in the StorageClass.
+  cure: 'Add encryptionPassphrase to the secrets that the StorageClass names for provisioner and node-stage, and keep a copy: Rook overwrites its own rook-csi-* secrets, so use secrets of your own for new volumes. For existing volumes it must be the same passphrase they were created with. If another KMS is meant, recreate the StorageClass with encryptionKMSID.'
   look:
   - 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/node-stage-secret-name'
   - 'StorageClass/{storageclass} parameters.encryptionKMSID'
   run:
-  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for each of the two secrets, with the very passphrase of the volumes that exist'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for each of the two secrets, with the very passphrase of the volumes that exist, and a copy kept elsewhere, as Rook overwrites its own secrets'}
   seen: 'rpc error: code = InvalidArgument desc = invalid encryption kms configuration: missing encryption passphrase in secrets'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - id: csi-missing-encryptionpassphrase-storageclass-secret
   says: 'missing "encryptionPassphrase" in storageclass secret'
   lasts: true
   means: 'the keys of these volumes are locked with a passphrase from the CSI secret, and that secret has none'
-  cure: Name a secret of your own under secretName in the entry of rook-ceph-csi-kms-config, with encryptionPassphrase in it, or add encryptionPassphrase to the secret that the StorageClass names. For existing volumes it must be the same passphrase that they were created with.
+  cure: Put encryptionPassphrase into a secret of your own, not into rook-csi-*, which Rook overwrites. Name it under secretName and secretNamespace in the entry of rook-ceph-csi-kms-config. It then applies to all volumes of that entry, so it must be the passphrase that the existing ones were created with.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to name a secret of your own under secretName'}
-  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for that secret or that of the StorageClass, with the very passphrase of the volumes that exist'}
+  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to name a secret of your own under secretName and secretNamespace, if all volumes of this entry have that passphrase'}
+  - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for that secret of your own, with the very passphrase of the volumes that exist'}
   seen: 'invalid encryption kms configuration: missing "encryptionPassphrase" in storageclass secret'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
 - id: csi-missing-secret
@@ -325,7 +325,7 @@ messages:
   says: 'missing vault CA in secret {secret}'
   lasts: true
   means: the certificate authority for the KMS Vault should come from key {secret} of the CSI secret (vaultCAFromSecret), which has no such key
-  cure: Add key {secret} with the certificate in PEM form to the secret that the StorageClass names, or correct vaultCAFromSecret in the configuration of the KMS. Waiting volumes are retried automatically.
+  cure: Add key {secret} with the certificate in PEM form to the secret that the StorageClass names, or correct vaultCAFromSecret in the configuration of the KMS. Rook overwrites its rook-csi-* secrets, so the key lasts only in one of your own. Waiting volumes are retried automatically.
   run:
   - {changes: 'kubectl -n <namespace> patch secret <name> -p "{\"data\":{\"{secret}\":\"$(base64 -w0 <pem file>)\"}}"', if: 'for the secret that the StorageClass names'}
   - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'or if vaultCAFromSecret is wrong'}

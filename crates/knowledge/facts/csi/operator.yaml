@@ -67,7 +67,7 @@ messages:
   says: 'Failed to parse owner ref annotation on CSI Driver'
   lasts: true
   means: the annotation by which the operator recognizes its CSIDriver was changed by hand
-  cure: Delete that CSIDriver; the operator writes it again. Mounted volumes stay mounted; only new mounts wait until it is back.
+  cure: Delete that CSIDriver, and restart ceph-csi-controller-manager, which writes it again. Mounted volumes stay mounted; only new mounts wait until it is back.
   run:
   - {changes: 'kubectl delete csidriver <name>', if: 'for the CSIDriver of this Driver'}
   seen: 'Failed to parse owner ref annotation on CSI Driver'
@@ -77,7 +77,7 @@ messages:
   means: the ConfigMap with the CSI images, named by OperatorConfig or Driver, does not exist
   cure: 'Create ConfigMap rook-csi-operator-image-set-configmap: it is in operator.yaml of Rook 1.20, the chart rook-ceph creates it too. Or remove imageSet from the OperatorConfig to use the default images. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
   run:
-  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead', hazard: stop-io}
+  - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"imageSet":null}}}''', if: 'to use the default images instead, if the nodes can pull them and they are no older than those that run', hazard: stop-io}
   seen: 'Unable to load operator config specified image set config map'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/internal/controller/driver_controller.go
 - id: csi-invalid-driver-name

@@ -43,7 +43,7 @@ messages:
   says: 'which does not match driver name {driver}'
   lasts: true
   means: the PVC names a VolumeAttributesClass that belongs to a driver other than {driver}
-  cure: Name a VolumeAttributesClass whose driverName is {driver} in the PVC, or remove volumeAttributesClassName from it.
+  cure: Recreate the Pending PVC with a VolumeAttributesClass whose driverName is {driver}, or without volumeAttributesClassName.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeAttributesClassName']
   seen: 'VAC gold referenced in PVC is for driver ebs.csi.aws.com which does not match driver name rook-ceph.rbd.csi.ceph.com'
   source: 'https://github.com/kubernetes-csi/external-provisioner/blob/v6.3.0/pkg/controller/controller.go'

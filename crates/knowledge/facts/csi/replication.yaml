@@ -3,7 +3,7 @@ messages:
   says: 'is already part of volume group'
   lasts: true
   means: an RBD image can be in one group only, and this one is in another already, such as that of a group snapshot or a VolumeGroupReplication
-  cure: 'Check which VolumeGroupSnapshot or VolumeGroupReplication also selects the PVC, and change the selector of the new group, so that the PVC matches only one. Leave it in a group that already mirrors it: its copy at the other site depends on that.'
+  cure: 'Check which VolumeGroupSnapshot or VolumeGroupReplication also selects the PVC, and change the labels of the PVC so that the new group does not; selectors are immutable. Leave it in a group that already mirrors it: its copy at the other site depends on that.'
   run:
   - {changes: 'kubectl -n <namespace> label pvc <claim> <label>-', if: 'to remove the PVC from the new group, if no group that mirrors it selects by that label', hazard: lower-redundancy}
   seen: 'image "replicapool/csi-vol-1" is already part of volume group "csi-vol-group-1"'
@@ -75,7 +75,7 @@ messages:
   says: 'is different than the VolumeGroupReplicationClass driver'
   lasts: true
   means: the selector of the VolumeGroupReplication selects PVCs of a different CSI driver than its class is for
-  cure: Make the selector narrower, so that it matches only PVCs of the driver in provisioner of the VolumeGroupReplicationClass.
+  cure: 'Remove the label of the group from the PVCs of other drivers than the provisioner of the VolumeGroupReplicationClass. The selector is immutable. Do not recreate a group that already mirrors: its copies at the other site depend on it.'
   seen: 'driver (data) of PV for PVC rook-ceph.cephfs.csi.ceph.com is different than the VolumeGroupReplicationClass driver (rook-ceph.rbd.csi.ceph.com)'
   source: 'https://github.com/csi-addons/kubernetes-csi-addons/blob/v0.14.0/internal/controller/replication.storage/volumegroupreplication_controller.go'
 - id: csi-driver-does-not-support-volumegroup
@@ -137,7 +137,7 @@ messages:
   says: 'failed to enable mirroring on "{pool}/{image}" with error: rbd: ret=-22'
   lasts: true
   means: pool {pool} does not mirror individual images, or the volume is a clone whose source is not mirrored
-  cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}; a RADOS namespace needs the same in its CephBlockPoolRadosNamespace. If they are set, add flattenMode: force to the VolumeReplicationClass (Rook 1.15 and later), which first makes the clone independent of its source.'
+  cure: 'Set spec.mirroring.enabled: true and mode: image in CephBlockPool {pool}; a RADOS namespace needs the same in its CephBlockPoolRadosNamespace. If they are set, recreate the VolumeReplicationClass with flattenMode: force (Rook 1.15 and later). Its clones then become full copies, so check that the pool has room.'
   look: ['CephBlockPool/{pool} spec.mirroring']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"mirroring":{"enabled":true,"mode":"image"}}}''', if: 'if they are not set'}

@@ -26,10 +26,10 @@ messages:
   says: 'is bound, but VolumeSnapshotContent {content} is not bound to the VolumeSnapshot correctly'
   lasts: true
   means: VolumeSnapshotContent {content} names a different VolumeSnapshot than the one that uses it, usually after the snapshot was deleted and recreated or restored from a backup
-  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid, and let the snapshot use that one.'
+  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid. Then recreate the VolumeSnapshot with the new one in spec.source.volumeSnapshotContentName.'
   risky:
     loses: deleting a VolumeSnapshotContent deletes its snapshot in Ceph unless its deletionPolicy is Retain, so check that first
-    advice: Then delete the old VolumeSnapshotContent.
+    advice: Then delete the old VolumeSnapshotContent, if no other VolumeSnapshot uses it.
   run:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
@@ -81,10 +81,10 @@ messages:
   says: 'Could not bind snapshot {snapshot} and content {content}, the VolumeSnapshotRef does not match'
   lasts: true
   means: VolumeSnapshotContent {content} was created for a different VolumeSnapshot than {snapshot}
-  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid, and let the snapshot use that one.'
+  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid. Then recreate the VolumeSnapshot with the new one in spec.source.volumeSnapshotContentName.'
   risky:
     loses: deleting a VolumeSnapshotContent deletes its snapshot in Ceph unless its deletionPolicy is Retain, so check that first
-    advice: Then delete the old VolumeSnapshotContent.
+    advice: Then delete the old VolumeSnapshotContent, if no other VolumeSnapshot uses it.
   run:
   - {changes: 'kubectl patch volumesnapshotcontent {content} --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}'''}
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml'}
@@ -112,7 +112,7 @@ messages:
   says: 'dynamically provisioned while expecting a pre-provisioned one'
   lasts: true
   means: the VolumeSnapshot names a VolumeSnapshotContent that was created for another snapshot, not one created by hand
-  cure: 'Create a VolumeSnapshotContent of its own with the same snapshotHandle in spec.source, deletionPolicy: Retain, and this VolumeSnapshot in spec.volumeSnapshotRef. Then name that one.'
+  cure: 'First set deletionPolicy: Retain on the original VolumeSnapshotContent, as both will share one snapshot in Ceph. Create a new one with its snapshotHandle in spec.source, deletionPolicy: Retain, and the name and namespace of this VolumeSnapshot in spec.volumeSnapshotRef. Then recreate this VolumeSnapshot with the new one in spec.source, which is immutable.'
   seen: 'VolumeSnapshotContent is dynamically provisioned while expecting a pre-provisioned one'
   source: 'https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go'
 - id: csi-empty-pool-name-rbd-image-will-created
@@ -152,7 +152,7 @@ messages:
   says: 'exactly one of volumeHandle and snapshotHandle'
   lasts: true
   means: 'spec.source of the VolumeSnapshotContent has both or neither of volumeHandle and snapshotHandle'
-  cure: For a snapshot that is already in Ceph set spec.source.snapshotHandle alone. New snapshots need no VolumeSnapshotContent created by hand.
+  cure: 'For a snapshot that is already in Ceph set spec.source.snapshotHandle alone, and deletionPolicy: Retain, also on any other content with that handle. New snapshots need no VolumeSnapshotContent created by hand.'
   seen: 'The VolumeSnapshotContent "old" is invalid: spec.source: Invalid value: "object": exactly one of volumeHandle and snapshotHandle must be set'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/client/apis/volumesnapshot/v1/types.go
 - id: csi-exactly-one-volumesnapshotcontentname
@@ -174,7 +174,7 @@ messages:
   says: 'expects a pre-provisioned VolumeSnapshotContent {content} but gets a dynamically provisioned one'
   lasts: true
   means: the VolumeSnapshot names VolumeSnapshotContent {content} as an existing snapshot, and that content was created for another VolumeSnapshot from a PVC
-  cure: 'To take over the snapshot, create a new VolumeSnapshotContent with the same snapshotHandle in spec.source.snapshotHandle and deletionPolicy: Retain, and name it in the VolumeSnapshot.'
+  cure: 'First set deletionPolicy: Retain on the original VolumeSnapshotContent, as both will share one snapshot in Ceph. Create a new one with its snapshotHandle in spec.source, deletionPolicy: Retain, and the name and namespace of this VolumeSnapshot in spec.volumeSnapshotRef. Then recreate this VolumeSnapshot with the new one in spec.source, which is immutable.'
   run:
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen: 'snapshot default/restore expects a pre-provisioned VolumeSnapshotContent snapcontent-1 but gets a dynamically provisioned one'
@@ -289,7 +289,7 @@ messages:
 - id: csi-snapshot-requests-non-existing-content
   says: 'snapshot {snapshot} requests an non-existing content {content}'
   means: VolumeSnapshot {snapshot} is meant to represent the existing VolumeSnapshotContent {content}, which is not there
-  cure: 'Create the VolumeSnapshotContent with the snapshotHandle of the snapshot in Ceph and deletionPolicy: Retain, or correct spec.source.volumeSnapshotContentName.'
+  cure: 'Create the VolumeSnapshotContent with the snapshotHandle of the snapshot in Ceph and deletionPolicy: Retain, and set Retain on any other with that handle. If the name is wrong, recreate the VolumeSnapshot with the right spec.source.volumeSnapshotContentName.'
   seen: 'snapshot shop/snap requests an non-existing content snapcontent-1'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/pkg/common-controller/snapshot_controller.go
 - id: csi-snapshotcontent-snapshot-handled-different-csi
@@ -353,7 +353,7 @@ messages:
   - 'snapshotcontent {content} for snapshot {snapshot} is bound to a different snapshot'
   lasts: true
   means: 'VolumeSnapshotContent {content} belongs to another VolumeSnapshot'
-  cure: 'Create a VolumeSnapshotContent of its own for this snapshot, with the same snapshotHandle, deletionPolicy: Retain, and spec.volumeSnapshotRef set to the name and namespace of this VolumeSnapshot.'
+  cure: 'First set deletionPolicy: Retain on the original VolumeSnapshotContent, as both will share one snapshot in Ceph. Create a new one with its snapshotHandle in spec.source, deletionPolicy: Retain, and the name and namespace of this VolumeSnapshot in spec.volumeSnapshotRef. Then recreate this VolumeSnapshot with the new one in spec.source, which is immutable.'
   run:
   - {reads: 'kubectl get volumesnapshotcontent {content} -o yaml > {content}.yaml', if: 'as a pattern for the new one'}
   seen:
@@ -373,10 +373,10 @@ messages:
   says: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
   lasts: true
   means: the VolumeSnapshotContent of this snapshot names another VolumeSnapshot, usually after the snapshot was deleted and recreated or restored from a backup
-  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid, and let the snapshot use that one.'
+  cure: 'First set deletionPolicy: Retain on the VolumeSnapshotContent. Create a new one with the same snapshotHandle, deletionPolicy: Retain, and the name and namespace of the VolumeSnapshot in spec.volumeSnapshotRef, without uid. Then recreate the VolumeSnapshot with the new one in spec.source.volumeSnapshotContentName.'
   risky:
     loses: deleting a VolumeSnapshotContent deletes its snapshot in Ceph unless its deletionPolicy is Retain, so check that first
-    advice: Then delete the old VolumeSnapshotContent.
+    advice: Then delete the old VolumeSnapshotContent, if no other VolumeSnapshot uses it.
   run:
   - {changes: 'kubectl patch volumesnapshotcontent <content> --type merge -p ''{"spec":{"deletionPolicy":"Retain"}}''', if: 'for the old content, first'}
   seen: 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'

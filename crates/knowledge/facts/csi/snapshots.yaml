@@ -12,7 +12,7 @@ messages:
 - id: csi-backingsnapshot-may-used-only-read-access-modes
   says: 'backingSnapshot may be used only with read-only access modes'
   means: the StorageClass creates views of snapshots, which cannot be written
-  cure: Request ReadOnlyMany in the PVC, or use a StorageClass without backingSnapshot, which makes a full copy.
+  cure: 'Recreate the Pending PVC with ReadOnlyMany, or with a StorageClass that has backingSnapshot: "false", which makes a full copy.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes']
   seen: 'rpc error: code = InvalidArgument desc = backingSnapshot may be used only with read-only access modes'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/controllerserver.go
@@ -20,7 +20,7 @@ messages:
   says: 'backingSnapshot option requires snapshot volume source'
   lasts: true
   means: the StorageClass creates only views of snapshots, but the PVC names no snapshot
-  cure: Name a StorageClass without backingSnapshot in the PVC, or a VolumeSnapshot in its dataSource with ReadOnlyMany.
+  cure: Recreate the Pending PVC with a StorageClass without backingSnapshot, or with a VolumeSnapshot in its dataSource and ReadOnlyMany.
   look: ['StorageClass/{storageclass} parameters.backingSnapshot']
   seen: 'rpc error: code = InvalidArgument desc = backingSnapshot option requires snapshot volume source'
   source: 'https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go'
@@ -36,7 +36,7 @@ messages:
 - id: csi-cannot-expand-snapshot-backed-volume
   says: 'cannot expand snapshot-backed volume'
   means: the volume is only a read-only view of a snapshot and has no size of its own
-  cure: Create a PVC from a StorageClass without backingSnapshot and copy the data if more space is needed.
+  cure: 'For more space, restore the snapshot into a new ReadWriteMany PVC, from a StorageClass with backingSnapshot: "false". That makes a full copy, which can be expanded.'
   seen: 'rpc error: code = InvalidArgument desc = cannot expand snapshot-backed volume'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/controllerserver.go
 - id: csi-cannot-set-pool-snapshot-backed-volume
@@ -52,7 +52,7 @@ messages:
 - id: csi-cannot-snapshot-backed-volume
   says: 'cannot snapshot a snapshot-backed volume'
   means: the source volume is itself only a view of a snapshot (backingSnapshot)
-  cure: Take the snapshot from the original volume, or create the PVC from a StorageClass without backingSnapshot.
+  cure: 'Take the snapshot from the original volume. Or restore the existing snapshot into a new ReadWriteMany PVC, from a StorageClass with backingSnapshot: "false", and take it from that full copy.'
   seen: 'rpc error: code = InvalidArgument desc = cannot snapshot a snapshot-backed volume'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/controllerserver.go
 - id: csi-could-not-find-requested-resource-get-volumesnapshot
@@ -130,10 +130,10 @@ messages:
   says: 'failed to parse backingSnapshot: strconv.ParseBool: parsing "{word}"'
   lasts: true
   means: backingSnapshot of the StorageClass is {word}, and ceph-csi accepts only true and false
-  cure: 'Recreate the StorageClass with backingSnapshot: "true" or "false", or without it: PVCs that only read a snapshot then become views of it automatically.'
+  cure: 'Recreate the StorageClass without backingSnapshot: PVCs that only read a snapshot then become views of it automatically. "false" makes full copies, and with "true" the class rejects all other PVCs.'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
-  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with "true" or "false" for backingSnapshot, or without it'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'without backingSnapshot, or with "false" for full copies'}
   seen: 'rpc error: code = InvalidArgument desc = failed to parse backingSnapshot: strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/cephfs/store/volumeoptions.go
 - id: csi-flag-provided-but-not-defined-feature-gate
@@ -345,7 +345,7 @@ messages:
 - id: csi-readonly-accessmode-supported-only-content-source
   says: 'readOnly accessMode is supported only with content source'
   means: the PVC requests ReadOnlyMany but has no snapshot or volume to clone, so it would stay empty
-  cure: Set dataSource of the PVC to a VolumeSnapshot or another PVC, or request ReadWriteOnce.
+  cure: Recreate the Pending PVC with a VolumeSnapshot or another PVC in dataSource, or with ReadWriteOnce.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes']
   seen: 'rpc error: code = InvalidArgument desc = readOnly accessMode is supported only with content source'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/validate.go

@@ -428,7 +428,7 @@ messages:
   says: '`mirrors` cannot be set when `config_path` is provided'
   lasts: true
   means: the configuration of containerd defines registry mirrors in two ways, so containerd starts without its CRI plugin
-  cure: Remove the sections registry.mirrors and registry.configs from /etc/containerd/config.toml, put the mirrors as hosts.toml under the directory of config_path, and restart containerd.
+  cure: 'Save a copy of /etc/containerd/config.toml. Move registry.mirrors and registry.configs.*.tls from it into hosts.toml files under the directory of config_path, and restart containerd. Keep registry.configs.*.auth: it holds the registry credentials.'
   run:
   - {disrupts: 'systemctl restart containerd', on: '{node}', if: 'after correcting /etc/containerd/config.toml'}
   seen: 'level=warning msg="failed to load plugin io.containerd.grpc.v1.cri" error="invalid plugin config: `mirrors` cannot be set when `config_path` is provided"'

@@ -183,7 +183,7 @@ messages:
   says: 'node IP: "{ip}" not found in the host''s network interfaces'
   lasts: true
   means: the kubelet is set to use the address {ip}, which this node no longer has
-  cure: 'Give the node its old address back: Ceph monitors on the host network keep theirs permanently.'
+  cure: 'Give the node its old address back, but only if no other machine has it now: Ceph monitors on the host network keep theirs permanently.'
   risky:
     interrupts: Rook can replace a monitor only while the others have a quorum, so change the address of one node at a time
     advice: If the new address must stay, correct --node-ip of the kubelet, restart it, and let Rook replace the monitor of this node.
