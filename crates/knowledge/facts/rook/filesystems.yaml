@@ -47,7 +47,7 @@ messages:
 - id: rook-continuing-remove-filesystem-cr-even-though-removal
   says: 'continuing to remove filesystem CR even though removal failed'
   means: 'Ceph did not remove the filesystem, and Rook deleted only its CephFilesystem, so the data and pools are still there'
-  cure: If the data is needed, recreate the CephFilesystem with the same name and pools; Rook takes the filesystem over. Otherwise the rest of the line shows what is blocking Ceph.
+  cure: If the data is needed and "ceph fs ls" still shows the filesystem, recreate the CephFilesystem with the same name and pools, and set joinable of the filesystem to true. If it is gone there, keep the pools that are left, and follow the CephFS recovery guide. The rest of the line shows what blocked Ceph.
   seen: 'continuing to remove filesystem CR even though removal failed. failed to delete ceph fs myfs: exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-creation-multiple-filesystems-disabled
@@ -77,7 +77,7 @@ messages:
   says: 'duplicate pool name "{pool}" in the data pool spec'
   lasts: true
   means: two entries of spec.dataPools have the name {pool}, and Rook would create only one pool of them
-  cure: 'Give each data pool of the CephFilesystem its own name. Leave the name of the pool that already holds data as it is.'
+  cure: Rename the entry of spec.dataPools that was added last. The one with the settings of the existing pool must keep its name, as Rook applies it to that pool.
   look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
@@ -86,7 +86,7 @@ messages:
 - id: rook-duplicate-pool-names-data-spec
   says: 'duplicate pool names in the data pool spec'
   means: two entries of spec.dataPools of the CephFilesystem have the same name
-  cure: Give each data pool its own name; do not rename pools that hold data, since a new name means a new pool.
+  cure: Rename the entry of spec.dataPools that was added last. The one with the settings of the existing pool must keep its name, as Rook applies it to that pool.
   look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}

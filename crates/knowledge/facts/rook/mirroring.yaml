@@ -93,9 +93,9 @@ messages:
   says: 'does not support mirroring in rados namespace "{namespace}" with --remote-namespace flag'
   lasts: true
   means: the rados namespace {namespace} is set to mirror to one with a different name, which Ceph can do only since version 20
-  cure: 'Remove spec.mirroring.remoteNamespace from the CephBlockPoolRadosNamespace and use the same name on both clusters, or upgrade both to Ceph 20.'
+  cure: Upgrade both clusters to Ceph 20. Before that Rook mirrors no rados namespace, even without remoteNamespace.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpoolradosnamespace <name> --type merge -p ''{"spec":{"mirroring":{"remoteNamespace":null}}}''', if: 'if both clusters use the same name'}
+  - {reads: 'kubectl rookdoctor diagnose'}
   seen: 'ceph version "19.2.3-0 squid" does not support mirroring in rados namespace "replicapool/tenant-a" with --remote-namespace flag, supported version are v20 and above.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mirror.go
 - id: rook-failed-create-temporary-token-file-pool

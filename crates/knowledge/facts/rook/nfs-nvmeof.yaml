@@ -36,10 +36,10 @@ messages:
 - id: rook-failed-enabling-ceph-fs
   says: 'failed enabling ceph fs "{fs}"'
   means: Ceph refuses to create the filesystem {fs} from its pools, usually because its first data pool is already tagged for another use, such as NFS or RBD
-  cure: Give the CephFilesystem pools of its own, which no RBD or NFS uses ("ceph osd pool ls detail" shows the tag). Do not change the tag of a pool that holds data of another kind.
+  cure: 'Give a new CephFilesystem pools of its own, which no RBD or NFS uses ("ceph osd pool ls detail" shows the tag). Do not change the tag of a pool that holds data of another kind. If the pools hold the files of a former {fs}, keep their names and follow the CephFS recovery guide: other pools give an empty filesystem.'
   look: ['CephFilesystem/{fs} spec.dataPools.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {fs}', if: 'to give its pools other names'}
+  - {changes: 'kubectl -n {ns} edit cephfilesystem {fs}', if: 'for a new filesystem, to give its pools other names'}
   seen: 'failed to create filesystem "myfs": failed enabling ceph fs "myfs": exit status 22'
   source: https://github.com/rook/rook/issues/9336
 - id: rook-failed-pr-set-flusher-eperm

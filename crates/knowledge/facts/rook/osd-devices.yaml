@@ -458,8 +458,8 @@ messages:
   says: 'Topology conflict detected, but skipping failure since OSDs already exist'
   lasts: true
   means: two locations in the topology have the same name, and CRUSH cannot tell them apart, so replicas may share one rack or zone
-  cure: Give each rack, row or zone a name of its own in the topology labels of the nodes, for example rack1-zone-a. Moving OSDs to another location moves data, so change one node at a time and wait for active+clean each time.
+  cure: Give each rack, row or zone a name of its own, for example rack1-zone-a, but relabel only nodes without OSDs. Existing OSDs keep their location, and OSDs, mons and volumes that are tied to the old value could no longer start there.
   run:
-  - {changes: 'kubectl label node <node> <topology label>=<value> --overwrite', if: 'for one node after the other, each time at active+clean'}
+  - {changes: 'kubectl label node <node> <topology label>=<value> --overwrite', if: 'for each node without OSDs, if no mon or volume is tied to the old value'}
   seen: 'Topology conflict detected, but skipping failure since OSDs already exist. invalid topology: "topology.rook.io/rack" value "r1" appears under both "zone-a" and "zone-b"'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md

@@ -135,9 +135,9 @@ messages:
 - id: rook-failed-start-migration-due-unhealthy-pgs
   says: 'failed to start migration due to unhealthy PGs'
   means: a change of store type or encryption replaces OSDs one by one, and that starts only while all placement groups are clean
-  cure: Fix the placement groups first; the migration then starts automatically and wipes each OSD in turn, so no pool may have a single replica. Remove spec.storage.migration.confirmation to cancel it.
+  cure: Fix the placement groups first; the migration then starts automatically and wipes each OSD in turn, so no pool may have a single replica. To cancel it, remove both spec.storage.migration.confirmation and spec.storage.store.updateStore.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null}}}}''', if: 'to call the migration off'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"migration":{"confirmation":null},"store":{"updateStore":null}}}}''', if: 'to call the migration off'}
   seen: 'failed to start OSD migration: failed to start migration due to unhealthy PGs'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-indexerror-list-index-out-range
@@ -183,18 +183,18 @@ messages:
 - id: rook-not-picked-because-encrypted-osd-lv
   says: 'is not picked because encrypted OSD on LV is not allowed'
   means: encryptedDevice is on, and Rook creates no encrypted OSD on a logical volume
-  cure: Give the node a whole disk for Ceph, or set encryptedDevice to "false" for it in spec.storage.
+  cure: Give the node a whole disk for Ceph. If this OSD need not be encrypted and the node has no encrypted OSDs, set encryptedDevice to "false" for that node in spec.storage.
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if this OSD need not be encrypted, and the node has no encrypted OSDs', hazard: loosen-security}
   seen: 'I | cephosd: logical volume "/dev/vg0/ceph" is not picked because encrypted OSD on LV is not allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-not-picked-because-encrypted-osd-partition
   says: 'is not picked because encrypted OSD on partition is not allowed'
   means: encryptedDevice is on, and Rook encrypts whole disks only, not partitions
-  cure: Give the node a whole disk for Ceph. If this OSD need not be encrypted, set encryptedDevice to "false" for its node in spec.storage.
+  cure: Give the node a whole disk for Ceph. If this OSD need not be encrypted and the node has no encrypted OSDs, set encryptedDevice to "false" for that node in spec.storage.
   look: ['CephCluster spec.storage.config.encryptedDevice']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"encryptedDevice":"false"}}}}''', if: 'if no new OSD on any node needs to be encrypted'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"config":{"encryptedDevice":"false"}}}}''', if: 'if no OSD on any node is encrypted or needs to be'}
   seen: 'I | cephosd: partition "sdb1" is not picked because encrypted OSD on partition is not allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-not-valid-luks-device

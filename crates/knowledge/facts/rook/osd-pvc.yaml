@@ -55,7 +55,7 @@ messages:
   says: 'failed to find valid VolumeSource for PVC "{pvc}"'
   lasts: true
   means: an OSD is on the PVC {pvc}, and no entry of spec.storage.storageClassDeviceSets covers that PVC any more
-  cure: Put the device set back into the CephCluster under its old name and with its old count; Rook then manages the OSD again.
+  cure: Put the device set back into the CephCluster as it was, with the same name, count, template names and encrypted; Rook then manages the OSD again. With other templates or encryption the OSD no longer starts.
   risky:
     loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
     advice: If the OSD is to go, lower the count of its device set first, so that Rook creates no replacement, and then purge the OSD as the guide for OSD management says.
@@ -80,9 +80,9 @@ messages:
   says: 'invalid PVC index "{...}" found for device set "{set}"'
   lasts: true
   means: a PVC of the device set {set} has lost the number in its label ceph.rook.io/setIndex, so Rook cannot tell which OSD it belongs to
-  cure: 'Set the label ceph.rook.io/setIndex of that PVC to the number in its name before the random letters. Do not delete any PVC: it holds an OSD''s data.'
+  cure: 'Set the label ceph.rook.io/setIndex of that PVC to the number at the end of its label ceph.rook.io/DeviceSetPVCId. Do not delete any PVC: it holds an OSD''s data.'
   run:
-  - {changes: 'kubectl -n {ns} label pvc <pvc> ceph.rook.io/setIndex=<number> --overwrite', if: 'with the PVC and the number in its name'}
+  - {changes: 'kubectl -n {ns} label pvc <pvc> ceph.rook.io/setIndex=<number> --overwrite', if: 'with the PVC and the number at the end of its label ceph.rook.io/DeviceSetPVCId'}
   seen: 'invalid PVC index "" found for device set "set1"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-node-selector-not-found-deployment-osd-pvc

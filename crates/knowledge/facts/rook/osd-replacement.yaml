@@ -66,9 +66,9 @@ messages:
   says: 'failed to convert OSD id "{id}" to integer'
   lasts: true
   means: the ConfigMap osd-migration-config, in which Rook records the OSD that it moved last, has "{id}" instead of a number
-  cure: Set data.osdID of the ConfigMap osd-migration-config to the number of the OSD that was moved last. Do not wipe any disk meanwhile.
+  cure: 'Check that the OSD that was moved last runs, and that no pool has a single replica. Then set data.osdID of the ConfigMap osd-migration-config to its number: Rook goes on to wipe and recreate the next OSD. Do not wipe any disk by hand.'
   run:
-  - {changes: 'kubectl -n {ns} patch configmap osd-migration-config --type merge -p ''{"data":{"osdID":"<number>"}}''', if: 'with the number of the OSD that was moved last'}
+  - {changes: 'kubectl -n {ns} patch configmap osd-migration-config --type merge -p ''{"data":{"osdID":"<number>"}}''', if: 'if Rook may wipe the next OSD, with the number of the OSD that was moved last'}
   seen: 'failed to get last migrated OSD ID: failed to convert OSD id "osd.3" to integer.: strconv.Atoi: parsing "osd.3": invalid syntax'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/migrate.go
 - id: rook-failed-get-osd-status

@@ -149,10 +149,10 @@ messages:
 - id: rook-nodes-cluster-cr-will-ignored-unless-useallnodes
   says: 'NODES in the cluster CR will be IGNORED unless useAllNodes is FALSE'
   means: spec.storage.useAllNodes is true, so the list spec.storage.nodes has no effect, its devices included
-  cure: To use the list, make sure that it names every node with OSDs, then set spec.storage.useAllNodes to false. Otherwise remove the list.
+  cure: To use the list, make sure that it names every node with OSDs, and only disks meant for Ceph, as Rook overwrites them; then set spec.storage.useAllNodes to false. Otherwise remove the list.
   look: ['CephCluster spec.storage.nodes.*.name']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllNodes":false}}}''', if: 'if the list names every node with OSDs'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"useAllNodes":false}}}''', if: 'if the list names every node with OSDs, and only disks meant for Ceph'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"storage":{"nodes":null}}}''', if: 'instead, to use all nodes'}
   seen: 'useAllNodes is TRUE, but nodes are specified. NODES in the cluster CR will be IGNORED unless useAllNodes is FALSE.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
@@ -209,10 +209,10 @@ messages:
 - id: rook-pgs-not-healthy-update-osds-will-try
   says: 'PGs are not healthy to update OSDs, will try updating it again later'
   means: spec.upgradeOSDRequiresHealthyPGs is true, and some placement groups are not clean yet
-  cure: Wait for the recovery, or fix what is blocking it; the update continues automatically. Set spec.upgradeOSDRequiresHealthyPGs to false to let the usual ok-to-stop test decide.
+  cure: Wait for the recovery, or fix what is blocking it; the update continues automatically. Set spec.upgradeOSDRequiresHealthyPGs to false to let the usual ok-to-stop test decide, but not while continueUpgradeAfterChecksEvenIfNotHealthy is true, which ignores that test.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"upgradeOSDRequiresHealthyPGs":false}}''', if: 'to let the usual ok-to-stop test decide'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"upgradeOSDRequiresHealthyPGs":false}}''', if: 'to let the usual ok-to-stop test decide, unless continueUpgradeAfterChecksEvenIfNotHealthy is true'}
   seen: 'PGs are not healthy to update OSDs, will try updating it again later. PGs status: "cluster is not fully clean. PGs: [{StateName:active+undersized Count:12}]"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-task-lvs-blocked-more

@@ -224,7 +224,7 @@ messages:
   says: 'spec.storage.store.type: Unsupported value'
   lasts: true
   means: the CephCluster requests an OSD store type that Rook does not support, such as the former filestore
-  cure: 'Set spec.storage.store.type to bluestore, or remove it: bluestore is Rook''s default.'
+  cure: Set spec.storage.store.type to bluestore, or to the type that existing OSDs have. With store.updateStore or migration.confirmation set, Rook wipes and recreates each OSD of another type.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.store.type: Unsupported value: "filestore": supported values: "bluestore", "bluestore-rdr", ""'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-unknown-field-spec-storage-directories

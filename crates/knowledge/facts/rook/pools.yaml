@@ -59,7 +59,7 @@ messages:
   means: Ceph wants more settings for the algorithm {value} than Rook can provide
   cure: Set spec.erasureCoded.algorithm of a new pool to isa or jerasure, or leave it out. If the pool exists, put its former algorithm back.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"algorithm":null}}}''', if: 'for a CephBlockPool'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"algorithm":null}}}''', if: 'for a CephBlockPool that is new or had no algorithm before'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'failed to create erasure code profile for pool "ec-pool": failed to set ec-profile: exit status 22'
   source: https://github.com/rook/rook/commit/d7f08693e
@@ -120,7 +120,7 @@ messages:
   says: erasurecoded.{part} needs minimum value of {least}
   lasts: true
   means: the erasure coded pool has fewer {part} than the {least} that it needs
-  cure: Set dataChunks to 2 or more and codingChunks to 1 or more in erasureCoded of the pool. There must be an OSD host for each chunk.
+  cure: 'For a new pool set dataChunks to 2 or more and codingChunks to 1 or more in erasureCoded, with an OSD host for each chunk. If the pool exists, put its former numbers back: Rook forces others into its profile, which can make its data unreadable.'
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
@@ -130,7 +130,7 @@ messages:
   says: error pool size is {size} and replicasPerFailureDomain is {per}, size must be greater
   lasts: true
   means: all {size} replicas of the pool would be in one failure domain
-  cure: Set replicated.size of the pool to a multiple of replicasPerFailureDomain, for instance 4 with 2 in each domain, or remove replicasPerFailureDomain.
+  cure: 'Set replicated.size of a new pool to a multiple of replicasPerFailureDomain, for instance 4 with 2 in each domain, or remove replicasPerFailureDomain. For a pool with data put the former values back: Rook applies another size at once.'
   look: ['CephBlockPool/{pool} spec.replicated']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -140,12 +140,12 @@ messages:
 - id: rook-error-pool-size-requiresafereplicasize-true
   says: 'error pool size is {size} and requireSafeReplicaSize is true, must be false'
   means: the pool is set to keep {size} replica, and requireSafeReplicaSize forbids that
-  cure: Set replicated.size of the pool to 3.
+  cure: Set replicated.size of the pool to 3, if three hosts have room for its data. On a single host its I/O would stop.
   risky:
     loses: with a single replica the failure of any OSD loses data, so keep nothing there that you need
     advice: On a test cluster you can set replicated.requireSafeReplicaSize to false instead.
   run:
-  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool'}
+  - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, if three hosts have room for its data'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
   - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: error pool size is 1 and requireSafeReplicaSize is true, must be false'
@@ -290,7 +290,7 @@ messages:
   says: 'failed to set property "{property}" to pool "{pool}" to "{value}"'
   lasts: true
   means: spec.parameters of the pool sets {property} to {value}, and Ceph does not accept that
-  cure: Correct spec.parameters of the pool. It accepts the names that ceph osd pool set knows, such as pg_num, compression_mode or target_size_ratio, each with its value in quotes.
+  cure: 'Correct spec.parameters of the pool, or remove the entry. It accepts the names that ceph osd pool set knows, each with its value in quotes. Rook applies it at once: pg_num and crush_rule move data, and a higher min_size can stop I/O.'
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
@@ -391,7 +391,7 @@ messages:
 - id: rook-must-factor-replica-count
   says: 'must be a factor of the replica count'
   means: replicated.size of the pool cannot be divided by replicasPerFailureDomain
-  cure: Choose both so that the division is even, for example size 4 with replicasPerFailureDomain 2. Do not lower the size of a pool that holds data.
+  cure: 'For a new pool choose both so that the division is even, for example size 4 with replicasPerFailureDomain 2. For a pool with data put the former values back: Rook applies another size at once.'
   look: ['CephBlockPool/{pool} spec.replicated']
   run:
   - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}

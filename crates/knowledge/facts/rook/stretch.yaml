@@ -194,11 +194,14 @@ messages:
   says: 'stretch mode failed to be enabled{...}exit status 22'
   lasts: true
   means: 'Ceph does not accept the locations of mons and OSDs for a stretch cluster: it wants OSDs in exactly two zones, and a zone for each mon'
-  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of the nodes, and restart the OSD pods that are in the wrong location, one at a time, each when "ceph osd ok-to-stop" agrees.'
+  cure: 'Compare the OSD tree with spec.mon.stretchCluster.zones of the CephCluster: both data zones must be there with about the same weight, and no third one may hold OSDs. Correct the labels of nodes without OSDs. An existing OSD keeps its zone, even after a restart.'
+  risky:
+    loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
+    advice: For a node in a wrong zone, remove its OSDs, correct its label, and add them again, one node at a time.
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
-  - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'for each node in a wrong zone'}
-  - {disrupts: 'kubectl -n {ns} rollout restart deployment rook-ceph-osd-<id>', if: 'then, for one of its OSDs after the other'}
+  - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'for each node in a wrong zone that has no OSDs and no mon'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd tree'}
   seen: 'failed to configure stretch arbiter: stretch mode failed to be enabled. : exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mon.go
 - id: rook-stretchcluster-zones-must-equal-3
