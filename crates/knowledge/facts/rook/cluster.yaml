@@ -41,9 +41,9 @@ messages:
   if: ['CephCluster no spec.dataDirHostPath']
   lasts: true
   means: spec.dataDirHostPath of the CephCluster is missing, so the directories of its pods have no base path and containerd cannot find them
-  cure: Set spec.dataDirHostPath to /var/lib/rook, or to another path if another cluster uses that one on these nodes. A missing field can still be set; once it has a value, that cannot change.
+  cure: If the cluster ran before, set spec.dataDirHostPath to its former path, where the mon directories are; with another one the mons start empty. For a new cluster set /var/lib/rook, or another path if another cluster uses that one on these nodes. Once the field has a value, that cannot change.
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'if no other cluster uses /var/lib/rook on these nodes'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"dataDirHostPath":"/var/lib/rook"}}''', if: 'if /var/lib/rook is its former path, or the cluster is new and no other one uses that path on these nodes'}
   seen: 'OCI runtime create failed: runc create failed: unable to start container process: error during container init: failed to fulfil mount request: open /run/containerd/io.containerd.runtime.v2.task/k8s.io/mon/rook-ceph/log: no such file or directory'
   source: https://github.com/rook/rook/issues/15231
 - id: rook-keys-must-valid-ceph-health-check-codes
@@ -62,7 +62,7 @@ messages:
   cure: 'Find out which CephCluster is the real one: the Secret rook-ceph-mon names it as its owner. Keep that one. A second cluster needs a namespace of its own.'
   risky:
     loses: deleting the wrong CephCluster removes the daemons and their keys, and a cleanup policy wipes disks, so back up the Secrets, and check that cleanupPolicy.confirmation is empty in both
-    advice: Then delete the other CephCluster, which owns no daemons.
+    advice: Then stop the operator, whose cleanup can hit the real cluster. Remove the finalizers of the other CephCluster, which owns no daemons, delete it, and start the operator again. Delete no pool or volume for this.
   seen:
   - 'E | ceph-nodedaemon-controller: more than one CephCluster found in the namespace "rook-ceph", choosing the first one "rook-ceph"'
   - 'found more than one ceph cluster in namespace "rook-ceph". not reconciling. only one ceph cluster per namespace.'
@@ -109,7 +109,7 @@ messages:
   cure: 'Find out which CephCluster is the real one: the Secret rook-ceph-mon names it as its owner. Keep that one. A second cluster needs a namespace of its own.'
   risky:
     loses: deleting the wrong CephCluster removes the daemons and their keys, and a cleanup policy wipes disks, so back up the Secrets, and check that cleanupPolicy.confirmation is empty in both
-    advice: Then delete the other CephCluster, which owns no daemons.
+    advice: Then stop the operator, whose cleanup can hit the real cluster. Remove the finalizers of the other CephCluster, which owns no daemons, delete it, and start the operator again. Delete no pool or volume for this.
   seen: 'skipping deletion of CephCluster "rook-ceph/test". CephCluster CR "rook-ceph" already exists in this namespace. only one cluster cr per namespace is supported.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/controller.go
 - id: rook-perform-validation-before-cluster-creation-context

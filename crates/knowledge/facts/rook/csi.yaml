@@ -111,10 +111,10 @@ messages:
   if: ['CephCluster spec.security.cephx.csi.keyType = aes', 'CephCluster spec.security.cephx.allowedCiphers.0 = aes256k', 'CephCluster no spec.security.cephx.allowedCiphers.1']
   lasts: true
   means: the CSI keys are set to type aes, and spec.security.cephx.allowedCiphers of the CephCluster allows only aes256k
-  cure: If the kernels of all nodes support aes256k (7.0 and later), set spec.security.cephx.csi.keyType to aes256k. Otherwise write aes and aes256k into allowedCiphers.
+  cure: If volumes are mounted, first raise spec.security.cephx.csi.keepPriorKeyCountMax by one, or the rotation that follows deletes their keys. If the kernels of all nodes support aes256k (7.0 and later), set spec.security.cephx.csi.keyType to aes256k. Otherwise write aes and aes256k into allowedCiphers.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes256k"}}}}}''', if: 'if all nodes have kernel 7.0 or later'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/security/cephx/allowedCiphers/-","value":"aes"}]''', if: 'otherwise'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"csi":{"keyType":"aes256k"}}}}}''', if: 'if all nodes have kernel 7.0 or later, and keepPriorKeyCountMax keeps the keys of mounted volumes'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type json -p ''[{"op":"add","path":"/spec/security/cephx/allowedCiphers/-","value":"aes"}]''', if: 'otherwise, if keepPriorKeyCountMax keeps the keys of mounted volumes'}
   seen: 'failed to create csi kubernetes secrets: failed to create csi rbd provisioner ceph keyring: failed to create CSI client "client.csi-rbd-provisioner.2" key: failed get-or-create-key client.csi-rbd-provisioner.2: exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
 - id: rook-csi-cephfs-provisioner-sa-cannot-resource-csinodes
@@ -243,7 +243,7 @@ messages:
   if: ['CephCluster spec.csi.skipUserCreation = true']
   lasts: true
   means: spec.csi.skipUserCreation of the CephCluster is true, so Rook creates no users or Secrets for CSI, and has deleted those that it created before
-  cure: Set spec.csi.skipUserCreation to false, and Rook recreates them. Or create users of your own, and write the names of their Secrets into the StorageClass.
+  cure: Set spec.csi.skipUserCreation to false, and Rook recreates them; it overwrites Secrets and caps of your own that have its names. Or create users of your own, and give their Secrets the former names, which the StorageClass and existing PVs keep.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"skipUserCreation":false}}}''', if: 'unless you create users of your own'}
   seen:

@@ -168,7 +168,7 @@ failures:
   step: gateway-certificate
   says: ['signed by unknown authority']
   means: the operator does not trust the CA of its certificate, so it creates no users or buckets
-  cure: name the CA bundle in spec.gateway.caBundleRef, or add it to the Secret of the certificate
+  cure: add the CA to the certificate in its Secret; the operator does not read spec.gateway.caBundleRef
   run:
   - {changes: 'kubectl -n {ns} create secret tls <secret> --cert=<chain file> --key=<key file> --dry-run=client -o yaml | kubectl apply -f -', if: 'for a Secret of the type kubernetes.io/tls, with certificate and CA in one file'}
   serves: true

@@ -233,7 +233,7 @@ messages:
 - id: rook-module-rook-failed
   says: 'Module ''rook'' has failed'
   means: the mgr module rook, which shows Kubernetes data in the dashboard and is not needed, has crashed; Ceph 20.2.2 to 20.2.4 are known for it
-  cure: Remove rook from spec.mgr.modules of the CephCluster, or set it to enabled false there. Rook 1.19.10 and 1.20.6 turn it off automatically for these Ceph versions.
+  cure: 'Set name: rook with enabled: false in spec.mgr.modules of the CephCluster; removing the entry leaves the module on. Rook 1.19.10 and 1.20.6 turn it off automatically for these Ceph versions.'
   look: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}

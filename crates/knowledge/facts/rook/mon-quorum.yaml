@@ -139,11 +139,11 @@ messages:
   says: 'mon "{mon}" not in source of truth but in quorum, removing'
   weak: true
   means: mon {mon} works, but the ConfigMap rook-ceph-mon-endpoints does not list it, so Rook removes it
-  cure: 'After a replacement of mons this is normal. If healthy mons vanish one after the other, a backup or a GitOps tool put an old rook-ceph-mon-endpoints back: scale the operator to 0, keep the tool away from that ConfigMap, and write the mons of "ceph mon dump" into it.'
+  cure: 'After a replacement of mons this is normal. If healthy mons vanish one after the other, a backup or a GitOps tool put an old rook-ceph-mon-endpoints back: scale the operator to 0, keep the tool away from that ConfigMap, and write the mons of "ceph mon dump" into its key data, and their present nodes into mapping, or Rook can move them away from their data.'
   look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
   - {disrupts: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=0', if: 'if healthy mons vanish one after the other'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'then, to write the mons of the monmap into it'}
+  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'then, to write the mons of the monmap into data, and their nodes into mapping'}
   - {changes: 'kubectl -n {operator_ns} scale deployment rook-ceph-operator --replicas=1', if: 'afterwards'}
   seen: 'W | op-mon: mon "d" not in source of truth but in quorum, removing'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go

@@ -380,7 +380,7 @@ messages:
   if: ['CephCluster spec.mon.volumeClaimTemplate.spec.storageClassName']
   lasts: true
   means: the StorageClass {value} has not created the volume for the monitor
-  cure: Create the StorageClass {value} if it is missing, or get its provisioner to run; if it has none, create a PersistentVolume for each monitor. The PVC's events name any other reason. Monitors cannot live on storage of the same Ceph cluster. Change spec.mon.volumeClaimTemplate if another class is intended.
+  cure: 'Create the StorageClass {value} if it is missing, or get its provisioner to run; if it has none, create a PersistentVolume for each monitor. The PVC''s events name any other reason. Monitors cannot live on storage of the same Ceph cluster. If another class is intended, change spec.mon.volumeClaimTemplate, then delete only the PVC that is Pending and was never bound: it keeps its class.'
   look: ['StorageClass/{value} provisioner']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"volumeClaimTemplate":{"spec":{"storageClassName":"<class>"}}}}}''', if: 'if another class is meant'}

@@ -2,7 +2,7 @@ messages:
 - id: rook-address-range-can-only-specified-multus
   says: 'address range can only be specified for multus if there is a'
   means: spec.network.addressRanges names a range for a network that spec.network.selectors does not select
-  cure: Remove that range. Add the matching entry (public or cluster) to spec.network.selectors only for a new cluster, or if the daemons use that network already.
+  cure: If the daemons use that network, put its entry (public or cluster) back into spec.network.selectors and keep the range, or Rook restarts them without the network. Otherwise remove that range; only a new cluster can add the selector instead.
   look: ['CephCluster spec.network.selectors', 'CephCluster spec.network.addressRanges']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
@@ -270,10 +270,10 @@ messages:
 - id: rook-monitors-same-host-networking-allowmultiplepernode
   says: 'monitors on the same host with host networking and allowMultiplePerNode is'
   means: spec.mon.allowMultiplePerNode is true together with host networking, and two mons of one node would need the same port
-  cure: Set spec.mon.allowMultiplePerNode of the CephCluster to false and provide a node for each mon. Only a new test cluster can do with a spec.mon.count of 1.
+  cure: If the mons run on the pod network now, roll the change to host networking back, or Rook goes on to replace all of them. Otherwise set spec.mon.allowMultiplePerNode of the CephCluster to false and provide a node for each mon. Only a new test cluster can do with a spec.mon.count of 1.
   look: ['CephCluster spec.mon.count']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":false}}}'''}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":false}}}''', if: 'if the cluster is new, or its mons are on the host network already'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"count":1}}}''', if: 'for a new cluster without a node for each mon'}
   seen: 'refusing to deploy 3 monitors on the same host with host networking and allowMultiplePerNode is true. only one monitor per node is allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
@@ -319,10 +319,10 @@ messages:
 - id: rook-network-ranges-can-only-specified
   says: 'network ranges can only be specified for'
   means: spec.network.addressRanges is set, but the provider is neither host nor multus
-  cure: Remove spec.network.addressRanges, or set spec.network.provider to host or multus when the cluster is created.
+  cure: 'If the daemons run on the host network or Multus, put that spec.network.provider back and keep the ranges: without them Rook would move the daemons to the pod network. If they run on the pod network, remove spec.network.addressRanges. Only a new cluster can choose another provider.'
   look: ['CephCluster spec.network.provider']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"addressRanges":null}}}''', if: 'if the cluster stays on the pod network'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"network":{"addressRanges":null}}}''', if: 'if the daemons run on the pod network now'}
   seen: 'network ranges can only be specified for "host" and "multus" network providers'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-network-ranges-invalid

@@ -402,7 +402,7 @@ messages:
   unless: 'field is immutable'
   lasts: true
   means: '{field} of a Rook object was changed, and it is immutable once the object exists'
-  cure: 'Put the former value of {field} back into the manifest, the chart values or the GitOps source. For another value create a new object under another name. Do not delete the old one for that: what it describes can be deleted with it.'
+  cure: 'Put the former value of {field} back into the manifest, the chart values or the GitOps source. For another value create a new object under another name, and copy no spec.name, clusterID or accountID, or both can manage the same thing in Ceph. Do not delete the old one for that: what it describes can be deleted with it.'
   seen: 'CephBlockPoolRadosNamespace.ceph.rook.io "team-a" is invalid: spec.blockPoolName: Invalid value: "string": blockPoolName is immutable'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-invalid-label-key
@@ -624,7 +624,7 @@ messages:
   says: 'spec.storage.{ratio}Ratio in body should be less than or equal to 1'
   lasts: true
   means: the ratio of used space is given in percent, and Ceph expects it from 0 to 1
-  cure: 'Write spec.storage.{ratio}Ratio as a fraction: 0.85 for 85 percent. Keep nearFullRatio below backfillFullRatio, and that below fullRatio.'
+  cure: 'Write spec.storage.{ratio}Ratio as a fraction: 0.85 for 85 percent. Keep nearFullRatio below backfillFullRatio, and that below fullRatio. Keep the last two above the use of the fullest OSD (ceph osd df), or backfill and writes stop.'
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.nearFullRatio: Invalid value: 85: spec.storage.nearFullRatio in body should be less than or equal to 1'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/ceph-cluster-crd.md
 - id: rook-spec-storage-storageclassdevicesets-name-too-long

@@ -55,8 +55,8 @@ messages:
   unless: 'parameters: Forbidden'
   lasts: true
   means: the field {field} of an object was changed that is immutable once the object is created
-  cure: 'For a StorageClass: save it, delete it and recreate it with the new value; existing volumes are not affected. To change reclaimPolicy of existing volumes, patch persistentVolumeReclaimPolicy of each PersistentVolume.'
+  cure: 'For a StorageClass: save it, delete it and recreate it with the new value; existing volumes are not affected. A class that has OBCs must keep its parameters: they decide which bucket is deleted. To change reclaimPolicy of existing volumes, patch persistentVolumeReclaimPolicy of each Bound PersistentVolume; Delete on a Released one deletes its data at once.'
   run:
-  - {changes: 'kubectl replace --force -f <file>', if: 'only for a StorageClass, with a file that holds nothing but its new manifest'}
+  - {changes: 'kubectl replace --force -f <file>', if: 'only for a StorageClass without OBCs, with a file that holds nothing but its new manifest'}
   seen: 'The StorageClass "rook-cephfs" is invalid: reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.'
   source: https://github.com/rook/rook/issues/16155

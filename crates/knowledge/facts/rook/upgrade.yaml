@@ -391,9 +391,9 @@ messages:
 - id: rook-upgrade-orchestration-completed-but-somehow-we-still
   says: 'upgrade orchestration completed but somehow we still have more than one Ceph version running'
   means: the upgrade finished, but some daemons still run the former Ceph version
-  cure: Once no repair by hand goes on, remove the label ceph.rook.io/do-not-reconcile from the deployments that still have the old image, or fix their pods, then restart the operator.
+  cure: 'Once no repair by hand goes on, remove the label ceph.rook.io/do-not-reconcile from the deployments that still have the old image, or fix their pods, then restart the operator. Leave it on an OSD that is being replaced, and on all OSDs while spec.storage confirms a migration or store update: Rook can then wipe them.'
   run:
-  - {changes: 'kubectl -n {ns} label deployment -l ceph.rook.io/do-not-reconcile ceph.rook.io/do-not-reconcile-', if: 'when no repair by hand goes on'}
+  - {changes: 'kubectl -n {ns} label deployment -l ceph.rook.io/do-not-reconcile ceph.rook.io/do-not-reconcile-', if: 'when no repair by hand or OSD replacement goes on, and spec.storage confirms no migration or store update'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'upgrade orchestration completed but somehow we still have more than one Ceph version running. map[ceph version 18.2.4 (abc) reef (stable):1 ceph version 19.2.1 (def) squid (stable):9]:'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
