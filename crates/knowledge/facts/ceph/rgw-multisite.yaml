@@ -86,7 +86,7 @@ messages:
   says: 'does not contain the placement target {target} present in zonegroup'
   lasts: true
   means: the zone group offers a placement target named {target}, and this zone has no pools for it
-  cure: Buckets that were placed there cannot be synced to this zone. Add pools for {target} with "radosgw-admin zone placement add" (in Rook under sharedPools.poolPlacements of the CephObjectStore or CephObjectZone), or remove the target from the zone group if no bucket uses it. Rook removes placements that the list lacks and resets the pools of those in it, so on a store with buckets first compare it with "radosgw-admin zone get", and do not change the default entry.
+  cure: 'Buckets that were placed there cannot be synced to this zone. Add pools for {target} under sharedPools.poolPlacements of the CephObjectStore or CephObjectZone (without sharedPools also with "radosgw-admin zone placement add"), or remove the target from the zone group if no bucket uses it. With buckets, do not mark the new entry default or call it default-placement. Do not use the list if "radosgw-admin zone get" shows placements that were made by hand: Rook removes or remaps them, and their buckets become unreadable.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'without a CephObjectZone, to add {target} to the poolPlacements'}
@@ -342,7 +342,7 @@ messages:
   in: [rook-ceph-rgw]
   lasts: true
   means: a bucket or user asks for the placement {rule}, which the zone group has but this zone lacks
-  cure: Add a placement of that name to spec.sharedPools.poolPlacements of the CephObjectStore or CephObjectZone, so that the zone gets pools for it. Rook removes placements that the list lacks and resets the pools of those in it, so on a store with buckets first compare it with "radosgw-admin zone get", and do not change the default entry.
+  cure: 'Add a placement of that name to spec.sharedPools.poolPlacements of the CephObjectStore or CephObjectZone, so that the zone gets pools for it. With buckets, do not mark the new entry default or call it default-placement. Do not use the list if "radosgw-admin zone get" shows placements that were made by hand: Rook removes or remaps them, and their buckets become unreadable.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'without a CephObjectZone'}
@@ -364,10 +364,10 @@ messages:
 - id: ceph-zonegroup-default-placement-misconfiguration
   says: 'ZonegroupDefaultPlacementMisconfiguration'
   means: the zone group has no default placement, so no bucket can be created
-  cure: 'Mark an entry of spec.sharedPools.poolPlacements of the CephObjectStore with default true. If the store has users or buckets, choose only one whose metadataPoolName holds them now: Rook points the zone at that pool. Where Rook does not manage the placements, set default_placement of the zone group and commit the period.'
+  cure: 'Compare default_placement in "radosgw-admin zonegroup get" with the placements of the zone. Without spec.sharedPools set it to one of them and commit the period; with it, restart the operator, which sets it. Mark another entry of poolPlacements default only in a store without users or buckets: Rook points the existing ones at other pools or namespaces.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to mark an entry whose metadata pool holds the existing users and buckets, if there are any'}
+  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to mark an entry default, only if the store has no users or buckets'}
   seen: '<Code>ZonegroupDefaultPlacementMisconfiguration</Code>'
   source: https://github.com/ceph/ceph/pull/62350
 - id: ceph-zonegroup-should-master-zone

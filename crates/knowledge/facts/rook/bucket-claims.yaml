@@ -18,7 +18,7 @@ messages:
   says: 'Ceph object user "{user}" not found'
   lasts: true
   means: 'additionalConfig.bucketOwner of the ObjectBucketClaim names the user {user}, which the object store does not have'
-  cure: Create the user with a CephObjectStoreUser first, or remove bucketOwner from the OBC, so that Rook creates a user for it.
+  cure: Create the user with a CephObjectStoreUser first, or remove bucketOwner from the OBC, so that Rook creates a user for it. If the bucket exists, Rook gives it to that user, and clients with the keys of its former owner lose access.
   run:
   - {changes: 'kubectl -n <namespace> patch objectbucketclaim <claim> --type merge -p ''{"spec":{"additionalConfig":{"bucketOwner":null}}}''', if: 'if Rook should create a user for it'}
   seen: 'unable to get user "team-a" creds: Ceph object user "team-a" not found: NoSuchUser'
@@ -50,13 +50,13 @@ messages:
 - id: rook-cephobjectstore-not-found
   says: 'cephObjectStore not found'
   means: the StorageClass of the OBC references a CephObjectStore that does not exist
-  cure: Recreate the StorageClass with objectStoreName and objectStoreNamespace of an existing CephObjectStore; these parameters cannot be changed.
+  cure: 'Recreate the StorageClass with objectStoreName and objectStoreNamespace of an existing CephObjectStore; these parameters cannot be changed. If it has bound OBCs, name only the store that holds their buckets: in another one Rook gives them empty buckets and overwrites their Secrets.'
   look:
   - 'StorageClass/{storageclass} parameters.objectStoreName'
   - 'StorageClass/{storageclass} parameters.objectStoreNamespace'
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
-  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the corrected file'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'with the corrected file, and the same store if the class has bound OBCs'}
   seen: 'error provisioning bucket: failed to set admin ops api client: cephObjectStore not found: cephobjectstores.ceph.rook.io "my-store" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/util.go
 - id: rook-cosi-user
@@ -112,7 +112,7 @@ messages:
   - 'failed to discover endpoint port (is empty)'
   lasts: true
   means: 'the StorageClass of the bucket names an endpoint that is not of the form host:port'
-  cure: Recreate the StorageClass with endpoint as host:port without http://, or leave endpoint out and set objectStoreName and objectStoreNamespace. Existing buckets are kept.
+  cure: 'Recreate the StorageClass with endpoint as host:port without http://, or leave endpoint out and set objectStoreName and objectStoreNamespace. Keep the same object store: in another one bound OBCs get empty buckets.'
   look: ['StorageClass/{storageclass} parameters.endpoint']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
@@ -135,7 +135,7 @@ messages:
   says: 'failed to get storage class for {kind} "{claim}"'
   lasts: true
   means: the StorageClass of the OBC is gone, and Rook needs it to create the bucket as well as to delete it
-  cure: Check whether the OBC {claim} is being deleted. If not, recreate the StorageClass with the same name, provisioner and parameters; the OBC then continues automatically.
+  cure: Check whether the OBC {claim} is being deleted. If not, recreate the StorageClass with the same name, provisioner, parameters and reclaimPolicy (the default, Delete, would replace Retain on existing buckets); the OBC then continues automatically.
   risky:
     loses: an OBC that is being deleted can take its bucket and all objects with it, even if another OBC created that bucket, so copy what is needed first
     advice: If it is being deleted, recreating the StorageClass lets that finish.
@@ -228,11 +228,11 @@ messages:
   says: '"msg"="unsupported provisioner"'
   in: [rook-ceph-operator]
   means: the StorageClass of an ObjectBucketClaim names a provisioner that this operator does not serve
-  cure: Recreate the StorageClass with the provisioner {ns}.ceph.rook.io/bucket, or the one in the line "launched watching for provisioner" of the operator; ROOK_OBC_WATCH_OPERATOR_NAMESPACE decides which. Classes of other products are correctly ignored.
+  cure: 'Recreate the StorageClass with the provisioner {ns}.ceph.rook.io/bucket, or the one in the line "launched watching for provisioner" of the operator; ROOK_OBC_WATCH_OPERATOR_NAMESPACE decides which. Classes of other products or other Ceph clusters are correctly ignored: leave them, or their OBCs lose their buckets.'
   look: ['StorageClass/{storageclass} provisioner']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
-  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the class is meant for this Rook, with the corrected provisioner in the file'}
+  - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the class is meant for this Ceph cluster, with the corrected provisioner in the file'}
   seen: 'controller.go:223]  "msg"="unsupported provisioner" "key"="metrics/backups" "got"="ceph.rook.io/bucket"'
   source: https://github.com/rook/rook/issues/5675
 - id: rook-nosuch-bucket
@@ -289,7 +289,7 @@ messages:
   says: 'OBC config "{key}" is not allowed'
   releases: 'rook >=1.17'
   means: the ObjectBucketClaim uses {key}, which administrators must allow first since Rook 1.17
-  cure: 'Add {key} to ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS in the ConfigMap rook-ceph-operator-config (default maxObjects,maxSize), if users may set it. Or remove {key} from the OBC, unless clients of an existing bucket depend on it: the bucket loses that setting.'
+  cure: 'Add {key} to ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS in the ConfigMap rook-ceph-operator-config (default maxObjects,maxSize), if users may set it. First check all OBCs that have it: bucketLifecycle can delete existing objects, and bucketOwner and bucketPolicy can lock clients out. Or remove {key} from the OBC, unless clients of an existing bucket depend on it: the bucket loses that setting.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS']
   run:
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS":"maxObjects,maxSize,{key}"}}''', if: 'if users may set {key} and the setting has its default'}
@@ -300,7 +300,7 @@ messages:
   says: 'pool placement {kind} pool is immutable'
   releases: 'rook >=1.19.3'
   means: a placement under sharedPools.poolPlacements names a different {kind} pool than before, and the buckets it has are in the old one
-  cure: Put the old pool back. For new buckets add a placement of its own with the other pools, and specify that in the StorageClass or when the bucket is created.
+  cure: 'Put the old pool back. For new buckets add a placement of its own with the other pools, and specify that in the StorageClass or when the bucket is created. Do not mark it default: Rook would point existing buckets at its pools.'
   seen: 'CephObjectStore.ceph.rook.io "my-store" is invalid: spec.sharedPools.poolPlacements[0].dataPoolName: Invalid value: "string": pool placement data pool is immutable'
   source: https://github.com/rook/rook/commit/845293c3c
 - id: rook-provisioner-returned-empty-object-bucket

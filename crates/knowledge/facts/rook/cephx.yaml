@@ -36,7 +36,7 @@ messages:
 - id: rook-does-not-support-key-type-change-requested
   says: 'does not support key type "{type}"; change the requested keyType or upgrade Ceph'
   means: keyType {type} is set in spec.security.cephx, but the running Ceph version supports only aes keys
-  cure: 'Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph first: Ceph 19 to 19.2.6, Ceph 20 to 20.2.4.'
+  cure: 'Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph first: Ceph 19 to 19.2.6, Ceph 20 to 20.2.4. Before an upgrade set csi.keyType to aes unless all nodes run Linux 7.0 or later (7.2 with FIPS): older kernels cannot mount with aes256k keys.'
   look: ['CephCluster spec.security.cephx.*.keyType']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to remove keyType'}
@@ -219,7 +219,7 @@ messages:
   says: 'no caps specified'
   lasts: true
   means: 'the CephClient has no capabilities, or one of them has no value'
-  cure: 'Specify in spec.caps of the CephClient what the client may do, for example mon: "profile rbd" and osd: "profile rbd pool=replicapool", and remove entries without a value.'
+  cure: 'Specify in spec.caps of the CephClient what the client may do, for example mon: "profile rbd" and osd: "profile rbd pool=replicapool", and remove entries without a value. If Ceph has that user already, list all its present caps: Rook replaces them.'
   run:
   - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'to correct spec.caps', hazard: loosen-security}
   seen: 'failed to reconcile CephClient "rook-ceph/app". failed to validate client "app" arguments: no caps specified'
@@ -228,7 +228,7 @@ messages:
   says: 'no owner founf on secret "{where}/{secret}"'
   lasts: true
   means: the Secret for the key of the CephClient already existed, created by someone else, and Rook does not overwrite it
-  cure: Keep the Secret {secret}, and give the CephClient another name in spec.secretName.
+  cure: 'Keep the Secret {secret}, and give the CephClient another name in spec.secretName. If that is set already, it cannot be changed: remove it to get the default name. Do not recreate a CephClient whose key is in use: that deletes its Ceph user.'
   risky:
     loses: the Secret may hold the only copy of a key, so save it to a file first
     advice: If nobody needs what it holds, you can delete it instead, and Rook recreates it.
@@ -240,7 +240,7 @@ messages:
   says: 'operator or cluster ceph version does not support ceph auth rotate'
   lasts: true
   means: the CephCluster requests new cephx keys, and the running Ceph version has no command to rotate them
-  cure: Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled, or upgrade Ceph first to 19.2.3, 20.2 or later. The old keys keep working.
+  cure: 'Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled; the old keys keep working. Or upgrade Ceph to 19.2.3, 20.2 or later, which starts the rotation: first set csi.keepPriorKeyCountMax to at least 1, so that mounted volumes keep their key.'
   look: ['CephCluster spec.security.cephx.*.keyRotationPolicy']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"<part>":{"keyRotationPolicy":"Disabled"}}}}}''', if: 'for each of daemon, csi and rbdMirrorPeer that asks for it'}
@@ -268,7 +268,7 @@ messages:
   says: 'secret "{secret}" is already owned by'
   lasts: true
   means: 'the Secret {secret} belongs to another object already, so Rook does not write the keys of this CephClient into it'
-  cure: Give each CephClient a secretName of its own, and none that another object uses.
+  cure: 'Give each CephClient a secretName of its own, and none that another object uses. Once set it cannot be changed: remove it to get the default name. Do not recreate a CephClient whose key is in use: that deletes its Ceph user.'
   seen: 'failed to create or update client "glance": secret "rook-ceph/openstack-keys" is already owned by CephClient "cinder"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/secret.go
 - id: rook-secret-empty-cannot-rotate-key

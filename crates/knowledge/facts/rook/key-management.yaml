@@ -20,7 +20,7 @@ messages:
 - id: rook-failed-fetch-kms-token-secret
   says: 'failed to fetch kms token secret "{secret}"'
   means: the Secret {secret} with the token of the key store does not exist in the namespace of the CephCluster
-  cure: Create the Secret {secret} with the key token in the namespace {ns}, or correct spec.security.kms.tokenSecretName. The operator then continues automatically.
+  cure: 'Create the Secret {secret} with the key token in the namespace {ns}, or correct spec.security.kms.tokenSecretName. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=token=<file>', if: 'with a token of the key store in a file'}
   seen: 'failed to fetch kms token secret "rook-vault-token": secrets "rook-vault-token" not found'
@@ -29,7 +29,7 @@ messages:
   says: 'failed to find connection details "{option}"'
   lasts: true
   means: '{option} is missing from the connectionDetails of the KMS, and Rook cannot reach Vault without it'
-  cure: 'Add {option} to spec.security.kms.connectionDetails of the CephCluster, for example https://vault.vault.svc:8200 for VAULT_ADDR.'
+  cure: 'Add {option} to spec.security.kms.connectionDetails of the CephCluster, for example https://vault.vault.svc:8200 for VAULT_ADDR. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{option}":"<value>"}}}}}''', if: 'with its value'}
   seen: 'failed to validate vault connection details: failed to find connection details "VAULT_ADDR"'
@@ -38,7 +38,7 @@ messages:
   says: 'failed to find TLS connection details k8s secret "{secret}"'
   lasts: true
   means: 'the connectionDetails of the KMS name the Secret {secret} for TLS to Vault, and it is not in the namespace of the cluster'
-  cure: Create the Secret {secret} in the namespace {ns}, with the certificate under the key cert, or the private key under the key key. VAULT_CACERT, VAULT_CLIENT_CERT and VAULT_CLIENT_KEY take Secret names, not file paths.
+  cure: 'Create the Secret {secret} in the namespace {ns}, with the certificate under the key cert, or the private key under the key key. VAULT_CACERT, VAULT_CLIENT_CERT and VAULT_CLIENT_KEY take Secret names, not file paths. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=cert=<file>', if: 'for a certificate'}
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=key=<file>', if: 'for a private key'}
@@ -47,7 +47,7 @@ messages:
 - id: rook-failed-find-tls-connection-key-secret
   says: 'failed to find TLS connection key "{key}" for "{option}" in k8s secret "{secret}"'
   means: the Secret {secret} that {option} names has no entry {key}, or it is empty
-  cure: Put the certificate or key of Vault under the name {key} into the Secret {secret}, in the namespace of the CephCluster.
+  cure: 'Put the certificate or key of Vault under the name {key} into the Secret {secret}, in the namespace of the CephCluster. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl create secret generic {secret} --from-file={key}=<file> --dry-run=client -o json | kubectl -n {ns} patch secret {secret} --type merge --patch-file /dev/stdin', if: 'with the certificate or key in a file'}
   seen: 'failed to validate vault connection details: failed to find TLS connection key "cert" for "VAULT_CACERT" in k8s secret "vault-ca-cert"'
@@ -132,7 +132,7 @@ messages:
 - id: rook-failed-validate-kms-config-cannot-empty
   says: 'failed to validate kms config "{field}". cannot be empty'
   means: 'spec.security.kms.connectionDetails of the CephCluster lacks {field}'
-  cure: Add {field} to spec.security.kms.connectionDetails of the CephCluster. The operator then continues automatically.
+  cure: 'Add {field} to spec.security.kms.connectionDetails of the CephCluster. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{field}":"<value>"}}}}}''', if: 'with its value'}
   seen: 'failed to validate kms connection details: failed to validate kms config "VAULT_ADDR". cannot be empty'
@@ -140,7 +140,7 @@ messages:
 - id: rook-failed-validate-kms-configuration-missing-token-spec
   says: 'failed to validate kms configuration (missing token in spec)'
   means: encryption with a key store is on, but spec.security.kms.tokenSecretName is empty
-  cure: Create a Secret with the token of the key store in the namespace {ns} and name it in spec.security.kms.tokenSecretName; or set VAULT_AUTH_METHOD to kubernetes in connectionDetails.
+  cure: 'Create a Secret with the token of the key store in the namespace {ns} and name it in spec.security.kms.tokenSecretName; or set VAULT_AUTH_METHOD to kubernetes in connectionDetails. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} create secret generic rook-vault-token --from-file=token=<file>', if: 'with a token of the key store in a file'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"tokenSecretName":"rook-vault-token"}}}}''', if: 'after that'}
@@ -213,7 +213,7 @@ messages:
 - id: rook-read-kms-secret-key-not-found-empty
   says: 'failed to read k8s kms secret "{key}" key "{secret}" (not found or empty)'
   means: the Secret {secret} with the credentials for the key store lacks the entry {key}, or it is empty
-  cure: Put the value under exactly the name {key} into the Secret {secret} in the namespace of the CephCluster; for Vault that is the token itself.
+  cure: 'Put the value under exactly the name {key} into the Secret {secret} in the namespace of the CephCluster; for Vault that is the token itself. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
   seen: 'failed to validate kms connection details: failed to read k8s kms secret "token" key "rook-vault-token" (not found or empty)'
@@ -289,7 +289,7 @@ messages:
   says: 'failed to validate TLS connection details. "{wrong}" is not supported. use "{right}" instead'
   lasts: true
   means: spec.security.kms.connectionDetails names a directory of certificates with {wrong}, which a pod does not have
-  cure: 'Put the CA certificate into a Secret under the key cert, in the namespace of the CephCluster, and name that Secret in {right} instead of {wrong}.'
+  cure: 'Put the CA certificate into a Secret under the key cert, in the namespace of the CephCluster, and name that Secret in {right} instead of {wrong}. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=cert=<file>', if: 'with the CA certificate in a file'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{wrong}":null,"{right}":"<secret>"}}}}}''', if: 'after that'}

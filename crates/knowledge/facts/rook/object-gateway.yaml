@@ -371,7 +371,7 @@ messages:
   releases: 'rook >=1.14, rook <1.19'
   lasts: true
   means: 'spec.hosting of the CephObjectStore has dnsNames, which need Ceph 18'
-  cure: Upgrade Ceph to version 18 or later, or remove spec.hosting until then.
+  cure: 'Upgrade Ceph to version 18 or later, or remove spec.hosting until then. List every name that clients use in spec.hosting.dnsNames: the gateways then refuse all others.'
   look: ['CephCluster spec.cephVersion.image']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":null}}''', if: 'until Ceph is upgraded'}

@@ -45,7 +45,7 @@ messages:
   says: 'CephObjectZone.ceph.rook.io "{zone}" not found'
   lasts: true
   means: 'spec.zone.name of a CephObjectStore names the CephObjectZone {zone}, which does not exist in its namespace'
-  cure: Create the CephObjectZone {zone} in the namespace of the object store. If the name is misspelt, put the former one back, or recreate the CephObjectStore if it never became Ready. A new standalone store needs no spec.zone.
+  cure: Create the CephObjectZone {zone} in the namespace of the object store. A store with buckets must keep its zone and pool settings, or its gateways lose them; that of a standalone store has the name of the store. If the name is misspelt, put the former one back, or recreate the CephObjectStore if it never became Ready. A new standalone store needs no spec.zone.
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". CephObjectZone.ceph.rook.io "zone-a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-cephobjectzone-not-ready
@@ -87,7 +87,7 @@ messages:
   says: 'defaultRealm must not be true when zone.name is set'
   lasts: true
   means: the CephObjectStore belongs to a CephObjectZone, which sets its realm, and also requests a default realm of its own
-  cure: Remove defaultRealm from the spec of the CephObjectStore. Remove zone instead only if the store is new and does not take part in multisite.
+  cure: Remove defaultRealm from the spec of the CephObjectStore, or zone if the store is standalone and shall stay so. A store with buckets must keep its zone, or its gateways lose them; that of a standalone store has the name of the store.
   seen: 'CephObjectStore.ceph.rook.io "media" is invalid: spec: Invalid value: "object": defaultRealm must not be true when zone.name is set (multisite configuration)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-failed-create-ceph-zonegroup

@@ -11,7 +11,7 @@ messages:
 - id: rook-cr-store-pools-missing
   says: 'CR store pools are missing: {...}'
   means: the CephObjectStore names no pools of its own, and the pools that it should take over do not exist
-  cure: Add metadataPool and dataPool to its spec, or sharedPools with pools that exist.
+  cure: 'For a new store add metadataPool and dataPool to its spec, or sharedPools with pools that exist. A store with buckets needs the pool settings that it ran with: Rook would point the buckets at other shared pools, and applies other settings to the pools that exist.'
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   seen: 'object store pools configuration failed: CR store pools are missing: [my-store.rgw.control my-store.rgw.meta]'
@@ -119,7 +119,7 @@ messages:
   says: 'invalidObjStorePoolConfig: placement with name {name} must be marked as default'
   lasts: true
   means: the placement {name} of the object store must be the default one, and is not marked as such
-  cure: 'Set default: true on the placement {name} in spec.sharedPools.poolPlacements of the CephObjectStore. Rename it only if no bucket uses it.'
+  cure: 'The name {name} is reserved. If the store has buckets, give a new entry of spec.sharedPools.poolPlacements another name and do not mark it default: Rook would point the buckets at other pools or namespaces. Set default: true only in a store without buckets, or on an entry that ran with it before.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
@@ -132,7 +132,7 @@ messages:
   releases: 'rook >=1.14, rook <1.15'
   lasts: true
   means: 'the CephObjectStore is to use the shared pool {pool}, which does not exist'
-  cure: Create a CephBlockPool with that name and with application rgw, or correct spec.sharedPools. The object store then follows automatically.
+  cure: 'If the store has buckets in other pools, undo the change of spec.sharedPools: Rook would point them at the new pools. Otherwise create a CephBlockPool with that name and with application rgw, or correct spec.sharedPools.'
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
@@ -164,7 +164,7 @@ messages:
   says: 'object store shared {kind} pool is immutable'
   lasts: true
   means: spec.sharedPools of a CephObjectStore was changed, and the {kind} pool of a store is immutable once it exists
-  cure: Put the former name back into the manifest, the chart values or the GitOps source. For another pool add a placement to spec.sharedPools.poolPlacements, or create a new store and copy the buckets.
+  cure: 'Put the former name back into the manifest, the chart values or the GitOps source. For another pool add a placement to spec.sharedPools.poolPlacements, or create a new store and copy the buckets. Do not mark that placement default: Rook would point existing buckets at its pools.'
   seen: 'CephObjectStore.ceph.rook.io "media" is invalid: spec.sharedPools.dataPoolName: Invalid value: "string": object store shared data pool is immutable'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-object-store-shared-pools-can-only-specified
@@ -183,7 +183,7 @@ messages:
   releases: 'rook >=1.14, rook <1.15'
   lasts: true
   means: 'the CephObjectStore is to use the shared pools {metadata} and {data}, and neither exists'
-  cure: Create both as CephBlockPools with application rgw, or correct spec.sharedPools. The object store then follows automatically.
+  cure: 'If the store has buckets in other pools, undo the change of spec.sharedPools: Rook would point them at the new pools. Otherwise create both as CephBlockPools with application rgw, or correct spec.sharedPools.'
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
@@ -212,7 +212,7 @@ messages:
   - 'object store cannot be configured until shared pools exist'
   lasts: true
   means: 'spec.sharedPools of the CephObjectStore names a pool that Ceph does not have yet'
-  cure: Create a CephBlockPool with the name that the message gives and application rgw, wait until it is Ready, or correct the name in spec.sharedPools. The store then follows automatically.
+  cure: 'If the store has buckets, first undo any change of their pools or of the default placement in spec.sharedPools: Rook would point them at the new pools. If the pool is still missing, create a CephBlockPool with the name that the message gives and application rgw, or correct the name.'
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
@@ -223,7 +223,7 @@ messages:
 - id: rook-sharedpool-does-not-exist-pool-placement
   says: 'sharedPool does not exist: pool {pool} for placement {placement}'
   means: the object store is set to keep the index of a placement in the pool {pool}, which Ceph does not have
-  cure: Create a CephBlockPool {pool}, or correct metadataPoolName of this placement in spec.sharedPools.poolPlacements. The object store then continues automatically.
+  cure: 'If the store has buckets, first undo any change of their pools or of the default placement in spec.sharedPools: Rook would point them at the new pools. If the pool is still missing, create a CephBlockPool {pool}, or correct metadataPoolName of this placement.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.metadataPoolName']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the name is wrong and no bucket uses the placement'}
@@ -260,16 +260,16 @@ messages:
   says: 'zone config "{zone}" contains unknown pool "{field}"'
   weak: true
   means: this Ceph version has a pool {field} in its zones that this Rook version does not know, so Rook does not map it to the shared pools
-  cure: The object store works. Upgrade Rook to a version that supports this Ceph version; it then moves the entry. Do not delete the pool. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  cure: 'The object store works. Upgrade Rook to a version that supports this Ceph version. Check first whether the pool holds data: Rook before 1.19.3 remaps the entry anyway, and the gateways no longer find that data. Do not delete the pool. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   seen: 'zone config "my-store" contains unknown pool "restore_pool"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-zone-pool-field-being-remapped-still-contains
   says: 'zone pool field "{field}" is being remapped from "{pool}" which still contains data'
   releases: 'rook >=1.19.3'
   means: 'another pool was set for the object store, but the former one, {pool}, still has data for {field}, so Rook leaves this part where it is'
-  cure: Put the former pool back under sharedPools, so that all parts are together. To use other pools, create a new object store with them and copy the buckets. Do not delete {pool}.
+  cure: 'If sharedPools was changed, put it back exactly as it was, and check the placements in "radosgw-admin zone get": Rook remaps them anyway, and does not restore those of a store with pools of its own. If it was not changed, leave it. To use other pools, create a new object store and copy the buckets. Do not delete {pool}.'
   look: ['CephObjectStore/{store} spec.sharedPools']
   run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to put the former pool back'}
+  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if sharedPools was changed, to undo that'}
   seen: 'zone pool field "log_pool" is being remapped from "my-store.rgw.log" which still contains data'
   source: https://github.com/rook/rook/commit/845293c3c

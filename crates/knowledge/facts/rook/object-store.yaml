@@ -86,7 +86,7 @@ messages:
   says: 'hosting.advertiseEndpoint.dnsName "{name}" must be a valid DNS-1123 subdomain'
   lasts: true
   means: spec.hosting.advertiseEndpoint.dnsName of the CephObjectStore is {name}, which is not a plain host name
-  cure: Write a host name in lowercase letters without https://, port, path or wildcard into spec.hosting.advertiseEndpoint.dnsName; the port has a field of its own.
+  cure: 'Write a host name in lowercase letters without https://, port, path or wildcard into spec.hosting.advertiseEndpoint.dnsName; the port has a field of its own. List every name that clients use in spec.hosting.dnsNames: the gateways then refuse all others.'
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"dnsName":"<host>"}}}}''', if: 'with a plain host name'}
   seen: 'invalid object store "media" arguments: hosting.advertiseEndpoint.dnsName "https://s3.example.com" must be a valid DNS-1123 subdomain: [a lowercase RFC 1123 subdomain must consist of lower case]'
@@ -95,7 +95,7 @@ messages:
   says: 'hosting.advertiseEndpoint.port {port} must be between 1 and 65535'
   lasts: true
   means: 'spec.hosting.advertiseEndpoint of the object store has no valid port'
-  cure: Write the port there at which clients reach the object store, usually 443 with useTls true or 80 without.
+  cure: 'Write the port there at which clients reach the object store, usually 443 with useTls true or 80 without. List every name that clients use in spec.hosting.dnsNames: the gateways then refuse all others.'
   look: ['CephObjectStore/{store} spec.hosting.advertiseEndpoint']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"hosting":{"advertiseEndpoint":{"port":443,"useTls":true}}}}''', if: 'if clients come with TLS on 443'}
@@ -106,7 +106,7 @@ messages:
   says: 'hosting.dnsNames is not a valid DNS-1123 subdomain'
   lasts: true
   means: an entry of spec.hosting.dnsNames of the CephObjectStore is not a plain host name
-  cure: 'Write each as a host name in lowercase letters, without https://, port, path or a leading "*.": the gateway serves buckets below these names anyway.'
+  cure: 'Write each as a host name in lowercase letters, without https://, port, path or a leading "*.": the gateway serves buckets below these names anyway. List every name that clients use in spec.hosting.dnsNames: the gateways then refuse all others.'
   look: ['CephObjectStore/{store} spec.hosting.dnsNames']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}

@@ -31,14 +31,14 @@ messages:
   says: already exists in RGW but is not managed by this CR
   lasts: true
   means: the object store already has an account with this ID, which someone else created
-  cure: 'Choose another accountID in the spec of the CephObjectStoreAccount, or leave it out so that Rook creates one. Do not delete the account that exists: its users and buckets belong to it.'
+  cure: 'Remove accountID from the spec of the CephObjectStoreAccount, so that Rook creates one. The field is immutable: another ID needs a new CephObjectStoreAccount. Do not delete the account that exists: its users and buckets belong to it.'
   seen: account ID "RGW12345678901234567" already exists in RGW but is not managed by this CR; refusing to adopt a foreign account
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/account/controller.go
 - id: rook-cephobjectstoreuser-does-not-match-store-referenced
   says: 'on CephObjectStoreUser does not match store "{store}" on referenced CephObjectStoreAccount "{account}"'
   lasts: true
   means: 'the user and its account {account} name different object stores, and an account is valid in its own store only'
-  cure: 'Set spec.store of the CephObjectStoreUser to {store}, or refer to an account of its own store.'
+  cure: Set spec.store of the CephObjectStoreUser to {store}; buckets that it has in the other store stay there. accountRef cannot be changed, so for an account of its own store create a new user.
   run:
   - {changes: 'kubectl -n <namespace> patch cephobjectstoreuser <user> --type merge -p ''{"spec":{"store":"{store}"}}''', if: 'with the name of the user'}
   seen: 'store "store-b" on CephObjectStoreUser does not match store "store-a" on referenced CephObjectStoreAccount "team-a"'
@@ -62,7 +62,7 @@ messages:
 - id: rook-does-not-allow-creating-users-namespace
   says: 'does not allow creating users namespace "{namespace}"'
   means: the CephObjectStoreUser lives in {namespace}, which spec.allowUsersInNamespaces of its store does not list
-  cure: Add {namespace} to spec.allowUsersInNamespaces of the CephObjectStore; the user follows automatically.
+  cure: 'Add {namespace} to spec.allowUsersInNamespaces of the CephObjectStore; the user follows automatically. Check first that its name is free in the store: Rook takes over a user of that name, and resets its caps, quotas and keys to the spec.'
   look: ['CephObjectStore/{store} spec.allowUsersInNamespaces']
   run:
   - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if that namespace may create users', hazard: loosen-security}
