@@ -382,7 +382,7 @@ messages:
     advice: Then stop the pods that use it, let the deletion finish, and create a new PersistentVolume and PVC with the same volumeHandle.
   look: ['PersistentVolume/{volume} spec.persistentVolumeReclaimPolicy']
   run:
-  - {reads: 'kubectl get pv {volume} -o yaml > {volume}.yaml'}
+  - {reads: 'kubectl get pv {volume} -o yaml | sed ''s/ReclaimPolicy: Delete/ReclaimPolicy: Retain/'' > {volume}.yaml'}
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}''', if: 'if its data is still needed, at once'}
   seen: 'AttachVolume.Attach failed for volume "pvc-1" : PersistentVolume "pvc-1" is marked for deletion'
   source: 'https://github.com/kubernetes-csi/external-attacher/blob/v4.12.0/pkg/controller/csi_handler.go'

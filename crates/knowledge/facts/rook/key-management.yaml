@@ -3,7 +3,7 @@ messages:
   says: 'azure cert secret name is not provided in the connection details'
   lasts: true
   means: the keys of encrypted OSDs are to be stored in Azure Key Vault, and no Secret with the login certificate is named
-  cure: 'Set AZURE_CERT_SECRET_NAME in spec.security.kms.connectionDetails of the CephCluster to a Secret in its namespace that holds the client certificate.'
+  cure: 'Set AZURE_CERT_SECRET_NAME in spec.security.kms.connectionDetails of the CephCluster to a Secret in its namespace that holds the client certificate. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"AZURE_CERT_SECRET_NAME":"<secret>"}}}}}''', if: 'with the Secret that holds the client certificate'}
   seen: 'failed to init azure key vault: azure cert secret name is not provided in the connection details'
@@ -56,7 +56,7 @@ messages:
   says: 'failed to get secret "{key}" in kms'
   lasts: true
   means: before Rook stores the key of a new encrypted OSD it checks whether Vault already has one, and Vault denies the lookup
-  cure: Renew the token in the Secret that spec.security.kms.tokenSecretName names, if vault token lookup reports it as expired, and let its policy read, list and write VAULT_BACKEND_PATH/*. If the message mentions a connection, make VAULT_ADDR reachable from the operator.
+  cure: 'Renew the token in the Secret that spec.security.kms.tokenSecretName names, if vault token lookup reports it as expired, and let its policy read, list and write VAULT_BACKEND_PATH/*. If the message mentions a connection, make VAULT_ADDR reachable from the operator. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH'
@@ -68,7 +68,7 @@ messages:
   says: 'failed to get secret from vault'
   lasts: true
   means: Vault does not return the key of an encrypted OSD, so its disk cannot be opened
-  cure: 'Renew the token in the Secret that spec.security.kms.tokenSecretName names, and let its policy read VAULT_BACKEND_PATH/*. If the key itself is missing in Vault, restore it from a backup of Vault: without it the data of this OSD is lost, so neither wipe the disk nor create a new key.'
+  cure: 'Renew the token in the Secret that spec.security.kms.tokenSecretName names, and let its policy read VAULT_BACKEND_PATH/*. If the key itself is missing in Vault, restore it from a backup of Vault: without it the data of this OSD is lost, so neither wipe the disk nor create a new key. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH'
@@ -80,7 +80,7 @@ messages:
   says: failed to get vault authentication token for kubernetes authentication
   lasts: true
   means: Vault rejects the service account with which Rook logs in
-  cure: Make sure that VAULT_AUTH_KUBERNETES_ROLE of spec.security.kms exists in Vault, and that this role names the service accounts rook-ceph-system and rook-ceph-osd and their namespace. The keys in Vault are untouched.
+  cure: 'Make sure that VAULT_AUTH_KUBERNETES_ROLE of spec.security.kms exists in Vault, and that this role names the service accounts rook-ceph-system and rook-ceph-osd and their namespace. The keys in Vault are untouched. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_AUTH_KUBERNETES_ROLE']
   run:
   - {reads: 'vault read auth/kubernetes/role/<role>', if: 'logged in to Vault, to see the accounts and namespaces of the role'}
@@ -90,7 +90,7 @@ messages:
   says: 'failed to list vault system mounts'
   lasts: true
   means: Vault does not show its secrets engines to Rook, which lists them to detect the version of the engine
-  cure: Write VAULT_BACKEND (v1 or v2, matching the engine) to connectionDetails of the CephCluster; Rook then skips the query. Or let the policy of the token read sys/mounts. If the message mentions a connection instead of a permission, make VAULT_ADDR reachable from the operator.
+  cure: 'Write VAULT_BACKEND (v1 or v2, matching the engine) to connectionDetails of the CephCluster; Rook then skips the query. Or let the policy of the token read sys/mounts. If the message mentions a connection instead of a permission, make VAULT_ADDR reachable from the operator. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_ADDR']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"<version>"}}}}}''', if: 'with v1 or v2, as the engine is'}
@@ -102,7 +102,7 @@ messages:
   releases: 'rook <1.8.5'
   lasts: true
   means: your Vault has namespaces, and Rook before 1.8.5 queries the version of the secrets engine outside of VAULT_NAMESPACE
-  cure: Write VAULT_BACKEND (v1 or v2, matching the engine) to connectionDetails of the CephCluster; Rook then skips the query. Rook 1.8.5 and later query the right namespace.
+  cure: 'Write VAULT_BACKEND (v1 or v2, matching the engine) to connectionDetails of the CephCluster; Rook then skips the query. Rook 1.8.5 and later query the right namespace. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"VAULT_BACKEND":"<version>"}}}}}''', if: 'with v1 or v2, as the engine is'}
   seen: 'failed to validate kms connection details: failed to get backend version: failed to list vault system mounts: Error making API request.'
@@ -111,7 +111,7 @@ messages:
   says: 'failed to put secret "{key}" in kms'
   lasts: true
   means: Vault did not accept the key of a new encrypted OSD, usually because the token expired or its policy does not let it write
-  cure: Check with vault token lookup whether the token in the Secret that spec.security.kms.tokenSecretName names is still valid; if not, put a new one there. Its policy needs create, read, update, delete and list on VAULT_BACKEND_PATH/*. The OSD is then prepared on the next reconcile.
+  cure: 'Check with vault token lookup whether the token in the Secret that spec.security.kms.tokenSecretName names is still valid; if not, put a new one there. Its policy needs create, read, update, delete and list on VAULT_BACKEND_PATH/*. The OSD is then prepared on the next reconcile. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH'
@@ -123,7 +123,7 @@ messages:
   says: 'failed to setup azure client cert authentication'
   lasts: true
   means: 'Rook cannot sign in to the Azure Key Vault, as the Secret with the client certificate is missing or does not hold it as expected'
-  cure: 'Create the Secret that AZURE_CERT_SECRET_NAME in spec.security.kms.connectionDetails names, in the namespace {ns}, with the certificate and its private key in one file under the key CLIENT_CERT.'
+  cure: 'Create the Secret that AZURE_CERT_SECRET_NAME in spec.security.kms.connectionDetails names, in the namespace {ns}, with the certificate and its private key in one file under the key CLIENT_CERT. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look: ['CephCluster spec.security.kms.connectionDetails.AZURE_CERT_SECRET_NAME']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=CLIENT_CERT=<file> --dry-run=client -o yaml | kubectl apply -f -', if: 'with certificate and private key in one file'}
@@ -151,7 +151,7 @@ messages:
   says: 'ibm key protect "{variable}" environment variable is not set'
   lasts: true
   means: the keys of encrypted OSDs are to be stored in IBM Key Protect, and {variable} is missing in the Secret for it
-  cure: 'Put {variable} into the Secret that spec.security.kms.tokenSecretName of the CephCluster names, and IBM_KP_SERVICE_INSTANCE_ID into connectionDetails.'
+  cure: 'Put {variable} into the Secret that spec.security.kms.tokenSecretName of the CephCluster names, and IBM_KP_SERVICE_INSTANCE_ID into connectionDetails. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look: ['CephCluster spec.security.kms.tokenSecretName']
   run:
   - {changes: 'kubectl -n {ns} patch secret <secret> --type merge -p ''{"stringData":{"{variable}":"<value>"}}''', if: 'with the name of that Secret and the value'}
@@ -162,7 +162,7 @@ messages:
   says: 'invalid discovered protocol version {version} expected'
   lasts: true
   means: the KMIP server speaks only protocol {version}, and Rook needs 1.4
-  cure: Switch on KMIP 1.4 in the server, or use one that supports it. Change the server only if it holds no keys of OSDs.
+  cure: 'Switch on KMIP 1.4 in the server, or use one that supports it. Change the server only if it holds no keys of OSDs. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   seen: 'failed to discover: invalid discovered protocol version 1.2 expected 1.4'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-invalid-x509-key-pair
@@ -170,7 +170,7 @@ messages:
   in: [rook-ceph-]
   lasts: true
   means: the client certificate and the private key for the KMIP server do not match, or one of them is not PEM
-  cure: 'Write a certificate and its own private key, both as PEM, to CLIENT_CERT and CLIENT_KEY of the Secret that spec.security.kms.tokenSecretName of the CephCluster names.'
+  cure: 'Write a certificate and its own private key, both as PEM, to CLIENT_CERT and CLIENT_KEY of the Secret that spec.security.kms.tokenSecretName of the CephCluster names. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look: ['CephCluster spec.security.kms.tokenSecretName']
   run:
   - {changes: 'kubectl create secret generic <secret> --from-file=CLIENT_CERT=<certificate file> --from-file=CLIENT_KEY=<key file> --dry-run=client -o json | kubectl -n {ns} patch secret <secret> --type merge --patch-file /dev/stdin', if: 'with the certificate and its key in files'}
@@ -180,7 +180,7 @@ messages:
   says: 'namespace not authorized'
   lasts: true
   means: the Vault role that Rook or ceph-csi uses does not admit service accounts of this namespace
-  cure: 'Add the namespace of the pod to bound_service_account_namespaces of that role in Vault; for the encryption of OSDs it is the one of the CephCluster.'
+  cure: 'Add the namespace of the pod to bound_service_account_namespaces of that role in Vault; for the encryption of OSDs it is the one of the CephCluster. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_AUTH_KUBERNETES_ROLE']
   run:
   - {reads: 'vault read auth/kubernetes/role/<role>', if: 'logged in to Vault, to see the namespaces of the role'}
@@ -222,7 +222,7 @@ messages:
   says: 'read timeout {seconds} is too big'
   lasts: true
   means: READ_TIMEOUT or WRITE_TIMEOUT of the KMIP server is {seconds}, and Rook accepts at most 255 seconds
-  cure: 'Lower the value in spec.security.kms.connectionDetails of the CephCluster, or leave it out: the default is 10 seconds.'
+  cure: 'Lower the value in spec.security.kms.connectionDetails of the CephCluster, or leave it out: the default is 10 seconds. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look:
   - 'CephCluster spec.security.kms.connectionDetails.READ_TIMEOUT'
   - 'CephCluster spec.security.kms.connectionDetails.WRITE_TIMEOUT'
@@ -264,7 +264,7 @@ messages:
   says: 'unexpected result status "{status}" expected success'
   lasts: true
   means: the KMIP server refuses to create, return or delete the key of an OSD
-  cure: 'The reason is at the end of the line and in the log of the KMIP server: usually Rook''s client certificate has no permission for keys. Grant it that permission; the disk and its data stay as they are.'
+  cure: 'The reason is at the end of the line and in the log of the KMIP server: usually Rook''s client certificate has no permission for keys. Grant it that permission; the disk and its data stay as they are. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   seen: 'failed to get secret in kms: unexpected result status "OperationFailed" expected success "Success",result reason "PermissionDenied"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/kmip.go
 - id: rook-update-secret-not-supported-kms

@@ -36,16 +36,16 @@ messages:
   says: 'CephObjectRealm.ceph.rook.io "{realm}" not found'
   lasts: true
   means: 'spec.realm of a CephObjectZoneGroup names the CephObjectRealm {realm}, which does not exist in its namespace'
-  cure: Create the CephObjectRealm {realm} first, or correct spec.realm. Realm, zone group, zone and object store must be in one namespace; each follows automatically.
+  cure: 'Create the CephObjectRealm {realm} first, or correct spec.realm. A zone group with buckets must keep its former realm: Rook does not move it, and its gateways can fail in another. Realm, zone group, zone and object store must be in one namespace; each follows automatically.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectzonegroup <name> --type merge -p ''{"spec":{"realm":"<realm>"}}''', if: 'if spec.realm is wrong'}
+  - {changes: 'kubectl -n {ns} patch cephobjectzonegroup <name> --type merge -p ''{"spec":{"realm":"<realm>"}}''', if: 'if spec.realm is wrong, with the former realm if the zone group has buckets'}
   seen: 'failed to reconcile CephObjectZoneGroup "rook-ceph/zonegroup-a". CephObjectRealm.ceph.rook.io "realm-a" not found'
   source: https://github.com/rook/rook/issues/13548
 - id: rook-cephobjectzone-ceph-rook-not-found
   says: 'CephObjectZone.ceph.rook.io "{zone}" not found'
   lasts: true
   means: 'spec.zone.name of a CephObjectStore names the CephObjectZone {zone}, which does not exist in its namespace'
-  cure: Create the CephObjectZone {zone} in the namespace of the object store. A store with buckets must keep its zone and pool settings, or its gateways lose them; that of a standalone store has the name of the store. If the name is misspelt, put the former one back, or recreate the CephObjectStore if it never became Ready. A new standalone store needs no spec.zone.
+  cure: If spec.zone.name is misspelt, put the former name back, or recreate the CephObjectStore if it never became Ready. Otherwise create the CephObjectZone {zone} in the namespace of the object store. A store with buckets must keep its zone, zone group, realm and pool settings, or its gateways lose them; for a standalone store all three have the name of the store. A new standalone store needs no spec.zone.
   seen: 'failed to reconcile CephObjectStore "rook-ceph/my-store". CephObjectZone.ceph.rook.io "zone-a" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/controller.go
 - id: rook-cephobjectzone-not-ready
@@ -66,9 +66,9 @@ messages:
   says: 'CephObjectZoneGroup.ceph.rook.io "{group}" not found'
   lasts: true
   means: 'spec.zoneGroup of a CephObjectZone names the CephObjectZoneGroup {group}, which does not exist in its namespace'
-  cure: Create the CephObjectZoneGroup {group}, or correct spec.zoneGroup. If it was deleted before its zones, recreate it so that they can be cleaned up. The zone then follows automatically.
+  cure: 'Create the CephObjectZoneGroup {group}, or correct spec.zoneGroup. A zone with buckets must keep its former zone group and realm: Rook does not move it, and its gateways can fail in others. If the zone is being deleted, that then continues and can delete its pools, so first set its spec.preservePoolsOnDelete to true.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectzone <name> --type merge -p ''{"spec":{"zoneGroup":"<group>"}}''', if: 'if spec.zoneGroup is wrong'}
+  - {changes: 'kubectl -n {ns} patch cephobjectzone <name> --type merge -p ''{"spec":{"zoneGroup":"<group>"}}''', if: 'if spec.zoneGroup is wrong and the zone is not being deleted, with the former zone group if it has buckets'}
   seen: 'failed to reconcile CephObjectZone "rook-ceph/zone-b". CephObjectZoneGroup.ceph.rook.io "zonegroup-a" not found'
   source: https://github.com/rook/rook/issues/13548
 - id: rook-commit-rgw-configuration-changes-exit-status-2
@@ -146,9 +146,9 @@ messages:
   says: 'invalid CephObjectZone CR "{zone}": missing zonegroup'
   lasts: true
   means: 'spec.zoneGroup of the CephObjectZone {zone} is empty'
-  cure: 'Write the name of a CephObjectZoneGroup of the same namespace into spec.zoneGroup.'
+  cure: 'Write the name of a CephObjectZoneGroup of the same namespace into spec.zoneGroup. A zone with buckets must keep its former zone group: Rook does not move it, and its gateways can fail in another. If the zone is being deleted, that then continues and can delete its pools, so first set its spec.preservePoolsOnDelete to true.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectzone <zone> --type merge -p ''{"spec":{"zoneGroup":"<group>"}}''', if: 'with the zone group'}
+  - {changes: 'kubectl -n {ns} patch cephobjectzone <zone> --type merge -p ''{"spec":{"zoneGroup":"<group>"}}''', if: 'if the zone is not being deleted, with the former zone group if it has buckets'}
   seen: 'failed to reconcile CephObjectZone "rook-ceph/zone-a". invalid CephObjectZone CR "zone-a": missing zonegroup'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/zone/controller.go
 - id: rook-metadata-sync-read-status-2-no-such

@@ -126,7 +126,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   weak: true
   means: the prepare job did not get the encryption key of this OSD from the key store
-  cure: 'The text after it says why. Check the Secret in spec.security.kms.tokenSecretName, the address and certificates in connectionDetails, and that pods of this namespace reach the key store.'
+  cure: 'The text after it says why. Check the Secret in spec.security.kms.tokenSecretName, the address and certificates in connectionDetails, and that pods of this namespace reach the key store. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look:
   - 'CephCluster spec.security.kms.tokenSecretName'
   - 'CephCluster spec.security.kms.connectionDetails.VAULT_ADDR'
@@ -166,7 +166,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the key store answers, but has no key for the volume of this OSD'
-  cure: 'Check in the key store whether the entry with the name of the PVC is there, and whether the path in spec.security.kms.connectionDetails is the one from when the OSD was created. Restore the entry from a backup of the key store: without the key the data of this OSD cannot be read. Do not delete the PVC.'
+  cure: 'Check in the key store whether the entry with the name of the PVC is there, and whether the path in spec.security.kms.connectionDetails is the one from when the OSD was created. Restore the entry from a backup of the key store: without the key the data of this OSD cannot be read. Do not delete the PVC. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   look: ['CephCluster spec.security.kms.connectionDetails.VAULT_BACKEND_PATH']
   seen: 'rookcmd: key encryption key is empty'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/encryption.go
