@@ -7,6 +7,7 @@ use regex::Regex;
 use rookdoctor::knowledge::{self, Words};
 use rookdoctor::shell::{Command, Effect};
 use rookdoctor_knowledge::procedure::Procedure;
+use serde_json::json;
 
 use crate::scenarios::DIAGNOSES;
 
@@ -33,9 +34,12 @@ fn assert_no_step(is_wrong: impl Fn(&Command) -> bool) {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_printed_command_is_the_operation() {
-    assert_no_step(|it| {
-        !it.operations().is_empty() && Command::new(it.effect, &it.text).operations() != it.operations()
-    });
+    // The loader of facts is the only parser.
+    let parsed = |line: &str| {
+        let fact = json!({"id": "a", "setting": "a", "of": "a", "value": "a", "run": [{"changes": line}], "source": "a"});
+        knowledge::steps(&serde_json::from_value::<knowledge::Setting>(fact).unwrap().run, &Words::new()).remove(0)
+    };
+    assert_no_step(|it| it.may_be_applied() && parsed(&it.text).operations() != it.operations());
 }
 
 #[test]

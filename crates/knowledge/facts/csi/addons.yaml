@@ -29,7 +29,7 @@ messages:
   releases: 'rook <1.16.0'
   lasts: true
   means: the csi-addons sidecar is newer than this Rook version expects, and its ServiceAccount may only create CSIAddonsNode objects, not {verb} them
-  cure: Upgrade Rook, one minor version at a time, to 1.16 or later, whose roles allow it. Volumes work meanwhile.
+  cure: Upgrade Rook, one minor version at a time, to 1.16 or later, whose roles allow it. Volumes work meanwhile. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
     advice: Until then remove the sidecar from ROOK_CSIADDONS_IMAGE in the ConfigMap rook-ceph-operator-config (csi.csiAddons.tag in the chart rook-ceph), so that Rook uses the one it ships with. The node plugins restart.

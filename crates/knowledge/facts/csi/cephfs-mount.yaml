@@ -191,13 +191,13 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.3'
   lasts: true
   means: Rook 1.18.0 to 1.18.2 ignores CSI_CEPHFS_PLUGIN_VOLUME, through which the plugin finds the kernel modules of NixOS
-  cure: Upgrade Rook to 1.18.3 or later.
+  cure: Upgrade Rook to 1.18.3 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: ceph-fuse and rbd-nbd mounts hang when the node plugin of their node restarts, so stop the pods that use them first
-    advice: 'Until then set ROOK_USE_CSI_OPERATOR: "false" in the ConfigMap rook-ceph-operator-config, which replaces all CSI pods.'
+    advice: 'Rook 1.18.1 or later can run the drivers itself until the upgrade: set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Earlier versions leave the drivers of the CSI operator running beside their own.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), on Rook 1.18.1 or later'}
   seen: 'modprobe: FATAL: Module ceph not found in directory /lib/modules/6.12.40'
   source: https://github.com/rook/rook/issues/16370
 - id: csi-mon-addr-3300

@@ -153,7 +153,7 @@ messages:
   - 'PersistentVolume/{pv} spec.csi.volumeAttributes.staticVolume'
   - 'PersistentVolume/{pv} spec.persistentVolumeReclaimPolicy'
   run:
-  - {reads: 'kubectl get pv {pv} -o yaml > {pv}.yaml'}
+  - {reads: 'kubectl get pv {pv} -o yaml | sed ''s/ReclaimPolicy: Delete/ReclaimPolicy: Retain/'' > {pv}.yaml'}
   seen: 'MountVolume.MountDevice failed for volume "site" : rpc error: code = Internal desc = missing required field monitors'
   source: 'https://github.com/rook/rook/issues/11504'
 - id: csi-no-handler-found-fs-subvolume-metadata

@@ -264,13 +264,13 @@ messages:
   releases: 'rook <1.17'
   lasts: true
   means: encryption of volumes is enabled, and the ceph-csi-operator 0.1.0 of this version of Rook omits the name of a volume then, so Kubernetes rejects the pods of the CSI drivers as invalid
-  cure: If no volume is encrypted, set CSI_ENABLE_ENCRYPTION to "false" in ConfigMap rook-ceph-operator-config. Otherwise update Rook to 1.17 or later, which has a newer ceph-csi-operator.
+  cure: If no volume is encrypted, set CSI_ENABLE_ENCRYPTION to "false" in ConfigMap rook-ceph-operator-config. Otherwise update Rook to 1.17 or later, which has a newer ceph-csi-operator. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
-    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
+    advice: 'Until the upgrade you can set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config, but only while no volume is mounted: this Rook leaves the drivers of the CSI operator running beside its own.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_ENABLE_ENCRYPTION":"false"}}''', if: 'if no volume is encrypted'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'otherwise, until Rook is updated, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'otherwise, until Rook is updated, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), only while no volume is mounted'}
   seen: 'DaemonSet.apps "rook-ceph.rbd.csi.ceph.com-nodeplugin" is invalid: [spec.template.spec.volumes[10].name: Required value, spec.template.spec.containers[0].volumeMounts[9].name: Not found: "ceph-csi-kms-config"]'
   source: https://github.com/ceph/ceph-csi-operator/issues/146
 - id: csi-resize2fs-bad-magic-number-super-block

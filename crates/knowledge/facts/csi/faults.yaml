@@ -4,12 +4,12 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_ATTACH_REQUIRED = false', 'DaemonSet/{operator_ns}.cephfs.csi.ceph.com-nodeplugin metadata.name', 'CSIDriver/{operator_ns}.cephfs.csi.ceph.com spec.attachRequired']
   explains: [CSI012]
   means: CephFS volumes are still attached to nodes although CSI_CEPHFS_ATTACH_REQUIRED is false, as Rook does not pass this setting to the CSI operator
-  cure: Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier revert such a change to the Driver. Do not skip a minor version.
+  cure: Upgrade Rook to 1.20, and set spec.attachRequired of the Driver for CephFS to false. Rook 1.19 and earlier revert such a change to the Driver. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
-    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
+    advice: 'Rook 1.18.1 or later can run the drivers itself until the upgrade: set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Earlier versions leave the drivers of the CSI operator running beside their own.'
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), on Rook 1.18.1 or later'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-rbd-fs-group-policy-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -34,12 +34,12 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name']
   explains: [CSI010]
   means: PVCs cannot be created from sources in other namespaces although CSI_ENABLE_CROSS_NAMESPACE_VOLUME_DATA_SOURCE is true, as Rook does not pass this setting to the CSI operator
-  cure: Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then create the copy in the namespace of its source. Do not skip a minor version.
+  cure: Upgrade Rook to 1.20, and give the provisioner --feature-gates=CrossNamespaceVolumeDataSource=true with spec.controllerPlugin.containerExtraArgs of the Drivers. Until then create the copy in the namespace of its source. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
-    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
+    advice: 'Rook 1.18.1 or later can run the drivers itself until the upgrade: set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Earlier versions leave the drivers of the CSI operator running beside their own.'
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), on Rook 1.18.1 or later'}
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/operator_driver.go
 - id: csi-rbd-plugin-tolerations-ignored
   releases: 'rook >=1.16.0, rook <1.20.0'
@@ -77,46 +77,46 @@ faults:
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_VOLUME', 'Driver/{operator_ns}.rbd.csi.ceph.com spec', 'Driver/{operator_ns}.rbd.csi.ceph.com no spec.nodePlugin.volumes']
   explains: [CSI003, CSI011]
   means: the RBD node plugin lacks the volumes of CSI_RBD_PLUGIN_VOLUME, as Rook before 1.18.3 does not pass them to the CSI operator
-  cure: Upgrade Rook to 1.18.3 or later. Do not skip a minor version.
+  cure: Upgrade Rook to 1.18.3 or later. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
-    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
+    advice: 'Rook 1.18.1 or later can run the drivers itself until the upgrade: set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Earlier versions leave the drivers of the CSI operator running beside their own.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), on Rook 1.18.1 or later'}
   source: https://github.com/rook/rook/pull/16395
 - id: csi-cephfs-plugin-volumes-ignored
   releases: 'rook >=1.16.0, rook <1.18.3'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_VOLUME', 'Driver/{operator_ns}.cephfs.csi.ceph.com spec', 'Driver/{operator_ns}.cephfs.csi.ceph.com no spec.nodePlugin.volumes']
   explains: [CSI003, CSI011]
   means: the CephFS node plugin lacks the volumes of CSI_CEPHFS_PLUGIN_VOLUME, as Rook before 1.18.3 does not pass them to the CSI operator
-  cure: Upgrade Rook to 1.18.3 or later. Do not skip a minor version.
+  cure: Upgrade Rook to 1.18.3 or later. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
-    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
+    advice: 'Rook 1.18.1 or later can run the drivers itself until the upgrade: set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Earlier versions leave the drivers of the CSI operator running beside their own.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), on Rook 1.18.1 or later'}
   source: https://github.com/rook/rook/pull/16395
 - id: csi-enforced-host-network-ignored
   releases: 'rook >=1.16.0, rook <1.18.2'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_ENFORCE_HOST_NETWORK = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin no spec.template.spec.hostNetwork']
   explains: [CSI002, CSI010]
   means: the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook before 1.18.2 does not pass it to the CSI operator
-  cure: Upgrade Rook to 1.18.2 or later. Do not skip a minor version.
+  cure: Upgrade Rook to 1.18.2 or later. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
-    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
+    advice: 'Rook 1.18.1 or later can run the drivers itself until the upgrade: set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Earlier versions leave the drivers of the CSI operator running beside their own.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), on Rook 1.18.1 or later'}
   source: https://github.com/rook/rook/pull/16462
 - id: csi-enforced-host-network-lost
   releases: 'rook >=1.19.1, rook <1.20.0'
   if: ['ConfigMap/rook-ceph-operator-config data.ROOK_ENFORCE_HOST_NETWORK = true', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin metadata.name', 'Deployment/{operator_ns}.rbd.csi.ceph.com-ctrlplugin no spec.template.spec.hostNetwork']
   explains: [CSI002, CSI010]
   means: the CSI provisioners run on the pod network although ROOK_ENFORCE_HOST_NETWORK is true, as Rook 1.19 sets it only in the OperatorConfig, where the CSI operator does not read it
-  cure: Upgrade Rook to 1.20, and set spec.controllerPlugin.hostNetwork of each Driver to true.
+  cure: Upgrade Rook to 1.20, and set spec.controllerPlugin.hostNetwork of each Driver to true. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
     advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
@@ -128,13 +128,13 @@ faults:
   if: ['CephCluster spec.network.connections.requireMsgr2', 'DaemonSet/{operator_ns}.rbd.csi.ceph.com-nodeplugin metadata.name', 'CephConnection/{ns} spec.monitors.* has :6789']
   explains: [CSI010, CSI011, CSI020]
   means: the CSI drivers contact the monitors on port 6789, which requireMsgr2 has disabled, as Rook before 1.18.5 writes the old port into the CephConnection
-  cure: Upgrade Rook to 1.18.5 or later. Do not skip a minor version.
+  cure: Upgrade Rook to 1.18.5 or later. Do not skip a minor version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     interrupts: leaving the CSI operator replaces all CSI pods, which hangs ceph-fuse and rbd-nbd mounts, so stop the pods that use those first
-    advice: 'Until the upgrade, set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config: Rook runs the drivers itself again.'
+    advice: 'Rook 1.18.1 or later can run the drivers itself until the upgrade: set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Earlier versions leave the drivers of the CSI operator running beside their own.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'or until the upgrade, unless ceph-fuse or rbd-nbd is in use (all CSI pods are replaced), on Rook 1.18.1 or later'}
   source: https://github.com/rook/rook/commit/76a7132c56d0beba3696cf6a044f2c96c081c7f1
 - id: csi-cephfs-mount-options-garbled
   releases: 'rook >=1.16.0, rook <1.18.9'

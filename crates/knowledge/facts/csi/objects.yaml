@@ -28,7 +28,7 @@ objects:
   object: ConfigMap rook-csi-operator-image-set-configmap
   made_by: the Helm chart rook-ceph or operator.yaml since Rook 1.20, rook-ceph-operator in 1.18 and 1.19
   needed_by: the ceph-csi-operator, which reads the images of the CSI pods there
-  cure: Upgrade the chart rook-ceph, or apply this ConfigMap from operator.yaml of your version. With Helm keep the installed version and your other values.
+  cure: Upgrade the chart rook-ceph, or apply this ConfigMap from operator.yaml of your version. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/operator.yaml
 - id: csi-object-configmap-rook-ceph-csi-kms-config
   object: ConfigMap rook-ceph-csi-kms-config
@@ -128,7 +128,7 @@ objects:
   object: ServiceAccount ceph-csi-controller-manager
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator itself
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -136,7 +136,7 @@ objects:
   object: 'ServiceAccount rook-csi-*-provisioner-sa'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the provisioner pods of the classic layout
-  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph. With Helm keep the installed version and your other values.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
@@ -144,7 +144,7 @@ objects:
   object: 'ServiceAccount rook-csi-*-plugin-sa'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the node plugin pods of the classic layout
-  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph. With Helm keep the installed version and your other values.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
@@ -171,7 +171,7 @@ objects:
   object: ClusterRole ceph-csi-manager-role
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the rights of the ceph-csi-operator
-  cure: Upgrade the chart rook-ceph, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values.
+  cure: Upgrade the chart rook-ceph, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -179,7 +179,7 @@ objects:
   object: 'ClusterRole *-external-provisioner-runner'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the rights of provisioner, attacher, resizer and snapshotter in the classic layout
-  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph; then restart the provisioner pods. With Helm keep the installed version and your other values.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph; then restart the provisioner pods. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'after that'}
@@ -188,7 +188,7 @@ objects:
   object: 'ClusterRole *-csi-nodeplugin'
   made_by: common.yaml or the Helm chart rook-ceph, up to Rook 1.19
   needed_by: the rights of the node plugins in the classic layout
-  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph. With Helm keep the installed version and your other values.
+  cure: Apply common.yaml of your version, or upgrade the chart rook-ceph. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.19.5/deploy/examples/common.yaml
@@ -204,7 +204,7 @@ objects:
   object: CustomResourceDefinition drivers.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator, which deploys a CSI driver for each Driver
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -212,7 +212,7 @@ objects:
   object: CustomResourceDefinition operatorconfigs.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: the ceph-csi-operator, for the defaults of all drivers
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml
@@ -220,7 +220,7 @@ objects:
   object: CustomResourceDefinition cephconnections.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: rook-ceph-operator, which writes the monitor addresses there
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version; then restart rook-ceph-operator. With Helm keep the installed version and your other values.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version; then restart rook-ceph-operator. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRD is there'}
@@ -229,7 +229,7 @@ objects:
   object: CustomResourceDefinition clientprofiles.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: rook-ceph-operator, which writes a clusterID for the CSI drivers there
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version; then restart rook-ceph-operator. With Helm keep the installed version and your other values.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version; then restart rook-ceph-operator. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the CRD is there'}
@@ -238,7 +238,7 @@ objects:
   object: CustomResourceDefinition clientprofilemappings.csi.ceph.io
   made_by: the Helm chart rook-ceph (part ceph-csi-operator), or csi-operator.yaml
   needed_by: mirrored volumes, to map the numbers of pools and clusters
-  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values.'
+  cure: 'Upgrade the chart rook-ceph with csi.installCsiOperator: true, or apply csi-operator.yaml of your version. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'with Rook in the namespace rook-ceph, without Helm'}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/csi-operator.yaml

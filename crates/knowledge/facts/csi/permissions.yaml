@@ -13,7 +13,7 @@ messages:
   says: 'error looking up service account {where}/{account}: serviceaccount'
   refuted_by: ['ServiceAccount/{where}/{account} metadata.name']
   means: 'ServiceAccount {account}, which the pods need, does not exist in namespace {where}'
-  cure: For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook's values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your version or upgrade the chart rook-ceph or rook-ceph-cluster. The pods then start automatically. With Helm keep the installed version and your other values.
+  cure: For names with ctrlplugin-sa or nodeplugin-sa install the Helm chart ceph-csi-drivers with Rook's values (Rook 1.20), or apply csi-operator.yaml. For names with rook-csi- or rook-ceph- apply common.yaml of your version or upgrade the chart rook-ceph or rook-ceph-cluster. The pods then start automatically. With Helm keep the installed version and your other values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml', if: 'without Helm, in the namespace rook-ceph, for rook-csi- and rook-ceph-'}
   - {disrupts: 'kubectl apply -f https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/csi-operator.yaml', if: 'the same for ctrlplugin-sa and nodeplugin-sa'}

@@ -335,7 +335,7 @@ messages:
   releases: 'rook >=1.14.0, rook <1.14.2'
   lasts: true
   means: the chart rook-ceph-cluster of this version swaps the two pools in the StorageClass of an erasure coded pool, and names of images cannot are in an erasure coded pool
-  cure: Upgrade the chart rook-ceph-cluster to 1.14.2 or a later 1.14 release, with your values, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool.
+  cure: Upgrade the chart rook-ceph-cluster to 1.14.2 or a later 1.14 release, with your values, and delete the StorageClass first, since its parameters cannot be changed; volumes are not touched by that. Until then create the StorageClass by hand, with the pool that ends in -metadata in parameter pool, and the erasure coded one in dataPool. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   look: ['StorageClass/{storageclass} parameters.pool', 'StorageClass/{storageclass} parameters.dataPool']
   run:
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}

@@ -293,7 +293,7 @@ messages:
   says: '.spec.security.cephx.{field}: field not declared in schema'
   lasts: true
   means: the CustomResourceDefinitions of Rook in this cluster are older than the chart, and do not have {field} yet
-  cure: 'Upgrade the chart rook-ceph first and let it install its CRDs (crds.enabled: true), or apply crds.yaml of the new version. Then sync the chart rook-ceph-cluster again.'
+  cure: 'Upgrade the chart rook-ceph first and let it install its CRDs (crds.enabled: true), or apply crds.yaml of the new version. Then sync the chart rook-ceph-cluster again. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {changes: 'kubectl apply --server-side -f https://raw.githubusercontent.com/rook/rook/<release>/deploy/examples/crds.yaml', if: 'unless Helm manages the CRDs, with the chart version'}
   seen: 'error building typed value from config resource: .spec.security.cephx.csi.keyType: field not declared in schema'

@@ -98,7 +98,7 @@ messages:
   if: ['Deployment/rook-ceph-operator spec.template.spec.containers.*.image has rook/ceph:master']
   lasts: true
   means: the operator runs the image master, which is under development and newer than the installed CRDs; the chart rook-ceph 1.17.0 specifies it by mistake
-  cure: If the chart rook-ceph has version 1.17.0, upgrade it to 1.17.1, which specifies a released version again. Otherwise set image.tag in its values to the chart version.
+  cure: If the chart rook-ceph has version 1.17.0, upgrade it to 1.17.1, which specifies a released version again. Otherwise set image.tag in its values to the chart version. Do that only if master has not changed the cluster yet, as Rook supports no downgrade. It restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0', hazard: downgrade}
   seen: 'no matches for kind "CephNVMeOFGateway" in version "ceph.rook.io/v1"'

@@ -27,7 +27,7 @@ messages:
   releases: 'rook <1.17.0'
   lasts: true
   means: the sidecar csi-omap-generator of this CSI image also looks for volume group replications, and the roles of Rook before 1.17 do not allow it
-  cure: Upgrade Rook to 1.17 or later with its roles. Until then allow get, list and watch on these resources in the ClusterRole rbd-external-provisioner-runner.
+  cure: Upgrade Rook to 1.17 or later with its roles. Until then allow get, list and watch on these resources in the ClusterRole rbd-external-provisioner-runner. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: Or remove ROOK_CSI_CEPH_IMAGE, if it names a newer image than the one for this version. That restarts the node plugins.

@@ -330,12 +330,12 @@ messages:
   releases: 'rook >=1.15.0, rook <1.17.0'
   lasts: true
   means: the CSI operator is switched on, and these Rook versions do not tell it where an external Ceph cluster is
-  cure: Upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically.
+  cure: Upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
-    advice: Until then you can set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Rook then replaces all CSI pods with its own.
+    advice: 'Until the upgrade you can set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config, but only while no volume is mounted: this Rook leaves the drivers of the CSI operator running beside its own.'
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless Rook is upgraded to 1.17, and if no volume is mounted with ceph-fuse or rbd-nbd'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless Rook is upgraded to 1.17, and if no volume is mounted with ceph-fuse or rbd-nbd, only while no volume is mounted'}
   seen: 'rpc error: code = InvalidArgument desc = failed to fetch monitor list using clusterID (rook-ceph-external): missing configuration for cluster ID "rook-ceph-external"'
   source: https://github.com/rook/rook/commit/8ffb80f3d
 - id: rook-mon-quorum-status-failed

@@ -250,10 +250,10 @@ faults:
   is_broken: true
   explains: [CSI009]
   means: the CSI drivers know no monitors of the external cluster, as Rook before 1.17 creates no CephConnection and no ClientProfile for it when the CSI operator is on
-  cure: Upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically.
+  cure: Upgrade Rook to 1.17 or later. Pending PVCs are then provisioned automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
-    advice: Until then you can set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config. Rook then replaces all CSI pods with its own.
+    advice: 'Until the upgrade you can set ROOK_USE_CSI_OPERATOR to "false" in the ConfigMap rook-ceph-operator-config, but only while no volume is mounted: this Rook leaves the drivers of the CSI operator running beside its own.'
   run:
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless you upgrade, and if neither ceph-fuse nor rbd-nbd is in use (all CSI pods are replaced)'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_USE_CSI_OPERATOR":"false"}}''', if: 'unless you upgrade, and if neither ceph-fuse nor rbd-nbd is in use (all CSI pods are replaced), only while no volume is mounted'}
   source: https://github.com/rook/rook/pull/15529

@@ -47,7 +47,7 @@ messages:
 - id: rook-continuing-remove-filesystem-cr-even-though-removal
   says: 'continuing to remove filesystem CR even though removal failed'
   means: 'Ceph did not remove the filesystem, and Rook deleted only its CephFilesystem, so the data and pools are still there'
-  cure: If the data is needed and "ceph fs ls" still shows the filesystem, recreate the CephFilesystem with the same name and pools, and set joinable of the filesystem to true. If it is gone there, keep the pools that are left, and follow the CephFS recovery guide. The rest of the line shows what blocked Ceph.
+  cure: If the data is needed and "ceph fs ls" still shows the filesystem, recreate the CephFilesystem with the same name, pools and pool settings, which Rook applies, and set joinable of the filesystem to true. If it is gone there, keep the pools that are left, and follow the CephFS recovery guide. The rest of the line shows what blocked Ceph.
   seen: 'continuing to remove filesystem CR even though removal failed. failed to delete ceph fs myfs: exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-creation-multiple-filesystems-disabled

@@ -445,6 +445,6 @@ messages:
   says: 'zones must be less than or equal to count'
   lasts: true
   means: 'spec.mon.zones of the CephCluster lists more zones than spec.mon.count allows mons'
-  cure: 'Set spec.mon.count to at least the number of zones, and to an odd number, such as 3.'
+  cure: 'Make spec.mon.count equal to the number of zones, and odd: 3 or 5. With an even number of zones, add one, or remove one that has no mon.'
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.mon: Invalid value: "object": zones must be less than or equal to count'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go

@@ -23,7 +23,7 @@ messages:
   releases: 'rook <1.17.3'
   lasts: true
   means: the host name for the Ingress of the object store begins with "*", which this chart version writes without quotes
-  cure: Upgrade the chart rook-ceph-cluster to 1.17.3 or later. Until then remove the wildcard host from cephObjectStores in the values, and create that Ingress by hand.
+  cure: Upgrade the chart rook-ceph-cluster to 1.17.3 or later. Until then remove the wildcard host from cephObjectStores in the values, and create that Ingress by hand. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   seen: 'YAML parse error on rook-ceph-cluster/templates/cephobjectstore-ingress.yaml: error converting YAML to JSON: yaml: line 21: did not find expected alphabetic or numeric character'
   source: https://github.com/rook/rook/pull/15908
 - id: rook-cephobjectstore-ingress-yaml-nil-pointer-evaluating

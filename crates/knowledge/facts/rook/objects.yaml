@@ -193,7 +193,7 @@ objects:
   object: ServiceAccount objectstorage-provisioner
   made_by: 'common.yaml or the chart rook-ceph'
   needed_by: 'the Ceph COSI driver'
-  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph with its installed version and present values.
+  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph with its installed version and present values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/common.yaml
@@ -201,7 +201,7 @@ objects:
   object: 'ServiceAccount rook-csi-*-sa'
   made_by: 'common.yaml or the chart rook-ceph, in Rook releases before 1.20'
   needed_by: 'the CSI pods that the Rook operator runs itself (csi-rbdplugin, csi-cephfsplugin)'
-  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph with its installed version and present values.
+  cure: Apply common.yaml of the running Rook version, or upgrade the chart rook-ceph with its installed version and present values. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   source: https://github.com/rook/rook/blob/v1.19.10/deploy/examples/common.yaml

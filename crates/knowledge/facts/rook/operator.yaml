@@ -642,7 +642,7 @@ messages:
   weak: true
   lasts: true
   means: the operator is a build of the image master, which is under development and does not match the roles and CRDs of a version; the chart rook-ceph 1.17.0 specifies it by mistake
-  cure: Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version.
+  cure: 'Upgrade the chart rook-ceph to 1.17.1 or later, which specifies a released version again, or set image.tag in its values to the chart version. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook. Choose a release at least as new as that master: Rook supports no downgrade.'
   run:
   - {disrupts: 'helm upgrade rook-ceph rook-release/rook-ceph -n {operator_ns} --version <release> --reuse-values --set image.tag=<release>', if: 'with the chart version, or v1.17.1 if that is 1.17.0', hazard: downgrade}
   seen: 'I | rookcmd: starting Rook v1.17.0-alpha.0.312.g8c6c1c1a2 with arguments ''/usr/local/bin/rook ceph operator'''

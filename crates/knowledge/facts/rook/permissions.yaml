@@ -13,7 +13,7 @@ messages:
   says: 'failed to save command output to ConfigMap{...}is forbidden'
   overrides: [rook-user-system-serviceaccount-rook-ceph]
   means: the ServiceAccount rook-ceph-cmd-reporter may not write ConfigMaps here, so the result of the job is lost
-  cure: 'Apply common.yaml of the running Rook version, with the namespace of this CephCluster in it, or upgrade the chart rook-ceph-cluster with its installed version and present values: it creates Role and RoleBinding rook-ceph-cmd-reporter.'
+  cure: 'Apply common.yaml of the running Rook version, with the namespace of this CephCluster in it, or upgrade the chart rook-ceph-cluster with its installed version and present values: it creates Role and RoleBinding rook-ceph-cmd-reporter. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   run:
   - {changes: 'curl -fsSL https://raw.githubusercontent.com/rook/rook/{rook}/deploy/examples/common.yaml | sed -e ''s/rook-ceph # namespace:operator/{operator_ns}/'' -e ''s/rook-ceph # namespace:cluster/{ns}/'' | kubectl apply -f -', if: 'without Helm, for the first cluster of this operator', hazard: loosen-security}
   seen: 'failed to save command output to ConfigMap. failed to determine if ConfigMap rook-ceph-detect-version is preexisting. configmaps "rook-ceph-detect-version" is forbidden: User "system:serviceaccount:storage:rook-ceph-cmd-reporter" cannot get resource "configmaps" in API group "" in the namespace "storage"'
@@ -45,7 +45,7 @@ messages:
   releases: 'rook <1.15.6'
   lasts: true
   means: 'the toolbox of this chart runs under the ServiceAccount default, to which OpenShift allows nothing special'
-  cure: 'Upgrade the chart rook-ceph-cluster to 1.15.6 or later, or set serviceAccountName of the Deployment rook-ceph-tools to rook-ceph-default. Only the toolbox is missing until then.'
+  cure: Upgrade the chart rook-ceph-cluster to 1.15.6 or later, or set serviceAccountName of the Deployment rook-ceph-tools to rook-ceph-default. Only the toolbox is missing until then. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   run:
   - {disrupts: 'kubectl -n {ns} set serviceaccount deployment rook-ceph-tools rook-ceph-default', if: 'from Rook 1.14 on, until the chart is upgraded', hazard: loosen-security}
   seen: 'Error creating: pods "rook-ceph-tools-6f8c7d9b5-" is forbidden: unable to validate against any security context constraint'

@@ -37,8 +37,9 @@ check! {
     /// # Fix
     /// Bring the MDS pods back. If the filesystem was failed on purpose (`fs fail`), and that work is done, set its
     /// `joinable` flag to true again. A damaged rank needs its journal examined first; never run `ceph mds repaired`
-    /// before that. Recreate the CephFilesystem if it was deleted and Ceph still has the filesystem: Rook adopts it as
-    /// it is. If MDS pods are running and all are standby, more pods do not help: `ceph fs dump` shows why the monitors
+    /// before that. Recreate the CephFilesystem if it was deleted and Ceph still has the filesystem, from its
+    /// original manifest: Rook applies the pool settings in it, also the number of replicas, to the existing pools.
+    /// If MDS pods are running and all are standby, more pods do not help: `ceph fs dump` shows why the monitors
     /// do not use them, such as features from another version, or a filesystem that they are bound to.
     ///
     /// # References

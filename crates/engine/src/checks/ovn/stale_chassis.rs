@@ -33,8 +33,9 @@ check! {
     /// `ovs-vsctl get open . external-ids:system-id`, and the annotation of the Node.
     ///
     /// # Fix
-    /// Only the entry with the node's real system-id may stay. Delete the ovs-ovn pod on that node, and then its
-    /// kube-ovn-cni pod, which rewrites the annotation; the controller deletes what is left over.
+    /// Only the entry with the node's real system-id may stay. The node's pods lose their network while ovs-ovn
+    /// restarts, so take one node at a time, and only if ovn-central is healthy. Delete the ovs-ovn pod there, and then
+    /// its kube-ovn-cni pod, which rewrites the annotation; the controller deletes what is left over.
     ///
     /// # References
     /// Kube-OVN: pkg/controller/node.go, gc.go (gcChassis), cmd/daemon (initChassisAnno); kube-ovn #745.

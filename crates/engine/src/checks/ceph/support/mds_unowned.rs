@@ -41,7 +41,7 @@ pub(crate) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> R
     );
     let pools = if names.is_empty() { say!("pools") } else { say!("pools ({})", listed(&names)) };
     let fix = say!(
-        "Recreate CephFilesystem {} with the same name and {}: Rook adopts the filesystem as is. If its manifest is lost, the command is enough: it lists no pools, so Rook changes none",
+        "Recreate CephFilesystem {} with the same name and {}: Rook adopts the filesystem, and applies the manifest's pool settings, so keep the number of replicas. If its manifest is lost, the command is enough: it lists no pools, so Rook changes none",
         name,
         pools
     );

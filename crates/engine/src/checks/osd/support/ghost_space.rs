@@ -36,7 +36,7 @@ pub(crate) fn finding(cluster: &Cluster, osds: &[&OsdUsage]) -> Option<Finding> 
         "force-kill each of these OSDs (kill -9 on its ceph-osd), one at a time and with all PGs clean each time: after an unclean shutdown it recomputes its free space at startup. Upgrade Ceph to 18.2.4 or later, or the next expanded disk will have the same problem"
     ));
     let kill = |id| {
-        Command::disrupts(format!("kill -9 $(pgrep -f 'ceph-osd --foreground --id {id}  ')"))
+        Command::disrupts(format!("kill -9 $(pgrep -f '^ceph-osd --foreground --id {id} ')"))
             .on(format!("the node of osd.{id}"))
     };
     let remedy = one_by_one(remedy, ids().take(SHOWN).map(kill));
