@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use jiff::Timestamp;
+use rookdoctor_knowledge::hazard::Hazard;
 
 use super::baseline::Baseline;
 use super::opening::{Opened, Reach, is_there, scope};
@@ -144,9 +145,15 @@ impl Question {
 }
 
 fn leave_risky_advice_to_runbook(Placed { check, finding, .. }: &mut Placed) {
-    let summary = &mut finding.remedy.summary;
-    if summary.remove_risky() {
-        *summary = say!("{}. A further step has risks: see `fix {} --dry-run`", *summary, check.code);
+    let remedy = &mut finding.remedy;
+    if remedy.summary.remove_risky() {
+        remedy.summary = say!("{}. A further step has risks: see `fix {} --dry-run`", remedy.summary, check.code);
+        remedy.edit_steps(|steps| {
+            let risky = steps.iter().position(|it| matches!(it.hazard(), Some(Hazard::LoseData | Hazard::StopIo)));
+            // With the steps that prepare it.
+            let start = risky.and_then(|at| steps[..=at].iter().rposition(|it| !it.follows()));
+            steps.truncate(start.unwrap_or(steps.len()));
+        });
     }
 }
 

@@ -3,7 +3,7 @@
 use clap::ValueEnum;
 use rookdoctor_engine::hazards::{effective, is_running};
 use rookdoctor_knowledge::action::fields::{self, Class};
-use rookdoctor_knowledge::action::{self, Write};
+use rookdoctor_knowledge::action::{self, Mutation};
 use rookdoctor_knowledge::hazard::{Hazard as Harm, of_ceph};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -107,14 +107,14 @@ pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, origin: Origin) -> Resu
                 patch(facts, plan, object, [before, &after], is_rollback)?;
             }
             (Act::Create { .. }, _) if pause::around(&steps, at).iter().any(|pause| pause.end == at) => {}
-            (Act::Delete { object, saved: Some(_) }, _) if is_action(Write::Delete(named(object))) => {}
-            (Act::Create { object, whole }, _) if is_action(Write::Create(named(object), whole.clone())) => {
+            (Act::Delete { object, saved: Some(_) }, _) if is_action(Mutation::Delete(named(object))) => {}
+            (Act::Create { object, whole }, _) if is_action(Mutation::Create(named(object), whole.clone())) => {
                 if let Some(role) = whole["roleRef"]["name"].as_str() {
                     plan.add_hazard(Accept::LoosenSecurity, say!("{} grants the role {}", object, role));
                 }
             }
             (Act::Ceph { words, inverse }, _) => {
-                let change = CephChange::parse(words).filter(|it| is_action(Write::Ceph(it.clone())));
+                let change = CephChange::parse(words).filter(|it| is_action(Mutation::Ceph(it.clone())));
                 let change = change.ok_or_else(|| unlisted(&step.does))?;
                 ceph(plan, &change, inverse.as_deref().and_then(CephChange::parse).as_ref());
             }

@@ -1,6 +1,6 @@
 //! Manual steps for cases the tool does not fix: preconditions, commands, expected results, when to stop.
 
-use rookdoctor_knowledge::action::Write;
+use rookdoctor_knowledge::action::Mutation;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -116,7 +116,7 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
 
 /// Whether mons or OSDs may notice it. A change of an application, of its volumes, buckets or their class is known not to reach them.
 fn can_affect_daemons(step: &Command, cluster: &Cluster) -> bool {
-    let is_elsewhere = |write: &Write| {
+    let is_elsewhere = |write: &Mutation| {
         write.object().is_some_and(|it| match it.ns.as_str() {
             "" => it.is(Resource::StorageClass),
             ns => ns != cluster.ns && ns != cluster.operator_ns && !ns.starts_with("kube-"),

@@ -169,7 +169,7 @@ fn unanswered(command: &Command, answered: &Command, answers: &Answers) -> Optio
 
 #[cfg(test)]
 mod tests {
-    use rookdoctor_knowledge::action::{Object, Write};
+    use rookdoctor_knowledge::action::{Mutation, Object};
     use rookdoctor_knowledge::operation::number_placeholder;
     use serde_json::json;
 
@@ -187,13 +187,13 @@ mod tests {
 
     #[test]
     fn no_answer_is_guessed() {
-        let uncordon = [Write::uncordon("w1").into()];
+        let uncordon = [Mutation::uncordon("w1").into()];
         assert_eq!(resolved(&uncordon, &[]), "ask maintenance");
         assert_eq!(resolved(&uncordon, &[("maintenance", "yes")]), "maintenance");
         assert_eq!(resolved(&uncordon, &[("maintenance", "no")]), "0 manual, 1 typed");
 
         let options = [
-            Command::from(Write::patch(Object::node("<node>"), json!({"metadata": {"labels": {"a": "b"}}})))
+            Command::from(Mutation::patch(Object::node("<node>"), json!({"metadata": {"labels": {"a": "b"}}})))
                 .when("if it is meant"),
             Command::changes("kubectl edit x").when("otherwise"),
         ];
@@ -208,7 +208,7 @@ mod tests {
     #[test]
     fn an_answer_cannot_leave_the_allowlist() {
         let patch = json!({"spec": {"replicated": {"size": number_placeholder("size")}}});
-        let size = [Write::patch(Object::new("cephblockpool", "a", "p"), patch).into()];
+        let size = [Mutation::patch(Object::new("cephblockpool", "a", "p"), patch).into()];
         assert_eq!(
             ["3", "1", "x"].map(|it| resolved(&size, &[("size", it)])),
             ["0 manual, 1 typed", "invalid size", "invalid size"]

@@ -1,6 +1,6 @@
 //! How Rook was installed (manifests, Helm, GitOps), and the steps that upgrade it in the same way.
 
-use rookdoctor_knowledge::action::{Object, Upgrade, Write};
+use rookdoctor_knowledge::action::{Mutation, Object, Upgrade};
 use serde_json::{Value, json};
 
 use super::Step;
@@ -62,7 +62,7 @@ fn in_git(what: Text, tool: &str) -> Step {
 }
 
 fn upgrade(upgrade: Upgrade) -> Command {
-    Write::Upgrade(upgrade).into()
+    Mutation::Upgrade(upgrade).into()
 }
 
 /// Has a precondition, because the release may be of the user's own chart, which this command would replace.
@@ -178,7 +178,7 @@ impl Installation<'_> {
             ),
             Manager::Nobody => {
                 let edit = Edit::Container { name: TOOLBOX.into(), patch: json!({"image": image}) };
-                Step::new(what, [Write::Edit(Object::deployment(&toolbox.metadata.namespace, TOOLBOX), edit).into()])
+                Step::new(what, [Mutation::Edit(Object::deployment(&toolbox.metadata.namespace, TOOLBOX), edit).into()])
             }
         })
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use rookdoctor_engine::degraded::{Degradation, Kind};
-use rookdoctor_knowledge::action::Write;
+use rookdoctor_knowledge::action::Mutation;
 
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Place, Severity, Text};
@@ -286,9 +286,9 @@ fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answe
             [noout(true)],
         ));
     }
-    let drain = Write::Drain(node.to_owned()).into();
+    let drain = Mutation::Drain(node.to_owned()).into();
     answer.before.push(Step::new(say!("drain it, and let the drain finish before taking it down"), [drain]));
-    answer.after.push(Step::new(say!("uncordon the node"), [Write::uncordon(node).into()]));
+    answer.after.push(Step::new(say!("uncordon the node"), [Mutation::uncordon(node).into()]));
     if has_osds {
         answer.after.push(Step::new(say!("unset the flag, if it was set"), [noout(false)]));
     }

@@ -15,7 +15,7 @@ use rookdoctor::report::{Document, Report, html, json, junit, markdown, sarif};
 use rookdoctor::shell::{Command, lines};
 use rookdoctor::{examples, say};
 use rookdoctor_engine::actions;
-use rookdoctor_knowledge::action::{self, Object, Pods, Upgrade, Write};
+use rookdoctor_knowledge::action::{self, Mutation, Object, Pods, Upgrade};
 use rookdoctor_knowledge::operation::CephChange;
 use serde_json::{Value, json};
 
@@ -125,7 +125,7 @@ fn no_output_of_a_capture_makes_advice_runnable() {
 }
 
 /// An action in a cluster where its preconditions hold.
-pub fn passed(write: Write) -> Command {
+pub fn passed(write: Mutation) -> Command {
     struct Healthy;
     impl action::State for Healthy {
         fn holds(&self, _: &action::Precondition) -> Option<bool> {
@@ -144,7 +144,7 @@ pub fn passed(write: Write) -> Command {
 }
 
 /// The line of one action, or the summary if it is dropped.
-fn checked(tree: Tree, write: Write) -> String {
+fn checked(tree: Tree, write: Mutation) -> String {
     let cluster =
         Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
     let step = Command::from(write).in_shell(rookdoctor::checks::common::commands::ceph_shell(&cluster));
@@ -162,7 +162,7 @@ fn checked(tree: Tree, write: Write) -> String {
 
 /// The precondition of an action is true in the first cluster, false in the second, and unknown in the third.
 #[track_caller]
-fn assert_decided(write: &Write, [holds, fails, unknown]: [Tree; 3]) {
+fn assert_decided(write: &Mutation, [holds, fails, unknown]: [Tree; 3]) {
     let lines = [holds, fails, unknown].map(|it| checked(it, write.clone()));
     let starts = ["kubectl ", "not now, as ", "# if "];
     assert!(lines.iter().zip(starts).all(|(line, start)| line.starts_with(start)), "{lines:#?}");
@@ -178,19 +178,19 @@ fn without_quorum() -> Tree {
 
 #[test]
 fn mon_restarts_only_if_the_quorum_survives() {
-    let restart = Write::Restart(Object::deployment(NS, "rook-ceph-mon-a"));
+    let restart = Mutation::Restart(Object::deployment(NS, "rook-ceph-mon-a"));
     assert_decided(&restart, [tree(HEALTHY), healthy(json!([{"mon_down": ["b"]}])), without_quorum()]);
 }
 
 #[test]
 fn ovs_restarts_only_if_the_quorum_survives() {
-    let restart = Write::RestartPods(Pods::new("kube-system", "app", &["ovs"], Some("birch-w1")));
+    let restart = Mutation::RestartPods(Pods::new("kube-system", "app", &["ovs"], Some("birch-w1")));
     assert_decided(&restart, [tree(HEALTHY), healthy(json!([{"mon_down": ["b"]}])), without_quorum()]);
 }
 
 #[test]
 fn osd_restarts_only_if_its_pgs_stay_active() {
-    let restart = Write::Restart(Object::deployment(NS, "rook-ceph-osd-0"));
+    let restart = Mutation::Restart(Object::deployment(NS, "rook-ceph-osd-0"));
     assert_decided(&restart, [tree(HEALTHY), undersized(json!({"osd_down": [1]})), without_quorum()]);
     assert!(checked(undersized(json!({"osd_down": [0]})), restart).starts_with("kubectl "));
 }
@@ -202,7 +202,7 @@ fn undersized(verb: Value) -> Tree {
 
 #[test]
 fn pool_size_is_set_only_without_erasure_coding() {
-    let set = Write::Ceph(CephChange::parse(&["osd", "pool", "set", "replicapool", "min_size", "2"]).unwrap());
+    let set = Mutation::Ceph(CephChange::parse(&["osd", "pool", "set", "replicapool", "min_size", "2"]).unwrap());
     let coded = healthy(json!([{"answer": {"to": "osd pool ls detail", "set": {"/1/erasure_code_profile": "k4m2"}}}]));
     assert!(checked(tree(HEALTHY), set.clone()).starts_with("kubectl "));
     assert!(checked(coded, set.clone()).starts_with("not now, as replicapool is erasure coded"));
@@ -212,7 +212,7 @@ fn pool_size_is_set_only_without_erasure_coding() {
 #[test]
 fn damaged_filesystem_is_not_made_joinable() {
     let damaged = healthy(json!([{"answer": {"to": "fs dump", "set": {"/filesystems/0/mdsmap/damaged": [0]}}}]));
-    assert_decided(&Write::Ceph(CephChange::Joinable("shared".into())), [tree(HEALTHY), damaged, without_quorum()]);
+    assert_decided(&Mutation::Ceph(CephChange::Joinable("shared".into())), [tree(HEALTHY), damaged, without_quorum()]);
 }
 
 #[test]
@@ -220,7 +220,7 @@ fn node_plugins_are_replaced_only_if_mounts_survive() {
     const SETS: &str = "namespaces/rook-ceph/apps/daemonsets.yaml";
     const RBD: &str = "cluster-scoped-resources/core/persistentvolumes/pvc-2db0ad94-eb0c-4384-a63d-c190a8a5a951.yaml";
     let config = Object::new("configmap", NS, "rook-ceph-operator-config");
-    let patch = Write::patch(config, json!({"data": {"CSI_ENABLE_CSIADDONS": "false"}}));
+    let patch = Mutation::patch(config, json!({"data": {"CSI_ENABLE_CSIADDONS": "false"}}));
     let with = |key: &str, value: &str| {
         edited(tree(HEALTHY), RBD, "*", |it| it["spec"]["csi"]["volumeAttributes"][key] = value.into())
     };
@@ -240,7 +240,7 @@ fn application_pod_is_deleted_only_if_it_is_recreated() {
         |owners: Value| edited(tree(HEALTHY), PODS, "*", |it| it["metadata"]["ownerReferences"] = owners.clone());
     let by = |kind: &str| owned_by(json!([{"kind": kind, "name": "a", "controller": true}]));
     assert_decided(
-        &Write::Restart(Object::pod("apps", "frontend-jrj725l7zl-ppqh7")),
+        &Mutation::Restart(Object::pod("apps", "frontend-jrj725l7zl-ppqh7")),
         [by("ReplicaSet"), owned_by(json!([])), by("Job")],
     );
 }
@@ -254,12 +254,12 @@ fn operator_starts_only_if_it_destroys_nothing() {
     });
     let pod = "rook-ceph-mon-a-wt489lnbzf-ql2g7";
     let without_secret = healthy(json!([{"missing": {"what": "Secret/rook-ceph-mon", "pod": pod, "since": "5m"}}]));
-    assert_decided(&Write::scale(NS, "rook-ceph-operator", 1), [tree(HEALTHY), wiping, without_secret]);
+    assert_decided(&Mutation::scale(NS, "rook-ceph-operator", 1), [tree(HEALTHY), wiping, without_secret]);
 }
 
 #[test]
 fn min_size_is_raised_only_if_the_replicas_exist() {
-    let set = Write::Ceph(CephChange::parse(&["osd", "pool", "set", "replicapool", "min_size", "3"]).unwrap());
+    let set = Mutation::Ceph(CephChange::parse(&["osd", "pool", "set", "replicapool", "min_size", "3"]).unwrap());
     let small = healthy(json!([{"answer": {"to": "osd pool ls detail", "set": {"/1/size": 2}}}]));
     assert_decided(&set, [tree(HEALTHY), small, undersized(json!({"osd_down": [1]}))]);
 }
@@ -268,8 +268,8 @@ fn min_size_is_raised_only_if_the_replicas_exist() {
 fn diagnosis_applies_only_the_version_that_runs() {
     let chart = |version: &str| Upgrade::OperatorChart { release: NS.into(), ns: NS.into(), version: version.into() };
     let running = diagnosis(HEALTHY).operator_version.clone().unwrap();
-    assert!(checked(tree(HEALTHY), Write::Upgrade(chart(&running))).starts_with("helm "));
-    for write in [Write::Upgrade(chart("v1.99.0")), Write::Drain("birch-w1".into())] {
+    assert!(checked(tree(HEALTHY), Mutation::Upgrade(chart(&running))).starts_with("helm "));
+    for write in [Mutation::Upgrade(chart("v1.99.0")), Mutation::Drain("birch-w1".into())] {
         assert!(checked(tree(HEALTHY), write).starts_with("# if rookdoctor preflight allows it"));
     }
 }

@@ -20,7 +20,7 @@ use rookdoctor::report::{Document, FailOn, Report, Run, SourceKind, Verdict};
 use rookdoctor::say;
 use rookdoctor::shell;
 use rookdoctor::vitals::{Share, Vitals, Witness};
-use rookdoctor_knowledge::action::{Object, Write};
+use rookdoctor_knowledge::action::{Mutation, Object};
 use serde_json::Value;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_kubectl-rookdoctor");
@@ -157,7 +157,7 @@ fn after_a_reboot() -> Diagnosis {
         ovs.clone(),
         say!("{} rebooted, and its ovs-ovn pod still serves what was true before: nothing on the node gets a pod network", "ash-w2"),
         Remedy::guided(say!("delete the ovs-ovn pod on {} and wait: kube-ovn-cni, Multus, CoreDNS, the gateway, the monitor and the OSDs there come back by themselves", "ash-w2"))
-            .step(crate::actions::passed(Write::Restart(Object::pod("kube-system", "ovs-ovn-kc2tb"))))
+            .step(crate::actions::passed(Mutation::Restart(Object::pod("kube-system", "ovs-ovn-kc2tb"))))
             .step(shell::Command::reads("kubectl -n kube-system get pods -o wide --field-selector spec.nodeName=ash-w2 --watch-only=false")),
     )
     .since(ago(8))

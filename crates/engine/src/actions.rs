@@ -22,7 +22,10 @@ impl State for Cluster<'_, '_> {
     }
 
     fn current(&self, step: &Command, replaced: Replaced<'_>) -> Option<Value> {
-        hazards::current(self.0, step, replaced)
+        match replaced {
+            Replaced::Template(it) => crate::changes::safe_previous_template(self.0, &it.ns, &it.name).ok()?.cloned(),
+            _ => hazards::current(self.0, step, replaced),
+        }
     }
 
     fn has_blank_disks(&self) -> bool {

@@ -4,7 +4,7 @@
 
 use serde_json::{Value, json};
 
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::Remedy;
 use crate::checks::common::inspections::is_unavailable;
 use crate::facts::{Facts, Gap, kinds};
@@ -22,7 +22,6 @@ pub(crate) fn current(facts: &Facts<'_>, step: &Command, replaced: Replaced<'_>)
     match replaced {
         Replaced::Field(_, path) if path == CEPH_IMAGE => running_image(facts, step).cloned(),
         Replaced::Field(target, path) => Some(effective(facts, path, &field(facts, target, path)?)),
-        Replaced::Template(it) => crate::changes::safe_previous_template(facts, &it.ns, &it.name).ok()?.cloned(),
         Replaced::Ceph(CephChange::Pool { pool, field, .. }) => pool_field(facts, pool, field),
         Replaced::Ceph(CephChange::Ratio { name, .. }) if name == "full" => {
             Some(facts.osd_dump().ok()?.full_ratio?.to_string().into())
@@ -102,7 +101,7 @@ pub(crate) fn has_blank_disks(facts: &Facts<'_>) -> bool {
 
 /// Requests the reads that show blank disks, if a step of the remedy could turn them into OSDs.
 pub(crate) fn read_disks(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
-    let starts_reconcile = remedy.steps.iter().flat_map(Command::writes).any(Write::starts_reconcile);
+    let starts_reconcile = remedy.steps.iter().flat_map(Command::writes).any(Mutation::starts_reconcile);
     if starts_reconcile && takes_blank_disks(&facts.ceph_cluster()?.spec.storage) {
         // Without a quorum the OSDs' metadata would wait for its timeout.
         facts.ceph_status()?;

@@ -19,9 +19,10 @@
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
-//! - [`hazards`]: the hazards of a remedy's commands, given the values that they replace.
+//! - [`hazards`]: the values that an action would replace, and the disks that it could turn into OSDs.
 //! - `changes`: what was changed, by whom and when, and the way back.
 //! - [`configuration`]: all settings of a cluster, and their differences between two moments.
+//! - [`actions`]: the check of a remedy's actions against the facts.
 //! - [`reading`]: from the status, Events and logs of broken objects to a cause and its confidence.
 //! - [`causes`]: which finding explains which.
 //! - [`degraded`]: mons and OSDs that are down and PGs that lack replicas, with or without a finding.

@@ -28,6 +28,41 @@ pub enum Resource {
     CephObjectStore,
 }
 
+/// The names that kubectl takes. The first is printed.
+const NAMES: &[(Resource, &[&str])] = &[
+    (Resource::Node, &["node", "no"]),
+    (Resource::Namespace, &["namespace", "ns"]),
+    (Resource::Pod, &["pod", "po"]),
+    (Resource::Deployment, &["deployment", "deploy", "deployments.apps", "deployment.apps"]),
+    (Resource::DaemonSet, &["daemonset", "ds", "daemonsets.apps", "daemonset.apps"]),
+    (Resource::ConfigMap, &["configmap", "cm"]),
+    (Resource::ResourceQuota, &["resourcequota", "quota"]),
+    (Resource::Service, &["service", "svc"]),
+    (Resource::ServiceAccount, &["serviceaccount", "sa"]),
+    (Resource::RoleBinding, &["rolebinding", "rolebindings.rbac.authorization.k8s.io"]),
+    (Resource::ClusterRoleBinding, &["clusterrolebinding", "clusterrolebindings.rbac.authorization.k8s.io"]),
+    (Resource::StorageClass, &["storageclass", "sc", "storageclasses.storage.k8s.io"]),
+    (Resource::CephCluster, &["cephcluster", "cephclusters.ceph.rook.io"]),
+    (Resource::CephBlockPool, &["cephblockpool", "cephblockpools.ceph.rook.io"]),
+    (Resource::CephFilesystem, &["cephfilesystem", "cephfilesystems.ceph.rook.io"]),
+    (Resource::CephObjectStore, &["cephobjectstore", "cephobjectstores.ceph.rook.io"]),
+];
+
+impl Resource {
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        NAMES.iter().find(|(_, names)| is_named(name, names)).map(|(resource, _)| *resource)
+    }
+
+    pub(crate) fn names(self) -> &'static [&'static str] {
+        NAMES.iter().find(|(resource, _)| *resource == self).map_or(&[""], |(_, names)| names)
+    }
+}
+
+/// The first name may also get an `s`.
+pub(crate) fn is_named(name: &str, names: &[&str]) -> bool {
+    names.contains(&name) || name.strip_suffix('s') == names.first().copied()
+}
+
 /// Whether a Deployment is that of an MDS or RGW, which stores nothing on its node.
 #[doc(hidden)]
 pub fn is_stateless_daemon(name: &str) -> bool {
@@ -152,7 +187,12 @@ fn leaves(path: Vec<String>, patch: &Value) -> Vec<(Vec<String>, &Value)> {
 
 /// The object of a `kubectl edit`. The program itself asks a command for its writes.
 pub fn opened_in_editor(line: &str) -> Option<Target> {
-    crate::action::edited(line)?.target()
+    let (ns, kind, name) = match Vec::from_iter(line.split([' ', '/']))[..] {
+        ["kubectl", "-n", ns, "edit", kind, name] | ["kubectl", "edit", kind, name, "-n", ns] => (ns, kind, name),
+        ["kubectl", "edit", kind, name] => ("", kind, name),
+        _ => return None,
+    };
+    Some(Target { resource: Resource::named(&kind.to_lowercase())?, ns: ns.to_owned(), name: name.to_owned() })
 }
 
 /// The prefix of a JSON string that stands for an unquoted placeholder, as in `{"count":<number>}`.

@@ -1,7 +1,8 @@
 //! The steps of a remedy that change something, in branches. A branch is taken whole or not at all.
 
+use crate::action::command::Order;
 use crate::operation::Operation;
-use crate::shell::{Command, Effect, Order, RunsOn};
+use crate::shell::{Command, Effect, RunsOn};
 
 #[derive(Clone, Debug)]
 pub struct Procedure {
@@ -105,7 +106,7 @@ impl Procedure {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Object, Write};
+    use crate::action::{Mutation, Object};
     use crate::operation::Edit;
 
     /// The numbers of the selected steps, with `m` after the manual ones.
@@ -119,7 +120,7 @@ mod tests {
     }
 
     fn label() -> Command {
-        Write::patch(Object::node("w1"), serde_json::json!({"metadata": {"labels": {"a": "b"}}})).into()
+        Mutation::patch(Object::node("w1"), serde_json::json!({"metadata": {"labels": {"a": "b"}}})).into()
     }
 
     #[test]
@@ -138,10 +139,11 @@ mod tests {
 
     #[test]
     fn a_pause_is_applied_only_with_its_end() {
-        let with_end =
-            |end: Command| selected(&[Write::Edit(Object::node("w1"), Edit::Cordon(true)).into(), label(), end], &[]);
-        assert_eq!(with_end(Command::from(Write::uncordon("w1"))), "1 2 3");
-        assert_eq!(with_end(Command::from(Write::uncordon("w2"))), "1m 2m 3m");
-        assert_eq!(with_end(Command::from(Write::uncordon("w1")).when("when it is empty")), "1m 2m 3m");
+        let with_end = |end: Command| {
+            selected(&[Mutation::Edit(Object::node("w1"), Edit::Cordon(true)).into(), label(), end], &[])
+        };
+        assert_eq!(with_end(Command::from(Mutation::uncordon("w1"))), "1 2 3");
+        assert_eq!(with_end(Command::from(Mutation::uncordon("w2"))), "1m 2m 3m");
+        assert_eq!(with_end(Command::from(Mutation::uncordon("w1")).when("when it is empty")), "1m 2m 3m");
     }
 }

@@ -1,22 +1,9 @@
 //! Printed commands in shell syntax: their declarations, argument quoting, and pointing `kubectl` at the right cluster.
 
-mod command;
-pub(crate) mod placeholder;
-
 use std::fmt;
 
-pub(crate) use command::{AFTER_THAT, Body, Order};
-pub use command::{Command, Effect, Platform, Recorded, RunsOn, lines, lines_in};
-
-/// A word as a shell takes it.
-pub fn quoted(word: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "._-,/:".contains(c);
-    if !word.is_empty() && word.chars().all(plain) {
-        word.to_owned()
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
-    }
-}
+pub use crate::action::command::{Command, Effect, Platform, Recorded, RunsOn, lines, lines_in};
+pub use crate::quoting::quoted;
 
 /// The flags by which kubectl finds the cluster, each after a space; nothing where kubectl finds it without.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -97,7 +97,7 @@ osd-out-of-service:
   roots: [CEPH004, OSD003, OSD004, OSD010]
   confidence: high
   says: [osd.2 is out of service]
-  remedy: ceph osd purge 2
+  remedy: only if all PGs are active, purge the OSD
 init-container-lost:
   truth: After a power cycle containerd has lost the exit of kube-ovn-cni's init container, so that pod cannot be deleted. ovs-ovn is new, and works. Unrelated, osd.1 was slow.
   roots: [OVN003, OSD010]

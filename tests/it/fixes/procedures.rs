@@ -36,7 +36,8 @@ fn assert_no_step(is_wrong: impl Fn(&Command) -> bool) {
 fn the_printed_command_is_the_operation() {
     // The loader of facts is the only parser.
     let parsed = |line: &str| {
-        let fact = json!({"id": "a", "setting": "a", "of": "a", "value": "a", "run": [{"changes": line}], "source": "a"});
+        let fact =
+            json!({"id": "a", "setting": "a", "of": "a", "value": "a", "run": [{"changes": line}], "source": "a"});
         knowledge::steps(&serde_json::from_value::<knowledge::Setting>(fact).unwrap().run, &Words::new()).remove(0)
     };
     assert_no_step(|it| it.may_be_applied() && parsed(&it.text).operations() != it.operations());

@@ -73,9 +73,7 @@ fn osds_can_stop(facts: &Facts<'_>, ids: &[i64], replicas: usize) -> Result<Opti
     let up = Vec::from_iter(ids.iter().copied().filter(|id| dump.osds.iter().any(|it| it.osd == *id && it.up == 1)));
     let states = &status.pgmap.pgs_by_state;
     let is_clean = !states.is_empty() && states.iter().all(|it| it.is_clean());
-    if up.is_empty()
-        || (is_clean && pools.iter().all(|it| it.size as usize >= it.min_size as usize + replicas.min(up.len())))
-    {
+    if up.is_empty() || (is_clean && pools.iter().all(|it| it.size >= it.min_size + replicas.min(up.len()))) {
         return Ok(Some(true));
     }
     let node =
@@ -99,7 +97,7 @@ fn mon_can_stop(facts: &Facts<'_>, id: &str) -> Result<Option<bool>, Gap> {
 
 fn keeps_quorum(facts: &Facts<'_>, stops: impl Fn(&str) -> bool) -> Result<bool, Gap> {
     let status = facts.ceph_status()?;
-    Ok(2 * status.quorum_names.iter().filter(|mon| !stops(mon)).count() > status.monmap.num_mons as usize)
+    Ok(2 * status.quorum_names.iter().filter(|mon| !stops(mon)).count() > status.monmap.num_mons)
 }
 
 fn node<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<&'s str>, Gap> {

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::fields::Path;
 use super::objects::{daemon_deployments, unavailable_deployments};
 use super::{Change, FIELDS, Field, Record, Rollback, Subject, fields};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::OPERATOR;
 use crate::spec_diffs::DELAY;
@@ -41,7 +41,7 @@ impl Revision<'_> {
         // No action rolls back the other daemons, and as a write it would count as a downgrade.
         Some(match is_daemon(name) && !is_stateless_daemon(name) {
             true => Command::disrupts(format!("kubectl -n {ns} rollout undo {kind} {name} --to-revision={number}")),
-            false => Write::RollBack(Object::new(&kind, ns, name), Some(number)).into(),
+            false => Mutation::RollBack(Object::new(&kind, ns, name), Some(number)).into(),
         })
     }
 }

@@ -10,7 +10,7 @@ use super::objects::unavailable_deployments;
 use super::revisions::undo_stalled;
 use super::secrets::may_hold_secret;
 use super::{Field, Record};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::checks::common::options::remove_from_database;
@@ -84,8 +84,8 @@ impl Rollback {
         let recorded = if matches!(record, Record::Log { .. }) { Recorded::InLog } else { Recorded::InObject };
         let command = values.and_then(|it| patch(&it)).map(|edit| {
             let ns = if kind.namespaced { object.namespace.as_str() } else { "" };
-            let command =
-                Command::from(Write::Edit(Object::new(&kind.resource(), ns, &object.name), edit)).restoring(recorded);
+            let command = Command::from(Mutation::Edit(Object::new(&kind.resource(), ns, &object.name), edit))
+                .restoring(recorded);
             match record {
                 Record::OnlyManagedField | Record::ManagedFields => {
                     command.when("to roll back to the last applied value")

@@ -4,6 +4,7 @@ pub(crate) mod age;
 pub(crate) mod agent;
 pub(crate) mod applications;
 pub mod budgets;
+pub(crate) mod ceph_commands;
 pub(crate) mod changed_options;
 pub mod commands;
 pub(crate) mod crush;

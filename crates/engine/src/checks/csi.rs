@@ -47,7 +47,7 @@ use serde::de::DeserializeOwned;
 
 use serde_json::{Value, json};
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{ObjectRef, Place, Remedy};
 use crate::checks::common::operator::restart;
 use crate::checks::common::standalone_csi::is_ours;
@@ -114,7 +114,7 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
             "fix what keeps the ceph-csi-operator from deploying the driver; if it reports nothing, restart it"
         ));
         return Ok(
-            remedy.step(Command::from(Write::Restart(Object::deployment(ns, MANAGER))).when("if it names no error"))
+            remedy.step(Command::from(Mutation::Restart(Object::deployment(ns, MANAGER))).when("if it names no error"))
         );
     }
     Ok(Remedy::open(say!("restart the Rook operator: it then redeploys the drivers")).step(restart(ns)))
@@ -122,20 +122,20 @@ fn maker(facts: &Facts<'_>) -> Result<Remedy, Gap> {
 
 /// The command that merges these fields into the specification of a Driver of the ceph-csi-operator.
 fn patch_driver(ns: &str, driver: &str, spec: Value) -> Command {
-    Write::patch(Object::new("drivers.csi.ceph.io", ns, driver), json!({"spec": spec})).into()
+    Mutation::patch(Object::new("drivers.csi.ceph.io", ns, driver), json!({"spec": spec})).into()
 }
 
 fn delete_pods<'n>(ns: &str, names: impl IntoIterator<Item = &'n str>) -> Command {
-    Command::of(names.into_iter().map(|name| Write::Restart(Object::pod(ns, name))))
+    Command::of(names.into_iter().map(|name| Mutation::Restart(Object::pod(ns, name))))
 }
 
 fn edit(kind: &str, ns: &str, name: &str) -> Command {
-    Write::OpenEditor(Object::new(kind, ns, name)).into()
+    Mutation::OpenEditor(Object::new(kind, ns, name)).into()
 }
 
 /// The command that keeps the data of a volume whatever happens to its objects.
 fn retain(volume: &str) -> Command {
-    Write::patch(Object::new("pv", "", volume), json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}})).into()
+    Mutation::patch(Object::new("pv", "", volume), json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}})).into()
 }
 
 fn claim_place(ns: &str, pvc: &str) -> Place {

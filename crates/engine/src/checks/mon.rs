@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{ObjectRef, Place, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::maintenance::in_maintenance;
@@ -142,9 +142,9 @@ fn rewrite(cluster: &Cluster, key: &str, value: &str) -> [Command; 4] {
 
     [
         Command::reads(format!("kubectl -n {ns} get configmap {ENDPOINTS} -o yaml > {ENDPOINTS}.backup.yaml")),
-        Write::scale(operator_ns, OPERATOR, 0).into(),
-        Write::patch(Object::new("configmap", ns, ENDPOINTS), json!({"data": {key: value}})).into(),
-        Write::scale(operator_ns, OPERATOR, 1).into(),
+        Mutation::scale(operator_ns, OPERATOR, 0).into(),
+        Mutation::patch(Object::new("configmap", ns, ENDPOINTS), json!({"data": {key: value}})).into(),
+        Mutation::scale(operator_ns, OPERATOR, 1).into(),
     ]
 }
 

@@ -20,12 +20,12 @@ pub mod osds_not_deployed;
 pub mod storage_selection_empty;
 pub mod support;
 
-use crate::action::{Object, Write};
-use crate::checks::common::commands::{ceph, ceph_call};
+use crate::action::{Mutation, Object};
+use crate::checks::common::ceph_commands::mark_out;
+use crate::checks::common::commands::ceph;
 #[doc(hidden)]
 pub use crate::checks::common::osds::crush_name;
 use crate::checks::common::osds::id_of;
-use crate::hazard::Hazard;
 use crate::operation::CephChange;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +34,7 @@ use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Settled, kinds};
 use crate::objects::kube::Pod;
 use crate::objects::multus::selections;
-use crate::shell::{Command, Effect};
+use crate::shell::Command;
 
 /// The pods of one OSD: usually one; while a node is lost, the old one and its replacement.
 #[derive(Clone)]
@@ -107,12 +107,8 @@ fn of_osds(
 
 /// The command that restarts these OSDs at once.
 fn restart_osds(cluster: &Cluster, osds: impl IntoIterator<Item = i64>) -> Command {
-    let restart = |osd| Write::Restart(Object::deployment(&cluster.ns, &deployment(&cluster.ns, osd).name));
+    let restart = |osd| Mutation::Restart(Object::deployment(&cluster.ns, &deployment(&cluster.ns, osd).name));
     Command::of(osds.into_iter().map(restart))
-}
-
-pub(crate) fn mark_out(cluster: &Cluster, osd: &str) -> Command {
-    ceph_call(Effect::Disrupts, cluster, &format!("osd out {osd}")).with_hazard(Hazard::LowerRedundancy)
 }
 
 /// Unsets a flag of this OSD or CRUSH node, or of the cluster if none is named.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::action::{Object, Upgrade, Write};
+use crate::action::{Mutation, Object, Upgrade};
 use crate::check::ObjectRef;
 use crate::facts::Settled;
 use crate::facts::tables::PodRow;
@@ -36,12 +36,12 @@ pub(crate) fn operator_object(facts: &Facts<'_>) -> Result<ObjectRef, Gap> {
 
 /// The command that restarts the operator, which then reconciles everything again.
 pub(crate) fn restart(ns: &str) -> Command {
-    Write::Restart(Object::deployment(ns, OPERATOR)).into()
+    Mutation::Restart(Object::deployment(ns, OPERATOR)).into()
 }
 
 /// The command that gives the operator another release of Rook.
 pub(crate) fn upgrade(ns: &str, release: &str) -> Command {
-    Write::Upgrade(Upgrade::OperatorImage { ns: ns.into(), image: format!("docker.io/rook/ceph:{release}") }).into()
+    Mutation::Upgrade(Upgrade::OperatorImage { ns: ns.into(), image: format!("docker.io/rook/ceph:{release}") }).into()
 }
 
 /// Whether an operator looks after the CephClusters of a namespace; none if its setting comes from a place
@@ -86,5 +86,5 @@ pub fn rook_version(facts: &Facts<'_>) -> Result<Option<Version>, Gap> {
 
 /// The command that sets keys of the operator's ConfigMap: `{"CSI_ENABLE_CSIADDONS": "false"}`.
 pub(crate) fn configure(ns: &str, data: Value) -> Command {
-    Write::patch(Object::of(Resource::ConfigMap, ns, OPERATOR_CONFIG), json!({"data": data})).into()
+    Mutation::patch(Object::of(Resource::ConfigMap, ns, OPERATOR_CONFIG), json!({"data": data})).into()
 }

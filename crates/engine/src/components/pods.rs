@@ -1,6 +1,6 @@
 //! The state of a pod and its containers.
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Place, quote};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Log, Settled, both};
@@ -53,7 +53,7 @@ pub(crate) fn status_evidence(pod: &Pod, status: &ContainerStatus) -> Evidence {
 }
 
 pub(crate) fn delete(pod: &Pod) -> Command {
-    Write::Restart(Object::pod(&pod.metadata.namespace, &pod.metadata.name)).into()
+    Mutation::Restart(Object::pod(&pod.metadata.namespace, &pod.metadata.name)).into()
 }
 
 /// `osd.3`, by the labels that Rook gives the pod of a daemon.

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Source, Text};
 use crate::checks::common::known::is_name;
 use crate::checks::common::namespaces::system_namespaces;
@@ -24,10 +24,10 @@ pub(super) fn behind(facts: &Facts<'_>, evidence: &Evidence) -> Result<Option<(T
     };
     // The controller's back-off grows to minutes, and pods that still run have tokens of the deleted account.
     let restart = workload.filter(|(_, name)| is_name(name));
-    let restart = restart.map(|(kind, name)| Command::from(Write::Restart(Object::new(kind, ns, name))));
+    let restart = restart.map(|(kind, name)| Command::from(Mutation::Restart(Object::new(kind, ns, name))));
     let whole = json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": ns}});
     let remedy = Remedy::proved(say!("create the ServiceAccount again, then restart what uses it"))
-        .step(Write::Create(Object::new("ServiceAccount", ns, name), whole).into())
+        .step(Mutation::Create(Object::new("ServiceAccount", ns, name), whole).into())
         .steps(restart);
     Ok(Some((cause, remedy)))
 }

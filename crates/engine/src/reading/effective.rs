@@ -1,7 +1,7 @@
 //! Candidates from the effective value of a limit, and the place that sets it.
 
 use super::candidate::{Candidate, Cause, Proximity};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::known::is_name;
 use crate::checks::common::limit_range::{self, DefaultLimit, default_limit, too_small};
@@ -40,7 +40,7 @@ pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<
         let remedy = Remedy::proved(say!(
             "remove the default limit from the LimitRange, or set resources for this daemon; then delete its pod"
         ))
-        .step(Write::OpenEditor(Object::new("limitranges", ns, "")).into())
+        .step(Mutation::OpenEditor(Object::new("limitranges", ns, "")).into())
         .step(delete(pod).after_that());
         let cause = say!("a LimitRange in {} gives it a memory limit of {}", ns, limit);
         let cause = Cause::Rule { id: "admission-default", cause, remedy: Box::new(remedy) };

@@ -4,7 +4,7 @@ use super::candidate::{Candidate, Cause, Specificity};
 
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, only_looks};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
 use crate::checks::common::commands::{ceph, cluster_object};
 use crate::checks::common::known::{NOT_SET, remedy_by};
@@ -195,7 +195,7 @@ impl Remedy {
 
 /// The command that applies a change.
 fn by_hand(cluster: &Cluster, change: &Change) -> Option<Command> {
-    let patch = |object| Some(Write::patch(object, change.merge_patch()).into());
+    let patch = |object| Some(Mutation::patch(object, change.merge_patch()).into());
     match &change.subject {
         Subject::CephCluster => patch(cluster_object(cluster)),
         Subject::Named { kind, name } if kind == "ConfigMap" => patch(Object::new(kind, &cluster.operator_ns, name)),

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::mounted::misses_a_file;
 use super::observations::Observation;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::Facts;
 use crate::objects::kube::{Container, Pod, VolumeMount, lies_in, paths};
@@ -60,7 +60,7 @@ pub(super) fn behind(facts: &Facts<'_>, observation: &Observation) -> Option<(Te
         directory,
         at
     ))
-    .step(Write::Edit(Object::new(kind, ns, name), Edit::JsonPatch(patch)).into());
+    .step(Mutation::Edit(Object::new(kind, ns, name), Edit::JsonPatch(patch)).into());
     Some((why, remedy))
 }
 

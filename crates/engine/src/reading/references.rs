@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::candidate::{Candidate, Cause, Proximity, Specificity};
 use super::changes::has_word;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::csi::recreate_class;
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
@@ -61,7 +61,8 @@ fn remedy(kind: Kind, object: &ObjectRef, dangling: &Dangling) -> Remedy {
         [section, key] if kind == kinds::STORAGE_CLASS => recreate_class(&object.name, &json!({section: {key: meant}})),
         _ => {
             let patch = json!([{"op": "replace", "path": format!("/{}", path.join("/")), "value": meant}]);
-            Write::Edit(Object::new(&kind.resource(), &object.namespace, &object.name), Edit::JsonPatch(patch)).into()
+            Mutation::Edit(Object::new(&kind.resource(), &object.namespace, &object.name), Edit::JsonPatch(patch))
+                .into()
         }
     };
     Remedy::guided(say!("set {} to {}", dangling.field(), meant)).step(command)

@@ -4,7 +4,7 @@ use jiff::SignedDuration;
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::observations::Observation;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Confidence, Evidence, Remedy, Source, Text};
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{ContainerStatus, Pod};
@@ -88,5 +88,5 @@ fn hanging(ns: &str, pod: &str, container: &str, silent_for: SignedDuration) -> 
         say!("all daemons on the node stop, so check that Ceph can spare them, and drain it first"),
         say!("If it stops at the same log line again, reboot the node, which frees hung disks and volumes"),
     );
-    (cause, Remedy::guided(cure).step(Write::Restart(Object::pod(ns, pod)).into()))
+    (cause, Remedy::guided(cure).step(Mutation::Restart(Object::pod(ns, pod)).into()))
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::role::{self, OPERATOR, Restart, Role};
-use super::{Action, CephTask, Kind, Object, Precondition, Scope, Terms, Write};
+use super::{Action, CephTask, Kind, Mutation, Object, Precondition, Scope, Terms};
 use crate::operation::allowlist::is_allowed_in_ceph;
 use crate::operation::{CephChange, Edit, Operation, Resource};
 
@@ -96,8 +96,8 @@ pub(super) const ALL: &[Action] = &[
 const NS: &str = "rook-ceph";
 
 /// An example, by the arguments after `ceph`.
-fn ceph(arguments: &str) -> Write {
-    Write::Ceph(CephChange::parse(&Vec::from_iter(arguments.split(' '))).unwrap_or(CephChange::FailMgr))
+fn ceph(arguments: &str) -> Mutation {
+    Mutation::Ceph(CephChange::parse(&Vec::from_iter(arguments.split(' '))).unwrap_or(CephChange::FailMgr))
 }
 
 fn can_stop(Restart { role, daemon, .. }: Restart) -> Option<Precondition> {
@@ -116,6 +116,6 @@ fn is_recreated(restart: &Restart) -> Option<Precondition> {
     }
 }
 
-fn operator_can_start(write: &Write) -> Option<Precondition> {
+fn operator_can_start(write: &Mutation) -> Option<Precondition> {
     write.starts_operator().then_some(Precondition::OperatorCanStart)
 }

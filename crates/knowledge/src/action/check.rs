@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 
+use super::command::Command;
 use super::{Precondition, preconditions};
 use crate::hazard::{Hazard, Replaced};
 use crate::lang::Text;
-use crate::shell::Command;
 
 /// The cluster, as far as it was read.
 pub trait State {
@@ -18,7 +18,7 @@ pub trait State {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(super) enum Verdict {
     #[default]
     Unchecked,
     Unknown(Precondition),
@@ -28,16 +28,16 @@ pub(crate) enum Verdict {
 
 /// The command that has passed. Only this module can create one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Passed(String);
+pub(super) struct Passed(String);
 
 impl Passed {
-    pub(crate) fn is_for(&self, command: &str) -> bool {
+    pub(super) fn is_for(&self, command: &str) -> bool {
         self.0 == command
     }
 }
 
 /// The verdict on a command of a user's own facts, until it is checked.
-pub(crate) fn trusted(command: &str) -> Verdict {
+pub(super) fn trusted(command: &str) -> Verdict {
     Verdict::Passed(Passed(command.to_owned()))
 }
 

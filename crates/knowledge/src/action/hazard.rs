@@ -2,35 +2,35 @@
 
 use serde_json::Value;
 
-use super::{CephTask, Object, Write, fields};
+use super::{CephTask, Mutation, Object, fields};
 use crate::hazard::{Current, Hazard, Replaced, is_daemon, of_ceph};
 use crate::operation::Edit;
 
-pub(crate) fn of_write(write: &Write, current: Current<'_>) -> Option<Hazard> {
+pub(crate) fn of_write(write: &Mutation, current: Current<'_>) -> Option<Hazard> {
     let of_field = |object: &Object, path: &[String], after: &Value| {
         let before = object.target().and_then(|target| current(Replaced::Field(&target, path)));
         fields::hazard(&object.kind, &object.name, path, before.as_ref(), after)
     };
     let of_edit = |object, edit: &Edit| edit.fields().iter().filter_map(|(path, it)| of_field(object, path, it)).min();
     match write {
-        Write::Ceph(change) => of_ceph(change, current(Replaced::Ceph(change)).as_ref()),
-        Write::CephTask(CephTask::CrushWeight { weight, .. }) => {
+        Mutation::Ceph(change) => of_ceph(change, current(Replaced::Ceph(change)).as_ref()),
+        Mutation::CephTask(CephTask::CrushWeight { weight, .. }) => {
             (!weight.parse::<f64>().is_ok_and(|it| it > 0.0)).then_some(Hazard::LowerRedundancy)
         }
-        Write::Edit(object, Edit::Scale(replicas)) => {
+        Mutation::Edit(object, Edit::Scale(replicas)) => {
             of_field(object, &["spec", "replicas"].map(str::to_owned), &(*replicas).into())
         }
-        Write::Edit(_, Edit::Untaint { key, .. }) => key.ends_with("/out-of-service").then_some(Hazard::Unfence),
-        Write::Edit(object, Edit::Container { patch, .. }) if patch.get("image").is_some() => {
+        Mutation::Edit(_, Edit::Untaint { key, .. }) => key.ends_with("/out-of-service").then_some(Hazard::Unfence),
+        Mutation::Edit(object, Edit::Container { patch, .. }) if patch.get("image").is_some() => {
             is_daemon(&object.name).then_some(Hazard::Downgrade)
         }
-        Write::Edit(object, edit) => of_edit(object, edit),
-        Write::Recreate(object, patch) => of_edit(object, &Edit::Merge(patch.clone())),
-        Write::RollBack(object, _) => {
+        Mutation::Edit(object, edit) => of_edit(object, edit),
+        Mutation::Recreate(object, patch) => of_edit(object, &Edit::Merge(patch.clone())),
+        Mutation::RollBack(object, _) => {
             let is_safe = object.target().is_some_and(|target| current(Replaced::Template(&target)).is_some());
             (is_daemon(&object.name) && !is_safe).then_some(Hazard::Downgrade)
         }
-        Write::Create(_, whole) => whole.get("roleRef").map(|_| Hazard::LoosenSecurity),
+        Mutation::Create(_, whole) => whole.get("roleRef").map(|_| Hazard::LoosenSecurity),
         _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! The object that a write names.
 
 use self::Kind::*;
-use crate::operation::{Resource, Target};
+use crate::operation::{Resource, Target, is_named};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -24,24 +24,8 @@ pub enum Kind {
     Other(String),
 }
 
-/// The names that kubectl takes. The first is printed; it may also get an `s`.
+/// The names that kubectl takes. The first is printed.
 const NAMES: &[(Kind, &[&str])] = &[
-    (Common(Resource::Node), &["node", "no"]),
-    (Common(Resource::Namespace), &["namespace", "ns"]),
-    (Common(Resource::Pod), &["pod", "po"]),
-    (Common(Resource::Deployment), &["deployment", "deploy", "deployments.apps", "deployment.apps"]),
-    (Common(Resource::DaemonSet), &["daemonset", "ds", "daemonsets.apps", "daemonset.apps"]),
-    (Common(Resource::ConfigMap), &["configmap", "cm"]),
-    (Common(Resource::ResourceQuota), &["resourcequota", "quota"]),
-    (Common(Resource::Service), &["service", "svc"]),
-    (Common(Resource::ServiceAccount), &["serviceaccount", "sa"]),
-    (Common(Resource::RoleBinding), &["rolebinding", "rolebindings.rbac.authorization.k8s.io"]),
-    (Common(Resource::ClusterRoleBinding), &["clusterrolebinding", "clusterrolebindings.rbac.authorization.k8s.io"]),
-    (Common(Resource::StorageClass), &["storageclass", "sc", "storageclasses.storage.k8s.io"]),
-    (Common(Resource::CephCluster), &["cephcluster", "cephclusters.ceph.rook.io"]),
-    (Common(Resource::CephBlockPool), &["cephblockpool", "cephblockpools.ceph.rook.io"]),
-    (Common(Resource::CephFilesystem), &["cephfilesystem", "cephfilesystems.ceph.rook.io"]),
-    (Common(Resource::CephObjectStore), &["cephobjectstore", "cephobjectstores.ceph.rook.io"]),
     (StatefulSet, &["statefulset", "sts", "statefulsets.apps"]),
     (Job, &["job", "jobs.batch"]),
     (PersistentVolume, &["pv", "persistentvolume", "persistentvolumes"]),
@@ -66,12 +50,13 @@ impl Kind {
     /// By any of its names: `Deployment`, `deploy` or `deployments.apps`.
     pub fn named(name: &str) -> Self {
         let name = name.to_lowercase();
-        let is_it = |names: &[&str]| names.contains(&name.as_str()) || name.strip_suffix('s') == Some(names[0]);
-        NAMES.iter().find(|(_, names)| is_it(names)).map(|(kind, _)| kind.clone()).unwrap_or(Other(name))
+        let other = || NAMES.iter().find(|(_, names)| is_named(&name, names)).map(|(kind, _)| kind.clone());
+        Resource::named(&name).map(Common).or_else(other).unwrap_or(Other(name))
     }
 
     pub fn name(&self) -> &str {
         match self {
+            Common(resource) => resource.names()[0],
             Other(name) => name,
             _ => NAMES.iter().find(|(kind, _)| kind == self).map_or("", |(_, names)| names[0]),
         }

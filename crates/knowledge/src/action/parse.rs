@@ -7,9 +7,10 @@ use std::sync::LazyLock;
 use regex::Regex;
 use serde_json::{Map, Value, json};
 
-use super::{CephShell, CephTask, Kind, Object, Pods, Write};
+use super::command::Body;
+use super::{CephShell, CephTask, Kind, Mutation, Object, Pods};
 use crate::operation::{CephChange, Edit, Resource, UNQUOTED};
-use crate::shell::{Body, placeholder};
+use crate::quoting::placeholder;
 
 /// The tools of Ceph, which run in the toolbox unless the cluster has none.
 const TOOLS: [&str; 4] = ["ceph", "rados", "rbd", "radosgw-admin"];
@@ -74,20 +75,20 @@ fn writes(line: &str) -> Option<(Body, CephShell)> {
                 asks_about.extend(osds.iter().map(|id| id.trim_start_matches("osd.").to_owned()));
             }
             ["ceph", "mgr", "module", "disable", name] => {
-                writes.push(Write::CephTask(CephTask::DisableModule((*name).into())))
+                writes.push(Mutation::CephTask(CephTask::DisableModule((*name).into())))
             }
-            ["ceph", "health", "unmute", code] => writes.push(Write::CephTask(CephTask::Unmute((*code).into()))),
+            ["ceph", "health", "unmute", code] => writes.push(Mutation::CephTask(CephTask::Unmute((*code).into()))),
             ["ceph", "fs", "set", name, "standby_count_wanted", count] => {
                 let (filesystem, count) = ((*name).into(), count.parse().ok()?);
-                writes.push(Write::CephTask(CephTask::StandbysWanted { filesystem, count }));
+                writes.push(Mutation::CephTask(CephTask::StandbysWanted { filesystem, count }));
             }
-            ["ceph", rest @ ..] => writes.push(Write::Ceph(CephChange::parse(rest)?)),
+            ["ceph", rest @ ..] => writes.push(Mutation::Ceph(CephChange::parse(rest)?)),
             ["kubectl", "debug", node, "-it", "--profile=sysadmin", "--image=busybox", "--", "rm", file] => {
                 let (node, file) = (node.strip_prefix("node/")?.into(), file.strip_prefix("/host")?.into());
-                writes.push(Write::RemoveShim { node, file });
+                writes.push(Mutation::RemoveShim { node, file });
             }
             ["kubectl", "-n", ns, "delete", "pod", pods @ ..] if !pods.iter().any(|it| it.starts_with('-')) => {
-                writes.extend(pods.iter().map(|pod| Write::Restart(Object::pod(ns, pod))));
+                writes.extend(pods.iter().map(|pod| Mutation::Restart(Object::pod(ns, pod))));
             }
             ["kubectl", rest @ ..] => writes.push(kubectl(rest)?),
             _ => return None,
@@ -147,50 +148,46 @@ impl<'a> Arguments<'a> {
     }
 }
 
-fn kubectl(words: &[&str]) -> Option<Write> {
+fn kubectl(words: &[&str]) -> Option<Mutation> {
     let mut arguments = Arguments::new(words)?;
     let write = match arguments.next()? {
-        "delete" if arguments.words == ["pod"] => arguments.next().and(arguments.pods()).map(Write::RestartPods)?,
-        "delete" => Write::Restart(arguments.object().filter(|it| it.is(Resource::Pod))?),
-        "edit" => Write::OpenEditor(arguments.object()?),
+        "delete" if arguments.words == ["pod"] => arguments.next().and(arguments.pods()).map(Mutation::RestartPods)?,
+        "delete" => Mutation::Restart(arguments.object().filter(|it| it.is(Resource::Pod))?),
+        "edit" => Mutation::OpenEditor(arguments.object()?),
         "rollout" => match (arguments.next()?, arguments.object().filter(|it| !it.is(Resource::Pod))?) {
-            ("restart", object) => Write::Restart(object),
+            ("restart", object) => Mutation::Restart(object),
             ("undo", object) => {
-                Write::RollBack(object, arguments.flags.remove("--to-revision").map(str::parse).transpose().ok()?)
+                Mutation::RollBack(object, arguments.flags.remove("--to-revision").map(str::parse).transpose().ok()?)
             }
             _ => return None,
         },
         "create" => create(arguments.object()?, &mut arguments)?,
-        verb @ ("cordon" | "uncordon") => Write::Edit(Object::node(arguments.next()?), Edit::Cordon(verb == "cordon")),
+        verb @ ("cordon" | "uncordon") => {
+            Mutation::Edit(Object::node(arguments.next()?), Edit::Cordon(verb == "cordon"))
+        }
         "set" => {
             let (field, object) = (arguments.next()?, arguments.object()?);
-            Write::Edit(object, container(field, &mut arguments)?)
+            Mutation::Edit(object, container(field, &mut arguments)?)
         }
-        verb => Write::Edit(arguments.object()?, edit(verb, &mut arguments)?),
+        verb => Mutation::Edit(arguments.object()?, edit(verb, &mut arguments)?),
     };
     (arguments.words.is_empty() && arguments.flags.is_empty()).then_some(write)
 }
 
-/// The object of a `kubectl edit`.
-pub(crate) fn edited(line: &str) -> Option<Object> {
-    let write = kubectl(&Vec::from_iter(line.strip_prefix("kubectl ")?.split(' ')))?;
-    if let Write::OpenEditor(object) = write { Some(object) } else { None }
-}
-
 /// Creating an object from JSON, and giving a StorageClass other parameters.
-fn pipeline(words: &[&str]) -> Option<Write> {
+fn pipeline(words: &[&str]) -> Option<Mutation> {
     const REPLACE: [&str; 9] = ["--dry-run=client", "-o", "yaml", "|", "kubectl", "replace", "--force", "-f", "-"];
     if let ["echo", whole, "|", "kubectl", "-n", ns, "create", "-f", "-"] = *words {
         let mut whole = json(whole)?;
         let object = Object::new(whole["kind"].as_str()?, ns, whole["metadata"]["name"].as_str()?);
         whole["metadata"]["namespace"] = ns.into();
-        return Some(Write::Create(object, whole));
+        return Some(Mutation::Create(object, whole));
     }
     let ["kubectl", "patch", "storageclass", name, "--type", "merge", "-p", patch] = words.strip_suffix(&REPLACE)?
     else {
         return None;
     };
-    Some(Write::Recreate(Object::of(Resource::StorageClass, "", name), json(patch)?))
+    Some(Mutation::Recreate(Object::of(Resource::StorageClass, "", name), json(patch)?))
 }
 
 fn json(text: &str) -> Option<Value> {
@@ -241,7 +238,7 @@ fn container(field: &str, arguments: &mut Arguments<'_>) -> Option<Edit> {
     Some(Edit::Container { name: name.to_owned(), patch })
 }
 
-fn create(object: Object, arguments: &mut Arguments<'_>) -> Option<Write> {
+fn create(object: Object, arguments: &mut Arguments<'_>) -> Option<Mutation> {
     let mut whole = match object.target()?.resource {
         Resource::ServiceAccount => json!({"apiVersion": "v1", "kind": "ServiceAccount"}),
         Resource::RoleBinding => binding("RoleBinding", arguments)?,
@@ -252,7 +249,7 @@ fn create(object: Object, arguments: &mut Arguments<'_>) -> Option<Write> {
     if object.kind.is_namespaced() {
         whole["metadata"]["namespace"] = object.ns.clone().into();
     }
-    Some(Write::Create(object, whole))
+    Some(Mutation::Create(object, whole))
 }
 
 fn binding(kind: &str, arguments: &mut Arguments<'_>) -> Option<Value> {

@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use super::{CephTask, Kind, Object, Pods, Write};
+use super::{CephTask, Kind, Mutation, Object, Pods};
 use crate::operation::{CephChange, Edit, Resource, unquoted_placeholders};
-use crate::shell::{placeholder, quoted};
+use crate::quoting::{placeholder, quoted};
 
 /// The place where Ceph's tools run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,56 +49,58 @@ impl CephShell {
 }
 
 /// One line for all. It first asks Ceph whether the OSDs of `stopped` can stop.
-pub(crate) fn line(writes: &[Write], stopped: &[String], shell: &CephShell) -> String {
+pub(crate) fn line(writes: &[Mutation], stopped: &[String], shell: &CephShell) -> String {
     let guard = (!stopped.is_empty()).then(|| shell.line(&format!("ceph osd ok-to-stop {}", words(stopped))));
     let commands = writes.chunk_by(|one, next| verb(one).is_some() && verb(one) == verb(next)).map(|alike| {
-        let names = alike.iter().filter_map(Write::object).map(|it| &it.name);
+        let names = alike.iter().filter_map(Mutation::object).map(|it| &it.name);
         command(&alike[0], &words(names), shell)
     });
     Vec::from_iter(guard.into_iter().chain(commands)).join(" && ")
 }
 
 /// Equal for writes that kubectl takes in one command.
-fn verb(write: &Write) -> Option<(&Kind, &str, Option<&Edit>)> {
+fn verb(write: &Mutation) -> Option<(&Kind, &str, Option<&Edit>)> {
     match write {
-        Write::Restart(it) => Some((&it.kind, &it.ns, None)),
-        Write::Edit(it, edit @ (Edit::Scale(_) | Edit::Cordon(_))) => Some((&it.kind, &it.ns, Some(edit))),
+        Mutation::Restart(it) => Some((&it.kind, &it.ns, None)),
+        Mutation::Edit(it, edit @ (Edit::Scale(_) | Edit::Cordon(_))) => Some((&it.kind, &it.ns, Some(edit))),
         _ => None,
     }
 }
 
-fn command(write: &Write, names: &str, shell: &CephShell) -> String {
+fn command(write: &Mutation, names: &str, shell: &CephShell) -> String {
     let kubectl = write.object().map_or_else(|| "kubectl".to_owned(), |it| kubectl(&it.ns));
     let kind = write.object().map(|it| word(it.kind.name())).unwrap_or_default();
     match write {
-        Write::Edit(_, edit) => format!("{kubectl} {}", edited(&kind, names, edit)),
-        Write::OpenEditor(_) => format!("{kubectl} edit {kind} {names}").trim_end().to_owned(),
-        Write::Restart(it) if it.is(Resource::Pod) => format!("{kubectl} delete pod {names}"),
-        Write::Restart(_) => format!("{kubectl} rollout restart {kind} {names}"),
-        Write::RestartPods(pods) => restarted(pods),
-        Write::RollBack(_, None) => format!("{kubectl} rollout undo {kind} {names}"),
-        Write::RollBack(_, Some(revision)) => format!("{kubectl} rollout undo {kind} {names} --to-revision={revision}"),
-        Write::Create(object, whole) => created(&kubectl, object, whole),
-        Write::Recreate(_, patch) => format!(
+        Mutation::Edit(_, edit) => format!("{kubectl} {}", edited(&kind, names, edit)),
+        Mutation::OpenEditor(_) => format!("{kubectl} edit {kind} {names}").trim_end().to_owned(),
+        Mutation::Restart(it) if it.is(Resource::Pod) => format!("{kubectl} delete pod {names}"),
+        Mutation::Restart(_) => format!("{kubectl} rollout restart {kind} {names}"),
+        Mutation::RestartPods(pods) => restarted(pods),
+        Mutation::RollBack(_, None) => format!("{kubectl} rollout undo {kind} {names}"),
+        Mutation::RollBack(_, Some(revision)) => {
+            format!("{kubectl} rollout undo {kind} {names} --to-revision={revision}")
+        }
+        Mutation::Create(object, whole) => created(&kubectl, object, whole),
+        Mutation::Recreate(_, patch) => format!(
             "{kubectl} patch {kind} {names} --type merge -p {} --dry-run=client -o yaml | kubectl replace --force -f -",
             json(patch)
         ),
-        Write::Delete(_) => format!("{kubectl} delete {kind} {names}"),
-        Write::Drain(node) => format!("kubectl drain {} --ignore-daemonsets --delete-emptydir-data", word(node)),
-        Write::RemoveShim { node, file } => format!(
+        Mutation::Delete(_) => format!("{kubectl} delete {kind} {names}"),
+        Mutation::Drain(node) => format!("kubectl drain {} --ignore-daemonsets --delete-emptydir-data", word(node)),
+        Mutation::RemoveShim { node, file } => format!(
             "kubectl debug node/{} -it --profile=sysadmin --image=busybox -- rm {}",
             word(node),
             word(&format!("/host{file}"))
         ),
         // Caps have spaces, also those that a person fills in.
-        Write::Ceph(CephChange::Caps { entity, caps }) => shell.line(&format!(
+        Mutation::Ceph(CephChange::Caps { entity, caps }) => shell.line(&format!(
             "ceph auth caps {} {}",
             word(entity),
             Vec::from_iter(caps.iter().map(|it| quoted(it))).join(" ")
         )),
-        Write::Ceph(change) => shell.line(&format!("ceph {}", words(&change.words()))),
-        Write::CephTask(task) => shell.line(&format!("ceph {}", of_task(task))),
-        Write::Upgrade(upgrade) => upgrade.command(),
+        Mutation::Ceph(change) => shell.line(&format!("ceph {}", words(&change.words()))),
+        Mutation::CephTask(task) => shell.line(&format!("ceph {}", of_task(task))),
+        Mutation::Upgrade(upgrade) => upgrade.command(),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The part that a pod or workload has in the cluster, by the names that Rook and the CNIs give them.
 
-use super::{Kind, Object, Scope, Write};
+use super::{Kind, Mutation, Object, Scope};
 use crate::operation::Resource;
 
 pub(super) const OPERATOR: &str = "rook-ceph-operator";
@@ -65,15 +65,15 @@ pub(super) struct Restart {
     pub is_applied: bool,
 }
 
-pub(super) fn restart(write: &Write) -> Option<Restart> {
+pub(super) fn restart(write: &Mutation) -> Option<Restart> {
     use Resource::{DaemonSet, Deployment, Pod};
     let (names, scope, is_applied) = match write {
-        Write::Restart(it) => match it.kind {
+        Mutation::Restart(it) => match it.kind {
             Kind::Common(Pod) => (vec![it.name.clone()], Scope::Pod(it.clone()), is_restarted_by_fix(it)),
             Kind::Common(Deployment | DaemonSet) => (vec![it.name.clone()], Scope::AllNodes, is_restarted_by_fix(it)),
             _ => return None,
         },
-        Write::RestartPods(pods) => {
+        Mutation::RestartPods(pods) => {
             let id = pods.daemon.as_ref().map(|(_, id)| format!("-{id}")).unwrap_or_default();
             let scope = pods.node.clone().map_or(Scope::AllNodes, Scope::Node);
             (pods.apps.iter().map(|app| format!("{app}{id}")).collect(), scope, false)

@@ -2,8 +2,7 @@
 
 use super::render::word;
 use super::role::OPERATOR;
-use crate::knowledge::version;
-use crate::shell::quoted;
+use crate::quoting::quoted;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -85,7 +84,9 @@ impl Upgrade {
 /// Expressions for `sed` that add the `# namespace:` markers which a file lacks: `csi-operator.yaml` before v1.19.3, and
 /// `monitoring/rbac.yaml` before 1.13, in which only the ServiceAccount `rook-ceph-system` is in the operator's namespace.
 fn missing_markers(file: &str, release: &str) -> &'static str {
-    let is_before = |minor| version(release).is_none_or(|release| release < [1, minor, 0]);
+    let minor =
+        release.trim_start_matches('v').strip_prefix("1.").and_then(|it| it.split('.').next()?.parse::<u32>().ok());
+    let is_before = |fixed| minor.is_none_or(|minor| minor < fixed);
     match file {
         "csi-operator.yaml" if is_before(20) => "-e 's/ namespace: rook-ceph$/& # namespace:operator/' ",
         "monitoring/rbac.yaml" if is_before(13) => {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer};
 use super::risky::Risky;
 use super::run::Declaration;
 use crate::lang::{Arg, Text};
-use crate::shell::placeholder::is_plain;
+use crate::quoting::placeholder::is_plain;
 
 /// Values captured by a pattern, by placeholder name.
 pub type Words = BTreeMap<String, String>;

@@ -4,9 +4,10 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
 use super::{Sentence, Words};
+use crate::action::command::{AFTER_THAT, Body, Order};
 use crate::action::{self, CephShell};
 use crate::hazard::Hazard;
-use crate::shell::{AFTER_THAT, Body, Command, Effect, Order, Platform, RunsOn, lines};
+use crate::shell::{Command, Effect, Platform, RunsOn, lines};
 
 /// The value of `on` for the external Ceph cluster.
 const EXTERNAL_CEPH: &str = "external-ceph";
@@ -168,6 +169,29 @@ mod tests {
 
     fn parsed(yaml: &str) -> Option<Vec<Sentence>> {
         serde_saphyr::from_str::<Run>(yaml).ok().map(|run| run.0)
+    }
+
+    #[test]
+    fn rendering_keeps_the_meaning_of_every_built_in_command() {
+        let words = Words::new();
+        let all = crate::knowledge::all().runs().flat_map(|run| steps(run, &words));
+        let all = Vec::from_iter(all.filter(|it| !it.writes().is_empty()).map(|it| it.filled(|_| Some("7".into()))));
+        assert!(all.len() > 1000, "{}", all.len());
+        for step in all {
+            let (body, shell) = action::parse(&step.text, true);
+            assert_eq!(Command::changes("").of_fact(body, shell, false).writes(), step.writes(), "{}", step.text);
+        }
+    }
+
+    #[test]
+    fn rendering_keeps_every_placeholder() {
+        for run in crate::knowledge::all().runs() {
+            for (written, step) in run.iter().zip(steps(run, &Words::new())) {
+                let rendered = step.placeholders();
+                let written = Command::reads(written.template()).placeholders();
+                assert!(written.iter().all(|name| rendered.contains(name)), "{written:?}: {}", step.text);
+            }
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::action::{CephTask, Object, Write};
+use crate::action::{CephTask, Mutation, Object};
 use crate::changes::Rollback;
 use crate::checks::common::commands::{ceph, ceph_call, ceph_task};
 use crate::checks::common::known::is_name;
@@ -26,7 +26,9 @@ pub(super) fn of(cluster: &Cluster, change: &SettingChange, all: &[SettingChange
     let Some(command) = undo(cluster, change) else { return Rollback::Unknown };
     let current: Value = change.new.as_deref().into();
     let command = command.compared_with(&|_| Some(current.clone()));
-    if let Some(hazard) = command.hazard().filter(|it| *it != Hazard::Unlisted) {
+    if let Some(hazard) =
+        command.hazard().filter(|it| *it != Hazard::Unlisted && !(*it == Hazard::StopIo && has_lifted_limit(change)))
+    {
         return Rollback::Unsafe(hazard);
     }
     Rollback::Steps(vec![match command.operations() {
@@ -74,7 +76,8 @@ fn restore_caps(cluster: &Cluster, change: &SettingChange, all: &[SettingChange]
     let caps = caps.into_iter().flat_map(<[&str; 2]>::from).map(str::to_owned).collect();
     let restore = ceph(cluster, CephChange::Caps { entity: user.clone(), caps });
     let daemon = rook_users::daemon(user).map(|(kind, id)| {
-        let restart = Command::from(Write::Restart(Object::deployment(&cluster.ns, &format!("rook-ceph-{kind}-{id}"))));
+        let restart =
+            Command::from(Mutation::Restart(Object::deployment(&cluster.ns, &format!("rook-ceph-{kind}-{id}"))));
         if kind == "osd" { restart.when("if the OSD stays down") } else { restart }
     });
     let provisioner = user.strip_prefix("client.csi-").and_then(|it| it.split_once("-provisioner"));

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{Configuration, configurations};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::checks::common::operator::{OPERATOR, operator_log};
@@ -167,7 +167,7 @@ fn removal(found: &[Configuration<'_>], absent_in: Option<&str>, is_gone: bool) 
         let (word, name) = (configuration.word(), configuration.name);
         let save = Command::reads(format!("kubectl get {word} {name} -o yaml > {word}-{name}.yaml"));
         let delete = match absent_in.is_some_and(|ns| configuration.is_served_from(ns)) {
-            true => Write::Delete(Object::new(&word, "", name)).into(),
+            true => Mutation::Delete(Object::new(&word, "", name)).into(),
             false => Command::changes(format!("kubectl delete {word} {name}")),
         };
         let is_validating = configuration.kind == kinds::VALIDATING_WEBHOOKS;
@@ -189,7 +189,7 @@ fn certificate(message: &str, ns: &str, service: &str, pod: Option<&str>) -> Bac
         "restart pod {}: if the Secret was renewed in time, the pod is still serving its old certificate. If the new pod also serves an expired one, renew the certificate in the Secret first",
         pod
     );
-    Backend { commands: vec![Write::Restart(Object::pod(ns, pod)).into()], ..Backend::new(why, fix) }
+    Backend { commands: vec![Mutation::Restart(Object::pod(ns, pod)).into()], ..Backend::new(why, fix) }
 }
 
 /// Its Service is gone; includes its namespace if that is also known to be gone. The finding holds either way.

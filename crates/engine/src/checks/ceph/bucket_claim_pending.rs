@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::operation::Resource;
@@ -127,7 +127,7 @@ fn restore_provisioner(class: &StorageClass, obcs: &[BucketClaim], ns: &str) -> 
         obcs.iter().filter(|it| it.status.phase == "Bound" && it.spec.storage_class_name == class.metadata.name);
     bound.any(|it| it.metadata.labels.get("bucket-provisioner") == Some(&label)).then(|| {
         Remedy::proved(say!("keep the StorageClass, which has Bound OBCs. Restore ROOK_OBC_WATCH_OPERATOR_NAMESPACE and ROOK_OBC_PROVISIONER_NAME_PREFIX (Helm: enableOBCWatchOperatorNamespace, obcProvisionerNamePrefix), so that the operator serves {} again", class.provisioner))
-        .step(Command::from(Write::OpenEditor(Object::of(Resource::ConfigMap, ns, OPERATOR_CONFIG))).when("unless another operator serves this class"))
+        .step(Command::from(Mutation::OpenEditor(Object::of(Resource::ConfigMap, ns, OPERATOR_CONFIG))).when("unless another operator serves this class"))
         .step(restart(ns).after_that())
     })
 }

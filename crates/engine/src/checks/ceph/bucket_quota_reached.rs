@@ -1,7 +1,7 @@
 use serde_json::json;
 
 use super::support::gateways::{SAMPLE, ready_gateway, store_of};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::inspections;
@@ -80,7 +80,7 @@ pub fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Option<Finding>, G
 fn finding(obc: &BucketClaim, key: &str, quota: &str, used: u64) -> Finding {
     let object = ObjectRef::of::<BucketClaim>(&obc.metadata);
     let patch = json!({"spec": {"additionalConfig": {key: used.saturating_mul(2).to_string()}}});
-    let raise = Write::patch(Object::new("objectbucketclaim", &object.namespace, &object.name), patch);
+    let raise = Mutation::patch(Object::new("objectbucketclaim", &object.namespace, &object.name), patch);
     let remedy = Remedy::proved(say!("raise {} in the OBC, or delete objects", key)).step(raise.into());
     let evidence =
         Evidence::field(&object, format!("spec.additionalConfig.{key}"), format!("{quota}; bucket stats: {used}"));

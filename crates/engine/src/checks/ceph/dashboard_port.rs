@@ -1,7 +1,7 @@
 use super::support::dashboard_services;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::ceph::support::commands::set_option;
+use crate::checks::common::ceph_commands::set_option;
 use crate::checks::common::operator;
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::kube::{Pod, Service};

@@ -1,6 +1,6 @@
 use super::support::gateways::{SAMPLE, ready_gateway};
 use super::support::{dns_name, head_request, old_endpoint};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::inspections;
@@ -114,7 +114,7 @@ fn finding(
         _ if !url.contains(&format!("://{name}.{ns}.svc")) => (
             error.clone(),
             Remedy::proved(say!("make spec.hosting.advertiseEndpoint lead to the gateway, or remove it"))
-                .step(Write::OpenEditor(Object::of(Resource::CephObjectStore, ns, &object.name)).into()),
+                .step(Mutation::OpenEditor(Object::of(Resource::CephObjectStore, ns, &object.name)).into()),
         ),
         _ => {
             (error.clone(), Remedy::open(say!("check the ports of Service {}, cluster DNS and NetworkPolicies", name)))

@@ -3,7 +3,7 @@ use serde_json::{Value, json};
 use super::of_codes;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::ceph::support::commands::{mute_until_upgraded, set_option};
+use crate::checks::common::ceph_commands::{mute_until_upgraded, set_option};
 use crate::checks::common::commands::{ceph_call, patch_spec};
 use crate::checks::common::health::raised;
 use crate::checks::common::operator::rook_version;

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::ceph::support::commands::min_size_advice;
+use crate::checks::common::ceph_commands::min_size_advice;
 use crate::checks::common::commands::ceph_call;
 use crate::checks::common::host_loss::{HostLoss, host_loss};
 use crate::facts::query::OsdMapSettings;

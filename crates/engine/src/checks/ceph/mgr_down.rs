@@ -1,5 +1,5 @@
 use super::is_being_made;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;
@@ -87,7 +87,7 @@ fn scaled_down(facts: &Facts<'_>, pods: Option<&[PodRow]>) -> Result<Option<Find
     Ok(mgrs.find(|(row, _)| row.ready.1 == 0).map(|(row, id)| {
         let object = ObjectRef::new(kinds::DEPLOYMENT, ns, &row.name);
         let remedy = Remedy::proved(say!("scale it up, unless someone is working on it"))
-            .step(Write::scale(ns, &row.name, 1).into());
+            .step(Mutation::scale(ns, &row.name, 1).into());
         let evidence = Evidence::field(&object, "spec.replicas", 0);
         Finding::critical(object, say!("no mgr runs: mgr.{} is scaled to 0", id), remedy)
             .at([Place::daemon("mgr", id)])
@@ -123,6 +123,6 @@ fn remedy(cluster: &Cluster, rows: &[PodRow]) -> Remedy {
         ));
     };
     let remedy = Remedy::guided(say!("bring up a mgr pod: Ceph then makes it active automatically"));
-    let delete = Command::from(Write::Restart(Object::pod(&cluster.ns, &row.name)));
+    let delete = Command::from(Mutation::Restart(Object::pod(&cluster.ns, &row.name)));
     if row.status == "Running" { remedy.step(delete.when("if it hangs")) } else { remedy }
 }

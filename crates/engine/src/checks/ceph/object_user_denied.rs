@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use super::bucket_quota_reached::{USABLE, of_obc, sample};
 use super::support::gateways::{SAMPLE, ready_gateway, requests, store_of};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::older;
@@ -44,7 +44,7 @@ check! {
     /// # References
     /// Ceph: "Admin Guide" of the Object Gateway, quota management.
     "CEPH024" "object-user-denied" Ceph,
-    needs: [Discovery, RgwPods, Objects],
+    needs: [Discovery, CephClusters, RgwPods, Objects],
     breaks: Bucket,
 }
 
@@ -105,7 +105,7 @@ fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
             "read the S3 error in the pod's log. If it is InvalidAccessKeyId or SignatureDoesNotMatch, put the current key of the bucket's owner into Secret {}, and restart the pod",
             obc.name
         ))
-        .step(Command::from(Write::OpenEditor(Object::new("secret", &obc.namespace, &obc.name))).when("if the key is not valid"));
+        .step(Command::from(Mutation::OpenEditor(Object::new("secret", &obc.namespace, &obc.name))).when("if the key is not valid"));
         findings.push(Finding { summary, remedy, ..failed::finding(object, status) });
     }
     Ok(findings)
@@ -189,7 +189,7 @@ fn finding(
     let zone: Option<String> = ["rgw-realm", "rgw-zonegroup", "rgw-zone"].into_iter().map(flag).collect();
     // Rook would restore a quota that it has set.
     let command = match declared.filter(|_| is_user_quota) {
-        Some(_) => Some(Write::OpenEditor(Object::new("cephobjectstoreuser", ns, uid)).into()),
+        Some(_) => Some(Mutation::OpenEditor(Object::new("cephobjectstoreuser", ns, uid)).into()),
         None => {
             zone.map(|zone| data_call(Effect::Changes, facts, &format!("radosgw-admin {fix}{zone}"))).transpose()?
         }

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use super::support::bad_replica::bad_copy;
 use super::{of_codes, pg_of, places, pool_names, pools_of};
-use crate::action::{CephTask, Write};
+use crate::action::{CephTask, Mutation};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::{ceph_call, ceph_task, data_call};
@@ -163,7 +163,7 @@ fn not_found(
     let remedy = if is_all_there {
         Remedy::proved(say!("put back any recently removed disk: every OSD in the map is up and in, so only such a disk can still have these replicas. If there is none, list the objects").then_losing(say!("the objects are deleted, and this cannot be undone; their owner must restore or rewrite them"),say!("Give up on them with the PG subcommand `mark_unfound_lost delete`. (`revert`, which rolls back to an older version, does not work for erasure-coded pools.)")))
     } else if !stopped.is_empty() {
-        let start = stopped.iter().map(|id| Write::scale(&cluster.ns, &format!("rook-ceph-osd-{id}"), 1));
+        let start = stopped.iter().map(|id| Mutation::scale(&cluster.ns, &format!("rook-ceph-osd-{id}"), 1));
         let remedy = Remedy::proved(say!(
             "bring back {}, whose Deployment is scaled to 0: the newest replicas are most likely there. Never mark objects lost until all OSDs have been tried",
             listed(stopped.iter().map(|id| format!("osd.{id}")))

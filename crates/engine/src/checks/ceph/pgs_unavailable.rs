@@ -2,7 +2,7 @@ use super::support::{mgr_unreachable, one_host, peering_hangs, unreported};
 use super::{old_pg_states, pg_states, places, pool_names, pools_of};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::ceph::support::commands::min_size_advice;
+use crate::checks::common::ceph_commands::min_size_advice;
 use crate::checks::common::commands::ceph_call;
 use crate::checks::common::health::{acting, unless_muted};
 use crate::checks::common::rules;

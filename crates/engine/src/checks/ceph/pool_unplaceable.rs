@@ -6,7 +6,7 @@ use super::support::pool_users::users;
 use super::{is_being_made, of_codes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::support::commands::{min_size_advice, set_pool};
+use crate::checks::common::ceph_commands::{min_size_advice, set_pool};
 use crate::checks::common::commands::ceph_command;
 pub use crate::checks::common::crush::Room;
 use crate::checks::common::crush::room_on;

@@ -1,8 +1,8 @@
 use super::support::serving::lettered;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::ceph::support::commands::restart_gateway;
 use crate::checks::common::age::older;
+use crate::checks::common::ceph_commands::restart_gateway;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, both, known};

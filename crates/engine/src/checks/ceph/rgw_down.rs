@@ -3,7 +3,7 @@ use serde_json::json;
 use super::is_being_made;
 use super::support::serving::{Serving, lettered, serving, without_pod};
 use super::support::{gateway_port, pg_limit};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::older;
@@ -110,7 +110,7 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
             say!("object store {} has no gateway: its zone {} does not exist as a CephObjectZone", name, zone);
         let other = json!({"spec": {"zone": {"name": "<zone>"}}});
         let remedy = Remedy::guided(say!("create CephObjectZone {}, or set the correct one in spec.zone", zone)).step(
-            Command::from(Write::patch(Object::of(Resource::CephObjectStore, ns, name), other))
+            Command::from(Mutation::patch(Object::of(Resource::CephObjectStore, ns, name), other))
                 .when("if the name is wrong"),
         );
         Finding::critical(object.clone(), summary, remedy)

@@ -1,7 +1,6 @@
 //! Code for this area's checks that is not itself a check.
 
 pub(crate) mod bad_replica;
-pub(crate) mod commands;
 pub(crate) mod crowded;
 pub(crate) mod dashboard_services;
 pub(crate) mod dns_name;

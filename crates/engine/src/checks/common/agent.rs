@@ -4,7 +4,7 @@ use std::borrow::Borrow;
 use std::collections::BTreeMap;
 
 use super::sandbox::{Failure, is_settled};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::pods::{crashing, last_words, meant_for, status_evidence, unschedulable};
 use crate::facts::tables::PodRow;
@@ -120,7 +120,7 @@ pub(crate) fn ends_by_itself(pod: &Pod) -> bool {
 /// The remedy for a pod that [`fails_again`].
 pub(crate) fn by_its_owner(pod: &Pod) -> Remedy {
     let (kind, owner) = pod.workload().unwrap_or(("Pod", &pod.metadata.name));
-    let edit = Write::OpenEditor(Object::new(kind, &pod.metadata.namespace, owner));
+    let edit = Mutation::OpenEditor(Object::new(kind, &pod.metadata.namespace, owner));
     Remedy::guided(say!(
         "fix the image or configuration of {} {}: it keeps this pod from starting, and a new one would fail the same way",
         kind,
@@ -138,7 +138,7 @@ pub(crate) fn fail_everywhere<R: Borrow<PodRow>>(down: &[(&PodRow, &Pod)], rows:
 /// The same finding with what helps where the DaemonSet is at fault: its image, an argument or a permission.
 pub(crate) fn undone(finding: Finding, pod: &Pod) -> Finding {
     let owner = pod.metadata.controller().map_or("", |owner| owner.name.as_str());
-    let undo = Write::RollBack(Object::of(Resource::DaemonSet, &pod.metadata.namespace, owner), None);
+    let undo = Mutation::RollBack(Object::of(Resource::DaemonSet, &pod.metadata.namespace, owner), None);
     let remedy = Remedy::guided(say!(
         "do not delete pods, as they fail the same way on every node: fix what they all share, once (image and manifest from the same version, an argument, a permission, a host setting); if it began with a DaemonSet change, roll that back"
     ));

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Support, Text};
 use crate::checks::common::commands::{ceph, json_patch_cluster};
 use crate::checks::common::osds::id_of;
@@ -268,7 +268,7 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
         remedy = remedy.step(json_patch_cluster(cluster, in_spec.into()));
     }
     if found.iter().any(|one| one.by == By::File) {
-        remedy = remedy.step(Write::OpenEditor(Object::of(Resource::ConfigMap, ns, OVERRIDE)).into());
+        remedy = remedy.step(Mutation::OpenEditor(Object::of(Resource::ConfigMap, ns, OVERRIDE)).into());
     }
     for one in found.iter().filter(|one| one.by != By::File) {
         let Setting { name, value, .. } = one.set;

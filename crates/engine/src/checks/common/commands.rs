@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::action::{CephShell, CephTask, Object, Write};
+use crate::action::{CephShell, CephTask, Mutation, Object};
 use crate::check::Remedy;
 use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::objects::kube::StorageClass;
@@ -45,11 +45,11 @@ pub(crate) fn data_call(effect: Effect, facts: &Facts<'_>, call: &str) -> Result
 }
 
 pub fn ceph(cluster: &Cluster, change: CephChange) -> Command {
-    Command::from(Write::Ceph(change)).in_shell(ceph_shell(cluster))
+    Command::from(Mutation::Ceph(change)).in_shell(ceph_shell(cluster))
 }
 
 pub(crate) fn ceph_task(cluster: &Cluster, task: CephTask) -> Command {
-    Command::from(Write::CephTask(task)).in_shell(ceph_shell(cluster))
+    Command::from(Mutation::CephTask(task)).in_shell(ceph_shell(cluster))
 }
 
 pub(crate) fn cluster_object(cluster: &Cluster) -> Object {
@@ -58,17 +58,17 @@ pub(crate) fn cluster_object(cluster: &Cluster) -> Object {
 
 /// Merges these fields into the specification of the CephCluster.
 pub(crate) fn patch_spec(cluster: &Cluster, spec: Value) -> Command {
-    Write::patch(cluster_object(cluster), json!({"spec": spec})).into()
+    Mutation::patch(cluster_object(cluster), json!({"spec": spec})).into()
 }
 
 /// Applies a JSON patch to the CephCluster.
 pub(crate) fn json_patch_cluster(cluster: &Cluster, patch: Value) -> Command {
-    Write::Edit(cluster_object(cluster), Edit::JsonPatch(patch)).into()
+    Mutation::Edit(cluster_object(cluster), Edit::JsonPatch(patch)).into()
 }
 
 /// For a change of the CephCluster that only a person can write.
 pub(crate) fn edit_cluster(cluster: &Cluster) -> Command {
-    Write::OpenEditor(cluster_object(cluster)).into()
+    Mutation::OpenEditor(cluster_object(cluster)).into()
 }
 
 /// Adds the two import steps: the provider's output, and the script that creates Secrets from it.

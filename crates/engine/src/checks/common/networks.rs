@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Unknown, kinds, masked};
@@ -80,7 +80,7 @@ impl StorageNetwork<'_> {
 
 pub(crate) fn change_nad(remedy: Remedy, ns: &str, name: &str, config: Option<&str>) -> Remedy {
     let object = Object::new("net-attach-def", ns, name);
-    let patch = config.map(|config| Command::from(Write::patch(object, json!({"spec": {"config": config}}))));
+    let patch = config.map(|config| Command::from(Mutation::patch(object, json!({"spec": {"config": config}}))));
     // A patch too long to show is useless to the reader.
     let patch = patch.filter(|patch| patch.text.len() <= crate::clean::COMMAND);
     remedy
@@ -89,7 +89,7 @@ pub(crate) fn change_nad(remedy: Remedy, ns: &str, name: &str, config: Option<&s
 }
 
 pub(crate) fn edit_nad(ns: &str, name: &str) -> Command {
-    Write::OpenEditor(Object::new("net-attach-def", ns, name)).into()
+    Mutation::OpenEditor(Object::new("net-attach-def", ns, name)).into()
 }
 
 /// The networks that the CephCluster's selectors name, `public` before `cluster`; each NAD once, as both

@@ -4,7 +4,7 @@ use super::commands::ceph_command;
 use super::crush::room_on;
 use super::operator;
 use super::recovery::plugin;
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
 use crate::objects::ceph::{CrushRule, Osd, OsdDump, OsdTree, Pool};
 use crate::shell::{Command, quoted};
@@ -54,7 +54,7 @@ impl<'s> Removal<'s> {
     pub fn replace(&self, precondition: &str, wipe: Option<(&str, &str)>) -> Vec<Command> {
         let mut steps = Vec::new();
         for Osd { osd, uuid, .. } in &self.osds {
-            let stop = Command::from(Write::scale(&self.cluster.ns, &format!("rook-ceph-osd-{osd}"), 0));
+            let stop = Command::from(Mutation::scale(&self.cluster.ns, &format!("rook-ceph-osd-{osd}"), 0));
             steps.push(if steps.is_empty() { stop.when(precondition) } else { stop.after_that() });
             // Before the purge, after which the operator may prepare the disk at any time.
             steps

@@ -2,7 +2,7 @@
 //! that follow it. `fix` walks a person through them, and never runs one that can lose data.
 
 use super::commands::json_patch_cluster;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::objects::ceph::MonStatus;
 use crate::shell::{Command, Platform, quoted};
@@ -44,7 +44,7 @@ pub(crate) fn resynchronize_mon(ns: &str, pod: &str, node: &str, store: &str) ->
             .on(node)
             .needs(Platform::Rook)
             .when("if the disk is healthy, to copy the store from the other monitors"),
-        Command::from(Write::Restart(Object::pod(ns, pod))).after_that(),
+        Command::from(Mutation::Restart(Object::pod(ns, pod))).after_that(),
     ]
 }
 

@@ -7,7 +7,7 @@ pub(crate) mod unbound;
 
 use serde_json::json;
 
-use crate::action::{Object, Upgrade, Write};
+use crate::action::{Mutation, Object, Upgrade};
 use crate::check::{Remedy, Text};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
 use crate::hazard::Hazard;
@@ -210,7 +210,7 @@ fn bind(within: Option<&str>, name: &str, (role_kind, role): (&str, &str), (ns, 
         "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": role_kind, "name": role},
         "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": ns}],
     });
-    Write::Create(Object::new(kind, within.unwrap_or_default(), name), whole).into()
+    Mutation::Create(Object::new(kind, within.unwrap_or_default(), name), whole).into()
 }
 
 /// The release of Rook brings the role, in this manifest.
@@ -240,7 +240,7 @@ fn of_rook(facts: &Facts<'_>, cluster: &Cluster, manifest: &str, role: Option<St
             None => Upgrade::Manifest { file: manifest.into(), version, ns, operator_ns },
         }
     });
-    Ok(remedy.steps(upgrade.map(|it| Command::from(Write::Upgrade(it)))))
+    Ok(remedy.steps(upgrade.map(|it| Command::from(Mutation::Upgrade(it)))))
 }
 
 #[cfg(test)]

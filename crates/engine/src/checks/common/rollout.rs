@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Settled, both};
@@ -99,10 +99,10 @@ impl Rollout {
         if self.images.is_empty() {
             return remedy
                 .step(Command::reads(format!("kubectl -n {ns} rollout history daemonset {name}")))
-                .step(Write::RollBack(object, None).into());
+                .step(Mutation::RollBack(object, None).into());
         }
         remedy.step(Command::of(self.images.iter().map(|(name, image)| {
-            Write::Edit(object.clone(), Edit::Container { name: name.clone(), patch: json!({"image": image}) })
+            Mutation::Edit(object.clone(), Edit::Container { name: name.clone(), patch: json!({"image": image}) })
         })))
     }
 }

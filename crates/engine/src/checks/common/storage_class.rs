@@ -1,12 +1,12 @@
 //! Commands that change a StorageClass.
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::operation::Resource;
 use crate::shell::{Command, quoted};
 
 /// The command that recreates a StorageClass with this change, as none of its fields can be changed. Its volumes stay.
 pub(crate) fn recreate_class(class: &str, change: &serde_json::Value) -> Command {
-    Write::Recreate(Object::of(Resource::StorageClass, "", class), change.clone()).into()
+    Mutation::Recreate(Object::of(Resource::StorageClass, "", class), change.clone()).into()
 }
 
 /// The command that prints a StorageClass with this change.

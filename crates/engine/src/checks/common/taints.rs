@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::commands::edit_cluster;
 use crate::checks::common::pods::bound_to;
@@ -68,7 +68,7 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     let remedy = Remedy::proved(say!(
         "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
     ))
-    .step(Command::from(Write::Edit(Object::node(host), untaint)).when("if it is a leftover"))
+    .step(Command::from(Mutation::Edit(Object::node(host), untaint)).when("if it is a leftover"))
     .step(edit_cluster(facts.cluster()?).when("to add the toleration"));
     Ok(Some(Tainted {
         cause: say!("its node {} has the taint {}, which it does not tolerate", host, taint),
@@ -84,7 +84,7 @@ fn relabelled(facts: &Facts<'_>, node: &Node, host: &str) -> Result<Option<Taint
     Ok(labelled.filter(|nodes| nodes.is_empty()).map(|_| Tainted {
         cause: say!("it selects the hostname label {}, which was changed to {} on that node", host, label),
         remedy: Remedy::proved(say!("restore the label: monitors and OSDs are bound to their node by it"))
-            .step(Write::patch(Object::node(host), json!({"metadata": {"labels": {HOSTNAME: host}}})).into()),
+            .step(Mutation::patch(Object::node(host), json!({"metadata": {"labels": {HOSTNAME: host}}})).into()),
         evidence: Evidence::field(&ObjectRef::node(host), format!("metadata.labels[{HOSTNAME}]"), label),
     }))
 }

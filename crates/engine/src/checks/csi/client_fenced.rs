@@ -5,7 +5,7 @@ use serde_json::json;
 use super::support::errors::Cause;
 use super::support::events::{current, pod_of};
 use super::support::mounts::node_plugin;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::commands::ceph;
@@ -112,7 +112,7 @@ fn by_fence(fence: &NetworkFence, nodes: &[NodeRow]) -> Option<Finding> {
     let names = listed(held.iter().map(|node| &node.name));
     let object = ObjectRef::of::<NetworkFence>(&fence.metadata);
     let name = &fence.metadata.name;
-    let unfence = Write::patch(Object::new(FENCES, "", name), json!({"spec": {"fenceState": "Unfenced"}}));
+    let unfence = Mutation::patch(Object::new(FENCES, "", name), json!({"spec": {"fenceState": "Unfenced"}}));
     let summary = say!("{} is Ready but still fenced by NetworkFence {}: Ceph rejects its requests", names, name);
     let remedy = Remedy::proved(say!(
         "make sure that {} was rebooted after it was fenced (an old mount may hold stale data), then lift the fence, and delete it once its result is Succeeded",

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::support::own_config;
 use super::{ceph_classes, driver_object};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
@@ -197,7 +197,7 @@ fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
     }
     // The writer cannot add a key to a ConfigMap without data.
     if config.is_some_and(|it| it.data.is_empty()) {
-        let patch = Write::patch(Object::new("configmap", ns, name), json!({"data": {key: "[]"}}));
+        let patch = Mutation::patch(Object::new("configmap", ns, name), json!({"data": {key: "[]"}}));
         let remedy = Remedy::guided(say!("add {} as an empty list, then restart {}, which fills it in", key, writer));
         return restart(remedy.step(patch.into()), ns, writer);
     }
@@ -319,6 +319,6 @@ pub(super) fn of_id(id: &str, classes: &[&StorageClass], summary: Text, remedy: 
 
 fn restart(remedy: Remedy, ns: &str, writer: &str) -> Remedy {
     remedy
-        .step(Write::Restart(Object::deployment(ns, writer)).into())
+        .step(Mutation::Restart(Object::deployment(ns, writer)).into())
         .step(Command::reads(format!("kubectl -n {ns} rollout status deployment {writer} --timeout=10m")))
 }

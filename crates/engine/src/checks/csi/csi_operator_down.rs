@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -83,7 +83,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     if is_off {
         let summary = say!("the ceph-csi-operator is scaled to 0: changes to drivers and monitors do not reach CSI");
         let remedy = Remedy::proved(say!("find out who scaled it down, and scale it back up"))
-            .step(Write::scale(ns, MANAGER, 1).into());
+            .step(Mutation::scale(ns, MANAGER, 1).into());
         let evidence = Evidence::field(&object, "spec.replicas", "0");
         return Ok(Some(Finding::warning(object, summary, remedy).evidence([evidence])));
     }
@@ -98,7 +98,8 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
         let patch = json!({"resources": {"limits": {"memory": format!("{raised}Mi")}}});
         Remedy::proved(say!("raise the memory limit of the manager container: it is repeatedly killed at its limit"))
             .step(
-                Write::Edit(Object::deployment(ns, MANAGER), Edit::Container { name: "manager".into(), patch }).into(),
+                Mutation::Edit(Object::deployment(ns, MANAGER), Edit::Container { name: "manager".into(), patch })
+                    .into(),
             )
     } else {
         Remedy::open(say!("fix what keeps its pod from becoming Ready; running drivers continue to work"))

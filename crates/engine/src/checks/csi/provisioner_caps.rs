@@ -1,7 +1,7 @@
 use super::claim_place;
 use super::support::caps::Need;
 use super::support::pending_pvcs::unprovisioned;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::commands::ceph;
@@ -109,7 +109,7 @@ fn finding(facts: &Facts<'_>, user: &CephUser, waiting: &[(&Claim, &StorageClass
     .step(ceph(facts.cluster()?, CephChange::Caps { entity: user.entity.clone(), caps }));
     for plugin in plugins(facts)?.iter().filter(|it| it.is_controller() && it.driver() == class.provisioner) {
         let (ns, name) = (&plugin.metadata.namespace, &plugin.metadata.name);
-        remedy = remedy.step(Write::Restart(Object::deployment(ns, name)).into());
+        remedy = remedy.step(Mutation::Restart(Object::deployment(ns, name)).into());
     }
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
     let summary = say!(

@@ -2,7 +2,7 @@ use serde_json::{Value, json};
 
 use super::ceph_classes;
 use super::support::events::{current, newest_by, subject};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, grouped, name_some};
@@ -91,7 +91,7 @@ pub(super) fn patch_template(pod: &Pod, spec: &Value, pvcs: &[&Claim]) -> Option
         let (kind, patch) = (kind.to_lowercase(), quoted(&patch.to_string()));
         return Some(Command::disrupts(format!("kubectl -n {ns} patch {kind} {name} -p {patch}")));
     }
-    Some(Write::patch(Object::new(kind, ns, name), patch).into())
+    Some(Mutation::patch(Object::new(kind, ns, name), patch).into())
 }
 
 /// Of the pods of one workload, to whose files the same is done.

@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::external;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::commands::patch_spec;
@@ -83,7 +83,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let operator_ns = &facts.cluster()?.operator_ns;
     let remedy = if all {
         Remedy::guided(say!("write the provider's current monitors to the ConfigMap, which an import leaves unchanged, and restart the operator: it cannot discover new monitors when it knows none of them"))
-            .step(Write::patch(Object::of(Resource::ConfigMap, ns, ENDPOINTS), present(&quorum.monmap, data)).into())
+            .step(Mutation::patch(Object::of(Resource::ConfigMap, ns, ENDPOINTS), present(&quorum.monmap, data)).into())
             .step(restart(operator_ns))
     } else if unwatched {
         Remedy::guided(say!(

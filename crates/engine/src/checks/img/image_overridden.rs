@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::{Other, image_of, others};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::operator::{self, DO_NOT_RECONCILE};
@@ -112,7 +112,7 @@ fn remedy(cluster: &Cluster, deployment: &str, wanted: &str, is_skipped: bool) -
         "find out what it was for and whether {} includes that; then remove the label: the operator restores the cluster's image",
         wanted
     ))
-    .step(Write::patch(Object::deployment(&cluster.ns, deployment), json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}})).into())
+    .step(Mutation::patch(Object::deployment(&cluster.ns, deployment), json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}})).into())
     .step(restart)
 }
 

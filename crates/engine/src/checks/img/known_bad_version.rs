@@ -2,10 +2,10 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::{dotted, running};
-use crate::action::{CephTask, Upgrade, Write};
+use crate::action::{CephTask, Mutation, Upgrade};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::ceph::support::commands::set_option;
+use crate::checks::common::ceph_commands::set_option;
 use crate::checks::common::commands::{ceph_task, edit_cluster, patch_spec};
 use crate::checks::common::findings::list;
 use crate::facts::{Cluster, Facts, Gap, Select, both};
@@ -177,7 +177,7 @@ fn crashing(of: &Cluster, cluster: &CephCluster, pools: &[&Pool]) -> Finding {
         "upgrade Ceph to 20.2.2 or later before writing more to these pools; the flag cannot be unset"
     ))
     .step(
-        Command::from(Write::Upgrade(Upgrade::CephImage {
+        Command::from(Mutation::Upgrade(Upgrade::CephImage {
             ns: of.ns.clone(),
             cluster: of.name.clone(),
             image: "quay.io/ceph/ceph:v20.2.2".into(),

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{dotted, image_of, others, running, tag};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::list;
@@ -126,7 +126,7 @@ fn finding(cluster: &CephCluster, severity: Severity, builds: &BTreeMap<&str, Ve
         ),
         None => say!("pin a full version in spec.cephVersion.image; the operator then moves every daemon to it. Never go below the Ceph version that is running"),
     })
-    .step(Write::OpenEditor(Object::of(Resource::CephCluster, ns, name)).into());
+    .step(Mutation::OpenEditor(Object::of(Resource::CephCluster, ns, name)).into());
     let pods = builds.iter().map(|(digest, pods)| {
         let on: BTreeSet<&str> = pods.iter().map(|pod| pod.spec.node_name.as_str()).collect();
         let on = list(on.into_iter().take(6));

@@ -1,7 +1,7 @@
 use serde_json::json;
 
 use super::{dotted, image_of, running, tag};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::activity::is_rolling;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -103,7 +103,7 @@ fn finding(cluster: &CephCluster, toolbox: &Deployment, used: &str, is_old: bool
     } else {
         let image = Edit::Container { name: TOOLBOX.into(), patch: json!({"image": wanted}) };
         remedy
-            .step(Write::Edit(Object::deployment(ns, name), image).into())
+            .step(Mutation::Edit(Object::deployment(ns, name), image).into())
             .step(Command::reads(format!("kubectl -n {ns} rollout status deployment/{name} --timeout=5m")))
             .auto()
     };

@@ -1,7 +1,7 @@
 use serde_json::json;
 
 use super::{Mon, list, majority, mons, own, places, wanted_count};
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::commands::patch_spec;
@@ -94,7 +94,7 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
     ));
     let cordoned = nodes.iter().filter(|node| node.is_cordoned()).take(3);
     let remedy = cordoned.fold(remedy, |remedy, node| {
-        remedy.step(Command::from(Write::uncordon(&node.name)).when("when the work on this node is over"))
+        remedy.step(Command::from(Mutation::uncordon(&node.name)).when("when the work on this node is over"))
     });
 
     finding(cluster, "missing", summary, severity, remedy, ("spec.mon.count", wanted))

@@ -2,7 +2,7 @@ use serde_json::json;
 
 use super::support::exits::failed_with;
 use super::{Mon, deployment, mons, own, places};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::changed_options;
@@ -138,7 +138,7 @@ fn runs_full(cluster: &Cluster, id: &str, mon: Option<&Mon<'_>>, severity: Sever
     ));
     let node = mon.and_then(|mon| mon.node).unwrap_or("its node");
     let grow = json!({"spec": {"resources": {"requests": {"storage": "<size>"}}}});
-    let grow = Write::patch(Object::new("pvc", ns, &format!("rook-ceph-mon-{id}")), grow);
+    let grow = Mutation::patch(Object::new("pvc", ns, &format!("rook-ceph-mon-{id}")), grow);
     let mut remedy = remedy
         .step(Command::changes("crictl rmi --prune").on(node).when("if the node can pull its images again"))
         .step(Command::from(grow).when("if the monitor has a PVC"));

@@ -7,7 +7,7 @@ use super::support::numbers::too_low;
 use super::{
     ENDPOINTS, PREFIX, Quorum, by_id, daemon, deployment, existed, failing_over, list, mons, own, quorum, rewrite,
 };
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::findings::grouped;
@@ -268,7 +268,7 @@ fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> O
     ));
     let whole = service_of(ns, id, host(address));
     let remedy = remedy.step(match service {
-        None => Write::Create(Object::new("service", ns, &name), whole).into(),
+        None => Mutation::Create(Object::new("service", ns, &name), whole).into(),
         Some(_) => {
             Command::changes(format!("echo {} | kubectl -n {ns} replace --force -f -", quoted(&whole.to_string())))
                 .when("if the monmap has this address")

@@ -3,7 +3,7 @@ use serde_json::json;
 use super::support::exits::failed_with;
 use super::support::switched_network::{ENFORCE, switched};
 use super::{by_id, daemon, deployment, failing_over, flag, list, own};
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::patch_spec;
@@ -129,7 +129,7 @@ fn left_behind(cluster: &CephCluster, host: bool, ids: &[&str], under_way: bool)
         "let Rook fail over these monitors one at a time: recent versions do this automatically while all are in quorum; otherwise scale one monitor's Deployment to 0, wait until its replacement is in quorum (takes ten minutes and a free node), and move on to the next; or revert the setting"
     ));
     let remedy = ids.iter().fold(remedy, |remedy, id| {
-        let stop = Write::scale(ns, &deployment(ns, id).name, 0);
+        let stop = Mutation::scale(ns, &deployment(ns, id).name, 0);
         remedy.step(
             Command::from(stop)
                 .when("if Rook does not replace it by itself, and only while all monitors are in quorum"),

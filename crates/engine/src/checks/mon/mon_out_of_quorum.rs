@@ -41,8 +41,6 @@ check! {
     breaks: InQuorum,
 }
 
-/// A liveness probe that waits longer.
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     own(facts)?;
     let quorum = quorum(facts)?;

@@ -4,7 +4,7 @@ use jiff::SignedDuration;
 use serde_json::json;
 
 use super::{PREFIX, daemon, deployment, mons, own};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::checks::common::age::older;
@@ -145,7 +145,7 @@ fn why(words: &str, bound: Option<&str>, blocked: &[&NodeRow]) -> Text {
 /// For a monitor whose node was deleted, or came back under another name.
 fn without_node(ns: &str, mon: &str, node: &str) -> Remedy {
     let selector = json!({"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": "<node>"}}}}});
-    let pin = Write::patch(Object::deployment(ns, &format!("{PREFIX}{mon}")), selector);
+    let pin = Mutation::patch(Object::deployment(ns, &format!("{PREFIX}{mon}")), selector);
     Remedy::proved(say!(
         "bring {} back under that name, if its disk still exists: the monitor starts there with its data. If a node with a different name now has that data (dataDirHostPath), stop the operator, point both the Deployment's nodeSelector and the mon.{} entry under mapping in the rook-ceph-mon-endpoints ConfigMap to that node, and start the operator again. If the data is lost, Rook creates a new monitor as long as the others hold quorum",
         node,
@@ -160,7 +160,7 @@ fn remedy(words: &str, blocked: &[&NodeRow]) -> Remedy {
     if !cordoned.is_empty() {
         let names = cordoned.join(" ");
         return Remedy::proved(say!("ask whoever cordoned {} whether maintenance is in progress; if not, uncordon it: the scheduler places the monitor within seconds (do not delete the monitor and do not set allowMultiplePerNode)", names))
-            .step(Command::of(cordoned.into_iter().map(Write::uncordon)));
+            .step(Command::of(cordoned.into_iter().map(Mutation::uncordon)));
     }
     if let Some(node) = blocked.first() {
         return Remedy::proved(say!(

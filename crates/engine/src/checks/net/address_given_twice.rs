@@ -4,7 +4,7 @@ use std::net::IpAddr;
 use serde_json::json;
 
 use super::{daemon_rows, multus_networks};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::networks::StorageNetwork;
@@ -122,7 +122,7 @@ fn finding(network: &StorageNetwork<'_>, address: IpAddr, pods: &[&Pod]) -> Find
         "delete one of the pods so that it gets a new address (an OSD only if none of the others can be deleted). Then upgrade whereabouts: before 0.6, its ip-reconciler frees the addresses of pods that are still starting. Until then, suspend the ip-reconciler CronJob"
     )).steps(pods.iter().find(|pod| !is_osd(pod)).or(pods.last()).map(|pod| delete(pod)));
     let suspend =
-        Write::patch(Object::new("cronjob", "kube-system", "ip-reconciler"), json!({"spec": {"suspend": true}}));
+        Mutation::patch(Object::new("cronjob", "kube-system", "ip-reconciler"), json!({"spec": {"suspend": true}}));
     let remedy = remedy.step(Command::from(suspend).when("with whereabouts before 0.6, until it is upgraded"));
     let status =
         pods.iter().map(|pod| Evidence::field(&ObjectRef::pod(pod), NETWORK_STATUS, format!("{full} {address}")));

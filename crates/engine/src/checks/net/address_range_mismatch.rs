@@ -2,7 +2,7 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::failures::innermost;
@@ -104,7 +104,7 @@ fn osd_outside<'o>(osd: &'o Osd, role: &str, ranges: &[IpNet]) -> Option<(&'o Os
 /// A finding about the ranges of one role, whose remedy changes them.
 fn finding(cluster: &CephCluster, role: &str, ranges: &[IpNet], summary: Text, fix: Text) -> Finding {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let edit = Write::OpenEditor(Object::new("cephcluster", &object.namespace, &object.name));
+    let edit = Mutation::OpenEditor(Object::new("cephcluster", &object.namespace, &object.name));
     let field = Evidence::field(&object, format!("spec.network.addressRanges.{role}"), list(ranges));
     Finding::warning(object, summary, Remedy::guided(fix).step(edit.into())).evidence([field])
 }

@@ -1,4 +1,4 @@
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::common::agent;
@@ -77,8 +77,9 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
 fn remedy(pod: &Pod, text: &str) -> Remedy {
     let (ns, node) = (&pod.metadata.namespace, &pod.spec.node_name);
     let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
-    let edit =
-        |remedy: Remedy| change_daemon_set(remedy, pod, Write::OpenEditor(Object::new("daemonset", ns, owner)).into());
+    let edit = |remedy: Remedy| {
+        change_daemon_set(remedy, pod, Mutation::OpenEditor(Object::new("daemonset", ns, owner)).into())
+    };
     if let Some(status) = killed(pod) {
         return edit(Remedy::proved(say!("raise the memory limit of init container {}", status.name)));
     }

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::daemon_rows;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::list;
@@ -104,7 +104,7 @@ fn uncovered(node: &str, daemons: &[&PodRow], set: &DaemonSet) -> Finding {
     let daemon_set = ObjectRef::of::<DaemonSet>(&set.metadata);
     let selector = set.spec.template.spec.node_selector.iter().map(|(key, value)| format!("{key}={value}"));
     let severity = if daemons.iter().all(|row| row.is_well()) { Severity::Warning } else { Severity::Critical };
-    let edit = Write::OpenEditor(Object::new("daemonset", &daemon_set.namespace, &daemon_set.name));
+    let edit = Mutation::OpenEditor(Object::new("daemonset", &daemon_set.namespace, &daemon_set.name));
     let remedy = Remedy::proved(say!(
 "let the DaemonSet run on node {}: compare its tolerations and node selector with the node's taints and labels; then delete the pods that started without their interface, one at a time. Restart a mon only while the others hold quorum, and an OSD only when ceph osd ok-to-stop passes",
         node

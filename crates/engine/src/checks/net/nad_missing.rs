@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::findings::some_of;
@@ -83,8 +83,9 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
     // A selector that says more than a name would lose the rest.
     if let Some(near) = nearest(&selection, attachments).filter(|_| !text.contains(['{', '@', ','])) {
         let patch = json!({"spec": {"network": {"selectors": {role: near}}}});
-        let command = Command::from(Write::patch(Object::new("cephcluster", &object.namespace, &object.name), patch))
-            .when(format!("if {near} is meant"));
+        let command =
+            Command::from(Mutation::patch(Object::new("cephcluster", &object.namespace, &object.name), patch))
+                .when(format!("if {near} is meant"));
         finding.remedy.edit_steps(|steps| steps.insert(0, command));
     }
     Some(finding)
@@ -93,7 +94,7 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
 fn unreadable(cluster: &CephCluster, role: &str, error: Text) -> Finding {
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let remedy = Remedy::guided(say!("write the selector as <namespace>/<name> of a single NAD"))
-        .step(Write::OpenEditor(Object::new("cephcluster", ns, name)).into());
+        .step(Mutation::OpenEditor(Object::new("cephcluster", ns, name)).into());
     let summary = say!("the selector for the cluster's {} network cannot be parsed: {}", role, error);
     Finding::critical(ObjectRef::of::<CephCluster>(&cluster.metadata), summary, remedy).detail(role)
 }

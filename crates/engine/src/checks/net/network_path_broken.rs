@@ -1,4 +1,4 @@
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
 use crate::checks::csi::support::mounts::hanging_nodes;
 use std::net::IpAddr;
@@ -193,5 +193,5 @@ fn odd_link<'s>(facts: &Facts<'s>, mechanism: Mechanism, node: &str, peer: &str)
 fn recreate_pods(facts: &Facts<'_>, node: &str) -> Result<Vec<Command>, Gap> {
     let ((osds, mons), mgrs) = both(both(facts.osd_pods(), facts.mon_pods()), facts.mgr_pods())?;
     let here = osds.iter().chain(mons).chain(mgrs).filter(|row| row.node == node && !row.is_replaced());
-    Ok(here.map(|row| Command::from(Write::Restart(Object::pod(&row.ns, &row.name))).after_that()).collect())
+    Ok(here.map(|row| Command::from(Mutation::Restart(Object::pod(&row.ns, &row.name))).after_that()).collect())
 }

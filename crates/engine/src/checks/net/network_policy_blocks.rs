@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use super::support::policies::{Direction, Leg, blockers};
 use super::support::traffic::{AMONG_DAEMONS, DAEMON_PORTS, MON_PORTS, Party, Pods, TO_MONS, parties, suffers};
 use super::support::{bucket_clients, gateway_egress};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
@@ -175,7 +175,7 @@ fn finding(facts: &Facts<'_>, severity: Severity, group: &[&Blocked<'_>]) -> Res
     let remedy = Remedy::guided(say!(
         "allow pods in the cluster and operator namespaces to reach the monitors (3300, 6789), mgr and OSDs (6800-7568), in egress rules too if there are any; policies are additive, so one more that allows this is enough"
     ))
-    .steps(objects.iter().map(|it| Write::OpenEditor(Object::new("networkpolicy", &it.namespace, &it.name)).into()));
+    .steps(objects.iter().map(|it| Mutation::OpenEditor(Object::new("networkpolicy", &it.namespace, &it.name)).into()));
     let evidence = group.iter().flat_map(|it| it.policies.iter().map(move |policy| evidence(it, policy)));
     let mut finding = Finding::new(severity, objects[0].clone(), summary, remedy)
         .also(objects[1..].iter().cloned())

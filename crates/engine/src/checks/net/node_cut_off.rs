@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::overlap;
 use super::support::recreate::others_on;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::mon::{self, Quorum, mons, quorum};
@@ -153,7 +153,7 @@ fn by_calico(node: &str, daemon_sets: &[DaemonSet]) -> Remedy {
             "make Calico use the address that Kubernetes knows: kubernetes: NodeInternalIP in spec.calicoNetwork.nodeAddressAutodetectionV4 of its Installation. Its pods restart, and the Ceph daemons recover on their own. The wrong address belongs to another interface on {}, usually a bridge for containers or virtual machines",
             node
         ))
-        .step(Write::patch(Object::new("installation", "", "default"), change).into());
+        .step(Mutation::patch(Object::new("installation", "", "default"), change).into());
     }
     Remedy::proved(say!(
         "make Calico use the address that Kubernetes knows: IP_AUTODETECTION_METHOD=kubernetes-internal-ip in the calico-node DaemonSet. Its pods restart, and the Ceph daemons recover on their own. The wrong address belongs to another interface on {}, usually a bridge for containers or virtual machines",
@@ -170,7 +170,7 @@ fn by_flannel(node: &str, own: &str, daemon_sets: &[DaemonSet]) -> Remedy {
             own,
             node
         ))
-        .step(Write::OpenEditor(Object::new("daemonset", &set.metadata.namespace, &set.metadata.name)).into()),
+        .step(Mutation::OpenEditor(Object::new("daemonset", &set.metadata.namespace, &set.metadata.name)).into()),
         None => Remedy::proved(say!(
             "point Flannel to the interface that has {}: flannel-iface in /etc/rancher/k3s/config.yaml on {}. Restart K3s there; the Ceph daemons recover on their own",
             own,
@@ -216,7 +216,7 @@ fn one_range(one: &CiliumNode, other: &CiliumNode, range: IpNet, unheard: &Unhea
         newer.name,
         older.name
     ))
-    .step(Write::Restart(Object::deployment("kube-system", "cilium-operator")).into())
+    .step(Mutation::Restart(Object::deployment("kube-system", "cilium-operator")).into())
     .step(others_on(&newer.name));
     let objects = [newer, older].map(ObjectRef::of::<CiliumNode>);
     let daemons = [newer, older].into_iter().filter_map(|meta| unheard.get(meta.name.as_str())).flatten();

@@ -5,7 +5,7 @@ use ipnet::IpNet;
 
 use super::support::outside_subnets;
 use super::support::recreate::{Addressed, address_of, readdressed};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
@@ -192,7 +192,7 @@ fn given_twice(address: IpAddr, one: &PodRow, other: &PodRow) -> Finding {
     let remedy = Remedy::proved(say!(
         "delete one of the pods so that it gets a new address (an OSD or monitor only if the others can do without it). Then find out why the CNI plugin assigned it twice: /etc/cni/net.d must have the same configuration on both nodes, and the plugin's address list must not have been cleared"
     ))
-    .step(Write::Restart(Object::pod(&one.ns, &one.name)).into())
+    .step(Mutation::Restart(Object::pod(&one.ns, &one.name)).into())
     .step(Command::reads("ls /etc/cni/net.d").on(format!("{} and {}", one.node, other.node)));
     let object = |row: &PodRow| ObjectRef::pod_row(row, &row.ns, row.name.as_str());
     Finding::critical(object(one), summary, remedy)

@@ -1,4 +1,4 @@
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
 use crate::checks::common::operator::{OPERATOR, operator_log};
@@ -78,7 +78,7 @@ fn nobody(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let summary =
         say!("DNS has no pods (Deployment {} requests {}): names do not resolve in the cluster", meta.name, replicas);
     let fix = Remedy::proved(say!("find out who scaled it down, and scale it back up"))
-        .step(Write::scale(&meta.namespace, &meta.name, 2).into());
+        .step(Mutation::scale(&meta.namespace, &meta.name, 2).into());
     let evidence = Evidence::field(&object, "spec.replicas", replicas);
     Ok(Answered::judged(vec![Finding::critical(object, summary, fix).evidence([evidence])]))
 }
@@ -114,7 +114,7 @@ fn all_down(down: &[&PodRow], label: &str) -> Finding {
         );
     let remedy = match down.iter().any(|row| row.name.starts_with("coredns-") && row.status == "CrashLoopBackOff") {
         true => remedy.step(
-            Command::from(Write::OpenEditor(Object::new("configmap", ns, "coredns")))
+            Command::from(Mutation::OpenEditor(Object::new("configmap", ns, "coredns")))
                 .when("if it began with a change of the Corefile"),
         ),
         false => remedy,

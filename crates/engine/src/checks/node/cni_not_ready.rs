@@ -2,7 +2,7 @@ use jiff::Timestamp;
 
 use super::support::cni_files::despite_agent;
 use super::{boots, unplaced};
-use crate::action::{Object, Pods, Write};
+use crate::action::{Mutation, Object, Pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::pods::unschedulable;
@@ -132,7 +132,7 @@ fn unavailable(row: &NodeRow, said: &Condition, agent: Option<&DaemonSet>) -> Fi
     let remedy = agent.iter().fold(remedy, |remedy, set| {
         let (ns, labels) = (&set.metadata.namespace, &set.spec.selector.match_labels);
         let delete = match ["k8s-app", "app"].into_iter().find_map(|key| labels.get_key_value(key)) {
-            Some((label, app)) => Write::RestartPods(Pods::new(ns, label, &[app], Some(&row.name))).into(),
+            Some((label, app)) => Mutation::RestartPods(Pods::new(ns, label, &[app], Some(&row.name))).into(),
             None => Command::disrupts(format!(
                 "kubectl -n {ns} delete pod -l {} --field-selector spec.nodeName={}",
                 set.pod_labels(),
@@ -180,11 +180,11 @@ fn agent_down(set: &DaemonSet, row: &PodRow, pod: &Pod, now: Timestamp) -> Optio
     // One that crashes is started again anyway.
     let remedy = match row.status.ends_with("CrashLoopBackOff") {
         true => remedy.step(
-            Command::from(Write::RollBack(Object::new("daemonset", ns, name), None))
+            Command::from(Mutation::RollBack(Object::new("daemonset", ns, name), None))
                 .when("if it began with a change of the DaemonSet"),
         ),
         false => remedy
-            .step(Command::from(Write::Restart(Object::pod(ns, &row.name))).when("if it hangs and names no fault")),
+            .step(Command::from(Mutation::Restart(Object::pod(ns, &row.name))).when("if it hangs and names no fault")),
     };
     let said = Evidence::field(&object, "status.conditions[Ready]", &ready.message).at(since);
     let finding = Finding::warning(object, summary, remedy).at([Place::node(&row.node)]);

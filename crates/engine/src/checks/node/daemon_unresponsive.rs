@@ -1,5 +1,5 @@
 use super::support::slow_osds::slow_osds;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
@@ -118,7 +118,7 @@ fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {
         "delete its pod; if the pod does not exit, look for a hung disk in the kernel log of {}",
         row.node
     ))
-    .step(Write::Restart(Object::pod(&row.ns, &row.name)).into());
+    .step(Mutation::Restart(Object::pod(&row.ns, &row.name)).into());
     let summary = say!("{} on {} is frozen: its pod is Ready, but its admin socket does not answer", name, row.node);
     Finding::critical(ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-{kind}-{id}")), summary, remedy)
         .at([Place::daemon(kind, id), Place::node(&row.node)])

@@ -3,7 +3,7 @@ use super::support::old_pod::held;
 use super::support::scheduler::{Reason, decode};
 use super::support::{labels, requests, source};
 use super::{daemon_of, unplaced};
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::known::where_set;
@@ -134,7 +134,7 @@ fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[No
     let cordoned = cordoned.filter(|node| wanted.contains(&Place::node(&node.name)));
     Ok(cordoned
         .take(3)
-        .map(|node| Command::from(Write::uncordon(&node.name)).when("if no maintenance is going on"))
+        .map(|node| Command::from(Mutation::uncordon(&node.name)).when("if no maintenance is going on"))
         .collect())
 }
 

@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use super::{daemon_of, rook_pods};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 
@@ -138,7 +138,8 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
             provider
         )
     };
-    let remedy = Remedy::guided(remedy).step(Write::OpenEditor(Object::new("cephcluster", &first.row.ns, "")).into());
+    let remedy =
+        Remedy::guided(remedy).step(Mutation::OpenEditor(Object::new("cephcluster", &first.row.ns, "")).into());
     let nodes = group.iter().filter(|it| !it.row.node.is_empty()).map(|it| Place::node(&it.row.node));
     Some(
         Finding::warning(object.clone(), summary, remedy)

@@ -2,7 +2,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
 use super::{daemon_of, rook_pods, unplaced};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::budgets::{closed_on, held_up, pods_on, tight};
@@ -144,7 +144,7 @@ fn in_a_circle(
             say!("Or, if every other node's OSDs are up, delete that PDB, which Rook recreates when needed"),
         ),
     )
-    .step(Write::uncordon(&row.name).into())
+    .step(Mutation::uncordon(&row.name).into())
     .step(
         Command::changes(format!("kubectl -n {ns} delete poddisruptionbudget {name}")).with_hazard(Hazard::LowerRedundancy)
             .when("instead, to go on with the drain"),
@@ -241,14 +241,14 @@ fn cordoned(
         let summary = say!("drain of node {} is waiting on PodDisruptionBudget {}", row.name, name);
         let remedy = Remedy::proved(say!("get Ceph healthy and the drain continues automatically: the PDB allows the next eviction once the other monitors are in quorum and all placement groups are active+clean; do not force the drain and do not delete the PDB"))
             .step(
-                Command::from(Write::uncordon(&row.name))
+                Command::from(Mutation::uncordon(&row.name))
                     .when("if Ceph needs this node to get healthy, stop the drain, then"),
             );
         return Finding::new(severity, object, summary, remedy).at(at).since(since).evidence(said);
     }
     if held.is_empty() {
         let summary = say!("node {} is cordoned; this does not block any Rook pod", row.name);
-        let remedy = Remedy::advice(say!("uncordon it after maintenance")).step(Write::uncordon(&row.name).into());
+        let remedy = Remedy::advice(say!("uncordon it after maintenance")).step(Mutation::uncordon(&row.name).into());
         return Finding::info(object, summary, remedy).at(at).since(since).evidence(said);
     }
     let names: Vec<Text> = held.iter().map(|(row, _)| name_of(row)).collect();
@@ -261,7 +261,7 @@ fn cordoned(
     }
     let remedy =
         Remedy::proved(say!("ask whoever cordoned {}; if no maintenance is in progress, uncordon it", row.name))
-            .step(Write::uncordon(&row.name).into());
+            .step(Mutation::uncordon(&row.name).into());
     Finding::warning(object, summary, remedy).at(at).since(since).evidence(said)
 }
 
@@ -273,8 +273,8 @@ fn by_hand(row: &NodeRow, budget: &DisruptionBudget, left: &[&PodRow]) -> Remedy
         row.name,
         budget.metadata.name
     ))
-    .step(Write::uncordon(&row.name).into());
-    let delete = left.iter().map(|pod| Write::Restart(Object::pod(&pod.ns, &pod.name)));
+    .step(Mutation::uncordon(&row.name).into());
+    let delete = left.iter().map(|pod| Mutation::Restart(Object::pod(&pod.ns, &pod.name)));
     delete.fold(remedy, |remedy, delete| {
         remedy.step(Command::from(delete).when("instead, if Ceph reports that it is OK to stop"))
     })
@@ -298,7 +298,7 @@ fn out_of_service(node: &Node, held: &[Pending<'_>]) -> Finding {
     let summary = say!("node {} still has the out-of-service taint: nothing can run there", name);
     let untaint = Edit::Untaint { key: OUT_OF_SERVICE.into(), effect: String::new() };
     let remedy = Remedy::proved(say!("remove the taint once {} is healthy again and its volumes are detached", name))
-        .step(Write::Edit(Object::node(name), untaint).into());
+        .step(Mutation::Edit(Object::node(name), untaint).into());
     let taint = Evidence::field(&object, "spec.taints", OUT_OF_SERVICE);
     Finding::warning(object, summary, remedy)
         .at([Place::node(name.as_str())])

@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::findings::{about, name_some};
@@ -134,7 +134,7 @@ fn finding(node: &NodeRow, asks: Option<&'static str>, several: bool) -> Option<
     let remedy = match severity {
         Severity::Info => Remedy::advice(fix),
         _ => Remedy::guided(fix).step(
-            Command::from(Write::Edit(Object::node(&node.name), Edit::Cordon(true)))
+            Command::from(Mutation::Edit(Object::node(&node.name), Edit::Cordon(true)))
                 .when("to keep new pods off it until then"),
         ),
     };

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::support::source::nested;
 use super::{daemon_of, restarted_lately, rook_pods};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::changed_options;
@@ -309,7 +309,7 @@ impl Setting {
     }
 
     fn patch(&self, spec: Value) -> Command {
-        Write::patch(Object::new(self.kind.kind, &self.ns, &self.name), json!({"spec": spec})).into()
+        Mutation::patch(Object::new(self.kind.kind, &self.ns, &self.name), json!({"spec": spec})).into()
     }
 
     /// An MDS takes more than its cache, at times twice as much, and Rook lets the cache grow with the limit.
@@ -360,7 +360,8 @@ pub(crate) fn set_memory(pod: &Pod, kind: &str, owner: &str, name: &str) -> Comm
     let limit = container.and_then(|it| bytes(&text(it.resources.limits.get("memory")?)));
     let limit = limit.map_or(LEAST, |limit| (2.0 * limit / MIB) as u64).max(LEAST);
     let patch = json!({"resources": {"limits": {"memory": format!("{limit}Mi")}}});
-    Write::Edit(Object::new(kind, &pod.metadata.namespace, owner), Edit::Container { name: name.into(), patch }).into()
+    Mutation::Edit(Object::new(kind, &pod.metadata.namespace, owner), Edit::Container { name: name.into(), patch })
+        .into()
 }
 
 fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
@@ -381,7 +382,7 @@ fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
             "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one at a time",
             daemon
         ))
-        .step(Write::patch(Object::new("cephcluster", ns, name), patch).into());
+        .step(Mutation::patch(Object::new("cephcluster", ns, name), patch).into());
         let evidence = Evidence::field(&object, format!("spec.resources.{daemon}.limits.memory"), text(limit));
         Some(Finding::warning(object, summary, remedy).detail(daemon).lacks(Some(&[])).evidence([evidence]))
     })
@@ -399,7 +400,7 @@ fn small_default(set: &DaemonSet) -> Option<Finding> {
     let summary =
         say!("memory limit of DaemonSet {} is only {}, which a burst of pods after a boot can exceed", name, limit);
     let remedy = Remedy::advice(say!("raise it proactively: 256Mi or more"))
-        .step(Write::OpenEditor(Object::new("daemonset", ns, name)).into());
+        .step(Mutation::OpenEditor(Object::new("daemonset", ns, name)).into());
     let evidence = Evidence::field(&object, "spec.template.spec.containers[].resources.limits.memory", &limit);
     Some(Finding::info(object, summary, remedy).evidence([evidence]))
 }

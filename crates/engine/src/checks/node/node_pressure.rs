@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::rook_pods;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::quantity::{MIB, bytes};
@@ -107,7 +107,7 @@ impl Eater<'_> {
             "delete the pods of {} on the nodes that are filling up: this deletes their files. Then stop the growth: disable the workload if it is not needed (rook-discover: ROOK_ENABLE_DISCOVERY_DAEMON=false), have it write to a volume, or give it an ephemeral-storage limit",
             workload
         ))
-        .step(Write::Restart(Object::pod(ns, pod)).into());
+        .step(Mutation::Restart(Object::pod(ns, pod)).into());
         Finding { summary, remedy, ..finding }.evidence([Evidence::event(self.event)])
     }
 }

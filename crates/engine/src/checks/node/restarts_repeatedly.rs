@@ -6,7 +6,7 @@ use serde_json::json;
 use super::support::externally_killed;
 use super::support::source::nested;
 use super::{daemon_of, restarted_lately, rook_pods};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
@@ -184,7 +184,7 @@ impl<'s> Restless<'s> {
         };
         let setting = format!("spec.{}.disabled", path.join("."));
         let off = json!({"spec": nested(path, json!({"disabled": true}))});
-        let off = Command::from(Write::patch(Object::new(kind, &cluster.ns, name), off));
+        let off = Command::from(Mutation::patch(Object::new(kind, &cluster.ns, name), off));
         if kind == "cephfilesystem" {
             return Remedy::proved(say!(
                 "disable the probe with {}: it queries the monitors, and fails when they are slow or reject its key, as they do before Rook 1.17; Ceph itself replaces an unresponsive MDS",

@@ -1,5 +1,5 @@
 use super::{SERVICE_PROXIES, rook_pods};
-use crate::action::{Object, Pods, Write};
+use crate::action::{Mutation, Object, Pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::tables::PodRow;
@@ -40,7 +40,7 @@ check! {
 
 /// The command that makes a node's kube-proxy rewrite its rules.
 pub(crate) fn restart_proxy(node: &str) -> Command {
-    Write::RestartPods(Pods::new("kube-system", "k8s-app", &["kube-proxy"], Some(node))).into()
+    Mutation::RestartPods(Pods::new("kube-system", "k8s-app", &["kube-proxy"], Some(node))).into()
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -69,7 +69,7 @@ fn finding(row: &PodRow, pod: &Pod, served: usize) -> Finding {
         served
     );
     let remedy = Remedy::open(say!("fix what keeps it from becoming Ready, then delete the pod so that it restarts"))
-        .step(Write::Restart(Object::pod(&row.ns, &row.name)).into());
+        .step(Mutation::Restart(Object::pod(&row.ns, &row.name)).into());
     Finding::warning(object, summary, remedy)
         .at([Place::node(&row.node)])
         .since(pod.unready_since())

@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap};
 use crate::objects::rook::CephCluster;
@@ -62,7 +62,7 @@ fn finding(cluster: &CephCluster, section: &str, name: &str, why: Unlisted) -> F
         ),
         _ => (say!("remove {}", name), json!([{"op": "remove", "path": pointer(name)}])),
     };
-    let patch = Write::Edit(Object::new("cephcluster", &object.namespace, &object.name), Edit::JsonPatch(patch));
+    let patch = Mutation::Edit(Object::new("cephcluster", &object.namespace, &object.name), Edit::JsonPatch(patch));
     let evidence = [Evidence::field(&object, &field, name), Evidence::ceph("config dump", format!("no {name}"))];
     let summary = say!("Ceph has no option {}, which the CephCluster sets in {}", name, field);
     let finding = Finding::warning(object, summary, Remedy::proved(advice).step(patch.into()))

@@ -3,7 +3,7 @@ use serde_json::json;
 
 use super::support::restore;
 use super::support::stuck_finalizer::stuck;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
@@ -197,7 +197,7 @@ fn forced(ObjectRef { kind, namespace: ns, name, .. }: &ObjectRef, meta: &Meta) 
     const FORCE: &str = "rook.io/force-deletion";
     let is_forced = meta.annotations.get(FORCE).is_some_and(|it| it.eq_ignore_ascii_case("true"));
     (is_forced && kind == kinds::BLOCK_POOL.kind).then(|| {
-        let unforce = Write::patch(Object::new(kind, ns, name), json!({"metadata": {"annotations": {FORCE: null}}}));
+        let unforce = Mutation::patch(Object::new(kind, ns, name), json!({"metadata": {"annotations": {FORCE: null}}}));
         Remedy::proved(say!("{} is set, so a cleanup Job deletes its images. If that is a mistake, remove the annotation and delete the Job at once, then restore the resource", FORCE))
             .step(Command::from(unforce).when("if it was a mistake"))
             .step(Command::disrupts(format!("kubectl -n {ns} delete job cleanup-cephblockpool-{name}")).after_that())

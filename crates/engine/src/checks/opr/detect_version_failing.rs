@@ -1,7 +1,7 @@
 use jiff::SignedDuration;
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::age::{ago, older};
@@ -100,7 +100,7 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
         say!("the job that detects the image's Ceph version has not finished after {}: {}", age, cause(&why))
     };
     let remedy = Remedy::open(say!("fix the cause; then delete the job, and the operator creates a new one"))
-        .step(Write::Delete(Object::new("job", ns, job)).into());
+        .step(Mutation::Delete(Object::new("job", ns, job)).into());
     let node = Some(&pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
     Finding::warning(ObjectRef::new(kinds::JOB, ns, job), summary, remedy)
         .also([ObjectRef::pod(pod)])
@@ -149,7 +149,7 @@ fn undeleted(facts: &Facts<'_>, map: &ConfigMap) -> Finding {
     let remove = Edit::JsonPatch(json!([{"op": "remove", "path": "/metadata/finalizers"}]));
     let remedy = Remedy::guided(say!("restore the controller for the quoted finalizer, or remove the finalizer: the ConfigMap only holds the result of an earlier job"))
         .step(
-            Command::from(Write::Edit(Object::new("configmap", &object.namespace, JOB), remove))
+            Command::from(Mutation::Edit(Object::new("configmap", &object.namespace, JOB), remove))
                 .when("if that controller is gone"),
         );
     let evidence = Evidence::field(&object, "metadata.finalizers", map.metadata.finalizers.join(", ")).at(since);

@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
@@ -183,7 +183,7 @@ fn to_be_wiped(cluster: &CephCluster) -> Option<Finding> {
     let remedy = Remedy::proved(say!(
         "Remove spec.cleanupPolicy.confirmation, including from the values or manifest that the CephCluster comes from; the operator then resumes. Do not delete the CephCluster while it is set: that destroys all data"
     ))
-    .step(Write::patch(Object::new("cephcluster", &meta.namespace, &meta.name), patch).into());
+    .step(Mutation::patch(Object::new("cephcluster", &meta.namespace, &meta.name), patch).into());
     let writer = meta.written_by(&["f:spec", "f:cleanupPolicy", "f:confirmation"]);
     let evidence = Evidence::field(&object, "spec.cleanupPolicy.confirmation", confirmation);
     Some(
@@ -207,7 +207,7 @@ fn severity(facts: &Facts<'_>, meta: &Meta) -> Severity {
 
 fn remove_label(kind: &str, meta: &Meta) -> Command {
     let patch = json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}});
-    Write::patch(Object::new(kind, &meta.namespace, &meta.name), patch).into()
+    Mutation::patch(Object::new(kind, &meta.namespace, &meta.name), patch).into()
 }
 
 fn set_by(facts: &Facts<'_>, meta: &Meta) -> Text {

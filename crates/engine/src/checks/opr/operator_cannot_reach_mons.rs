@@ -1,7 +1,7 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object, operator_pod};
@@ -117,7 +117,7 @@ fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
 fn refused(object: ObjectRef, cluster: &CephCluster) -> Finding {
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let patch = |cephx: Value| {
-        Command::from(Write::patch(
+        Command::from(Mutation::patch(
             Object::new("cephcluster", ns, name),
             json!({"spec": {"security": {"cephx": cephx}}}),
         ))

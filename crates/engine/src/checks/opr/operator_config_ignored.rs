@@ -1,4 +1,4 @@
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator};
@@ -67,7 +67,7 @@ fn misplaced(map: &ConfigMap, home: &str) -> Finding {
     let summary =
         say!("the operator in {} does not read its settings from {}: {} have no effect", home, ns, keys.join(", "));
     let remedy = Remedy::guided(say!("move the settings into the ConfigMap in {}, then delete this one. Check each one first, as it then takes effect: a CSI setting can replace the node plugins, whose ceph-fuse and rbd-nbd mounts die with them", home))
-        .step(Write::OpenEditor(Object::new("configmap", home, OPERATOR_CONFIG)).into());
+        .step(Mutation::OpenEditor(Object::new("configmap", home, OPERATOR_CONFIG)).into());
     let place = Evidence::field(&object, "metadata.namespace", ns);
     let settings = map.data.iter().take(8).map(|(key, value)| Evidence::field(&object, format!("data.{key}"), value));
     Finding::warning(object.clone(), summary, remedy).evidence([place]).evidence(settings)

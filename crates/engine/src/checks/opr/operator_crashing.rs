@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -100,7 +100,7 @@ fn finding(
     let killed = end.is_some_and(|end| end.reason == "OOMKilled");
     let (why, remedy, lacks) = if killed {
         let patch = json!({"resources": {"limits": {"memory": "1Gi"}}});
-        let raise = Write::Edit(Object::deployment(ns, OPERATOR), Edit::Container { name: OPERATOR.into(), patch });
+        let raise = Mutation::Edit(Object::deployment(ns, OPERATOR), Edit::Container { name: OPERATOR.into(), patch });
         (
             say!("it was OOMKilled"),
             Remedy::guided(say!("give it more memory, or remove the limit"))

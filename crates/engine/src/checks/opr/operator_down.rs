@@ -1,4 +1,4 @@
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::ago;
@@ -104,7 +104,7 @@ fn scaled_down(facts: &Facts<'_>, scaled: ScaledToZero<'_>, object: ObjectRef) -
     let remedy = Remedy::guided(say!(
         "first ask whether a quorum restore, an OSD removal or planned maintenance is in progress; if not, scale it up. A daemon that is scaled to 0 or replaced by a *-maintenance Deployment is a sign of such work"
     ));
-    let (stopped, scale) = (stopped(facts)?, Command::from(Write::scale(ns, OPERATOR, 1)));
+    let (stopped, scale) = (stopped(facts)?, Command::from(Mutation::scale(ns, OPERATOR, 1)));
     // An operator that runs again starts these daemons, whatever is being done to their data.
     let remedy = match stopped.as_deref() {
         Some([]) => remedy

@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use crate::action::{Object, Upgrade, Write};
+use crate::action::{Mutation, Object, Upgrade};
 use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::restart;
 use crate::facts::{Select, optional};
@@ -103,7 +103,7 @@ fn missing_bindings(facts: &Facts<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
                 "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": kind, "name": role},
                 "subjects": [{"kind": "ServiceAccount", "name": "rook-ceph-system", "namespace": operator_ns}],
             });
-            (role, Command::from(Write::Create(Object::new("rolebinding", ns, role), binding)))
+            (role, Command::from(Mutation::Create(Object::new("rolebinding", ns, role), binding)))
         })
         .unzip();
     let remedy = Remedy::proved(say!(
@@ -164,7 +164,7 @@ fn monitoring(cluster: &Cluster, operator: Option<&Deployment>) -> Remedy {
 
 fn apply(file: &str, version: &str, ns: &str, operator_ns: &str) -> Command {
     let [file, version, ns, operator_ns] = [file, version, ns, operator_ns].map(str::to_owned);
-    Write::Upgrade(Upgrade::Manifest { file, version, ns, operator_ns }).into()
+    Mutation::Upgrade(Upgrade::Manifest { file, version, ns, operator_ns }).into()
 }
 
 pub(crate) fn helm_release(operator: &Deployment) -> Option<&String> {
@@ -177,13 +177,13 @@ fn remedy(ns: &str, operator_ns: &str, operator: Option<&Deployment>) -> Remedy 
         let chart =
             Upgrade::OperatorChart { release: release.clone(), ns: operator_ns.into(), version: version.into() };
         let remedy = Remedy::proved(say!("upgrade the chart to {}: the image alone is not enough", version))
-            .step(Write::Upgrade(chart).into());
+            .step(Mutation::Upgrade(chart).into());
         if version::minor(version).is_none_or(|version| version < (1, 20)) {
             return remedy;
         }
         return remedy
             .step(
-                Command::from(Write::Upgrade(Upgrade::DriversChart { ns: operator_ns.into() }))
+                Command::from(Mutation::Upgrade(Upgrade::DriversChart { ns: operator_ns.into() }))
                     .when("if the Helm release ceph-csi-drivers exists"),
             )
             .step(

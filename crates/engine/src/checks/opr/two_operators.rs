@@ -1,4 +1,4 @@
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::operator::{OPERATOR, OWN_NAMESPACE_ONLY, watches};
@@ -73,7 +73,7 @@ fn finding(watching: &[&Deployment], ns: &str, copies: i64) -> Option<Finding> {
     ));
     for operator in watching.iter().filter(|operator| replicas(operator) > 1) {
         let home = &operator.metadata.namespace;
-        remedy = remedy.step(Write::scale(home, OPERATOR, 1).into());
+        remedy = remedy.step(Mutation::scale(home, OPERATOR, 1).into());
     }
     // An operator in the cluster's own namespace looks after it whatever is set.
     for home in homes.iter().skip(1).filter(|home| **home != ns) {

@@ -1,4 +1,4 @@
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::activity::is_rolling;
 use crate::checks::common::commands::ceph_call;
 use crate::hazard::Hazard;
@@ -273,7 +273,7 @@ fn forgotten(cluster: &Cluster, object: &CephCluster, osds: &BTreeSet<i64>) -> O
     ))
     .step(Command::reads(format!("df -hT {}", quoted(path))).on("the node of each monitor"))
     .step(
-        Command::from(Write::scale(&cluster.operator_ns, OPERATOR, 0))
+        Command::from(Mutation::scale(&cluster.operator_ns, OPERATOR, 0))
             .when("before the store is put back or rebuilt"),
     );
     unknown_to_ceph(cluster, Severity::Critical, osds, summary, remedy).map(Finding::inferred)

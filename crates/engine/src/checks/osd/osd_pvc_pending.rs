@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::age::older;
@@ -132,7 +132,8 @@ fn other_class(cluster: &CephCluster, set: &str, class: &str) -> Option<Command>
         |(at, _)| json!({"op": "add", "path": format!("/spec{path}/{at}/spec/storageClassName"), "value": "<class>"});
     let patch: Vec<Value> = named.map(add).collect();
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    (!patch.is_empty()).then(|| Write::Edit(Object::new("cephcluster", ns, name), Edit::JsonPatch(patch.into())).into())
+    (!patch.is_empty())
+        .then(|| Mutation::Edit(Object::new("cephcluster", ns, name), Edit::JsonPatch(patch.into())).into())
 }
 
 fn finding(

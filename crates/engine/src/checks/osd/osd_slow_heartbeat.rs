@@ -3,7 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::json;
 
 use super::{networks, nodes_by_osd};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::commands::{ceph_shell, cluster_object};
@@ -111,10 +111,10 @@ fn without_cluster_network(facts: &Facts<'_>, remedy: Remedy) -> Result<Remedy, 
         say!("If the cluster network ({}) stays unreliable, remove it from addressRanges and restart the OSDs one at a time. Restart each only when all PGs are active+clean", ranges.join(", ")),
     );
     let remove = Command::of([
-        Write::patch(cluster_object(cluster), json!({"spec": {"network": {"addressRanges": {"cluster": null}}}})),
-        Write::Ceph(CephChange::Config { section: "global".into(), name: "cluster_network".into(), value: None }),
+        Mutation::patch(cluster_object(cluster), json!({"spec": {"network": {"addressRanges": {"cluster": null}}}})),
+        Mutation::Ceph(CephChange::Config { section: "global".into(), name: "cluster_network".into(), value: None }),
     ]);
-    let restart = Command::from(Write::Restart(Object::deployment(&cluster.ns, "rook-ceph-osd-<id>")));
+    let restart = Command::from(Mutation::Restart(Object::deployment(&cluster.ns, "rook-ceph-osd-<id>")));
     Ok(Remedy { summary, ..remedy }
         .step(remove.in_shell(ceph_shell(cluster)).when("to do without the cluster network"))
         .step(restart.next_when("then with the id of each OSD, one by one and with all PGs clean")))

@@ -1,11 +1,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::SignedDuration;
-use serde_json::json;
 
 use super::support::stale_reports;
 use super::{by_osd, deployment, mark_out, networks, nodes_by_osd, unset_flag};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::older;
@@ -310,7 +309,7 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
 fn in_monitors(cluster: &Cluster, mons: &BTreeSet<&str>) -> (Text, Remedy) {
     let remedy = Remedy::proved(say!("check the monitor's disk and node; restarting its pod drops stuck requests"));
     let remedy = mons.iter().filter(|_| !cluster.external).fold(remedy, |remedy, mon| {
-        let restart = Write::Restart(Object::deployment(&cluster.ns, &format!("rook-ceph-mon-{mon}")));
+        let restart = Mutation::Restart(Object::deployment(&cluster.ns, &format!("rook-ceph-mon-{mon}")));
         remedy.step(Command::from(restart).when("if the requests stay, and only while all monitors are in quorum"))
     });
     let who = named("mon", mons).unwrap_or(say!("daemons that Ceph does not identify"));
@@ -333,6 +332,8 @@ fn named(kind: &str, ids: &BTreeSet<&str>) -> Option<Text> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
     #[test]

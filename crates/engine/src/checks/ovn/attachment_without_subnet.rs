@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::namespace;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
@@ -90,7 +90,7 @@ fn finding(attachment: &NetworkAttachment, provider: &str, free: &[&Subnet]) -> 
         name,
         provider
     ))
-    .step(Write::patch(Object::new("subnets.kubeovn.io", "", name), patch).into());
+    .step(Mutation::patch(Object::new("subnets.kubeovn.io", "", name), patch).into());
     Finding::warning(object, summary, remedy).evidence([config, provider_of(subnet)])
 }
 

@@ -2,7 +2,7 @@ use jiff::SignedDuration;
 
 use super::support::controller_missed::unserved;
 use super::{LOG_ERRORS, namespace, pods, scale_up};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::agent;
@@ -134,10 +134,10 @@ fn leaderless(facts: &Facts<'_>, ns: &str, rows: &[PodRow]) -> Result<Option<Fin
     let remedy = Remedy::proved(say!(
         "delete the pod that holds the Lease but is not renewing it; if there is still no leader, restart kube-ovn-controller. Running pods keep their addresses"
     ));
-    let restart = Command::from(Write::Restart(Object::deployment(ns, CONTROLLER)));
+    let restart = Command::from(Mutation::Restart(Object::deployment(ns, CONTROLLER)));
     let remedy = match holder {
         Some(row) => remedy
-            .step(Write::Restart(Object::pod(ns, &row.name)).into())
+            .step(Mutation::Restart(Object::pod(ns, &row.name)).into())
             .step(restart.when("if there is still no leader"))
             .auto(),
         None => remedy.step(restart),

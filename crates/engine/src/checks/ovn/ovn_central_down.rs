@@ -1,5 +1,5 @@
 use super::{central, central_object, namespace, scale_up};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::facts::{Facts, Gap};
@@ -101,7 +101,7 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
             let status = "ovn-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound";
             remedy
                 .step(Command::reads(format!("kubectl -n {ns} exec {} -- {status}", pod.metadata.name)))
-                .step(Command::from(Write::Restart(Object::pod(ns, name))).when(when))
+                .step(Command::from(Mutation::Restart(Object::pod(ns, name))).when(when))
                 .step(
                     Command::destroys("kubectl ko nb restore")
                         .when("only if no quorum forms again, with /etc/origin/ovn of every member saved"),

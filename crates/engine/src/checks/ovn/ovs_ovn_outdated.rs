@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use super::{app_of, namespace, wait};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::facts::{Facts, Gap, Select};
@@ -82,7 +82,7 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
         "delete the ovs-ovn pods one node at a time, {} first: the node's pods lose their network for a minute. Continue when ovs-ovn and kube-ovn-cni there are Ready again, the monitors have quorum and all placement groups are active+clean",
         node
     ))
-    .step(Write::Restart(Object::pod(ns, &first.metadata.name)).into())
+    .step(Mutation::Restart(Object::pod(ns, &first.metadata.name)).into())
     .step(wait(ns, app_of(set).unwrap_or(OVS), node));
     let severity = if minor(&has) == minor(&wants) { Severity::Info } else { Severity::Warning };
     let evidence =

@@ -1,7 +1,7 @@
 use serde_json::json;
 
 use super::{namespace, pods, wait};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::common::agent;
@@ -63,7 +63,7 @@ fn remedy(pod: &Pod) -> Remedy {
             "give openvswitch more memory. With OnDelete, no pod is replaced until it is deleted: start with {}, and move on to each further node only when the monitors have quorum and PGs are clean; stop at the first node that is not Ready",
             node
         ))
-        .step(Write::patch(Object::new("daemonset", ns, owner), strategy).into())
+        .step(Mutation::patch(Object::new("daemonset", ns, owner), strategy).into())
         .step(set_memory(pod, "daemonset", owner, "openvswitch"));
         return replaced(remedy);
     }

@@ -1,5 +1,5 @@
 use super::namespace;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::networks::network;
@@ -82,7 +82,7 @@ fn finding(
     let who = if who.is_empty() { say!("no Subnet uses it") } else { say!("pods in {} have no network there", who) };
     let said = condition.map_or_else(|| say!("kube-ovn-cni gives no reason"), |it| say!("{}", it.message));
     let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, cause(&who));
-    let edit = Write::OpenEditor(Object::new("provider-networks.kubeovn.io", "", name));
+    let edit = Mutation::OpenEditor(Object::new("provider-networks.kubeovn.io", "", name));
     let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork specifies; set a different one in customInterfaces, or exclude the node", node))
         .step(Command::reads("ip -br link").on(node))
         .step(Command::from(edit).when("if the card has another name there, or none"));

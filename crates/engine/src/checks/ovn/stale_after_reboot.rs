@@ -1,7 +1,7 @@
 use jiff::Timestamp;
 
 use super::{LogOf, namespace, pods, proof, wait};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::node::{Boot, boots};
@@ -113,7 +113,7 @@ fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence) -> Finding {
         node,
         cni_name
     ))
-    .step(Write::Restart(Object::pod(ns, &ovs.name)).into())
+    .step(Mutation::Restart(Object::pod(ns, &ovs.name)).into())
     .step(wait(ns, OVS, node))
     .step(wait(ns, CNI, node))
     .auto();

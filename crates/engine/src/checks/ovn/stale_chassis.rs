@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use jiff::SignedDuration;
 
 use super::{leader_log, namespace};
-use crate::action::{Pods, Write};
+use crate::action::{Mutation, Pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -93,7 +93,7 @@ fn finding(ns: &str, pod: &str, node: &str, lines: &[&LogLine], annotated: Optio
         "OVN's southbound database has a wrong or duplicate chassis for {}: the node's tunnels to other nodes are flapping",
         node
     );
-    let restart = |app| Command::from(Write::RestartPods(Pods::new(ns, "app", &[app], Some(node))));
+    let restart = |app| Command::from(Mutation::RestartPods(Pods::new(ns, "app", &[app], Some(node))));
     let remedy = Remedy::guided(say!("compare the chassis of {} with its system-id and its annotation. If ovn-central is healthy, delete that node's ovs-ovn pod and, when the new one is Ready, its kube-ovn-cni pod; one node at a time", node))
         .step(Command::reads(format!("kubectl -n {ns} exec deploy/ovn-central -- ovn-sbctl --no-leader-only --columns=name,hostname list chassis")))
         .step(restart("ovs").when("if ovn-central is healthy"))

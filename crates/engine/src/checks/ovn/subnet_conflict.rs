@@ -3,7 +3,7 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 
 use super::namespace;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::networks::network;
@@ -83,7 +83,7 @@ fn unreadable(subnet: &Subnet, nodes: &[NodeRow]) -> Option<Finding> {
         "correct spec.cidrBlock of the Subnet, or delete it if no pod uses it; the agents then restart on their own"
     ))
     .step(Command::reads(format!("kubectl get subnets.kubeovn.io {name} -o yaml > {name}.backup.yaml")))
-    .step(Write::OpenEditor(Object::new("subnets.kubeovn.io", "", name)).into());
+    .step(Mutation::OpenEditor(Object::new("subnets.kubeovn.io", "", name)).into());
     let everywhere = nodes.iter().map(|node| Place::node(&node.name));
     let finding = Finding::critical(object, summary, remedy).detail("range").at(everywhere);
     Some(finding.since(subnet.metadata.creation_timestamp).evidence([range(subnet)]))
@@ -175,7 +175,7 @@ fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
         remedy
     } else {
         let other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": spec.namespaces});
-        let unbind = Write::patch(
+        let unbind = Mutation::patch(
             Object::new("subnets.kubeovn.io", "", name),
             serde_json::json!({"spec": {"namespaces": null}}),
         );

@@ -1,7 +1,7 @@
 //! Fits advice about kube-proxy to whatever routes Services in this cluster.
 
 use super::system::System;
-use crate::action::{Pods, Write};
+use crate::action::{Mutation, Pods};
 use crate::check::{Finding, Place};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::ConfigMap;
@@ -17,13 +17,13 @@ fn is_restart(step: &Command) -> bool {
 }
 
 fn restarts(step: &Command, app: &str) -> bool {
-    matches!(step.writes(), [Write::RestartPods(pods)] if pods.label == "k8s-app" && pods.apps == [app])
+    matches!(step.writes(), [Mutation::RestartPods(pods)] if pods.label == "k8s-app" && pods.apps == [app])
 }
 
 pub(super) fn adapt(facts: &Facts<'_>, system: Option<System>, finding: &mut Finding) {
     let at = finding.remedy.steps.iter().position(is_restart);
     let is_target = |node: &&str| {
-        at.is_none_or(|at| matches!(finding.remedy.steps[at].writes(), [Write::RestartPods(it)] if it.node.as_deref() == Some(node)))
+        at.is_none_or(|at| matches!(finding.remedy.steps[at].writes(), [Mutation::RestartPods(it)] if it.node.as_deref() == Some(node)))
     };
     let node = finding.at.iter().filter_map(Place::as_node).find(is_target).unwrap_or("<node>");
     let Some(Proxy { replacement, restart }) = proxy(facts, system, node).filter(|_| is_mentioned(finding)) else {
@@ -60,7 +60,7 @@ struct Proxy {
 
 /// `None` where kube-proxy runs as kubeadm installs it, or that is not known.
 fn proxy(facts: &Facts<'_>, system: Option<System>, node: &str) -> Option<Proxy> {
-    let delete = |ns, label, app| Command::from(Write::RestartPods(Pods::new(ns, label, &[app], Some(node))));
+    let delete = |ns, label, app| Command::from(Mutation::RestartPods(Pods::new(ns, label, &[app], Some(node))));
     let on_node = |text| Command::disrupts(text).on(node);
     let daemon_set = facts.daemon_sets().ok()?.iter().find(|it| it.metadata.name.ends_with("kube-proxy"));
     let (replacement, restart) = match (daemon_set, cilium(facts).ok()?, system) {

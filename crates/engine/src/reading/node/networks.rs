@@ -1,7 +1,7 @@
 //! The node's CNI configuration, and the process that holds a port.
 
 use super::{Inspected, Node, measured, proved};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::Remedy;
 use crate::checks::common::multus::multus_pods;
 use crate::checks::common::node_access::Access;
@@ -68,7 +68,7 @@ pub(super) fn cni(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
                     "restart Multus on {}, which writes the file again; then delete the pods that lack their networks",
                     node.name
                 ))
-                .step(Write::Restart(Object::pod(&multus.ns, &multus.name)).into())
+                .step(Mutation::Restart(Object::pod(&multus.ns, &multus.name)).into())
                 .steps(recreate(node)),
                 evidence,
             ),

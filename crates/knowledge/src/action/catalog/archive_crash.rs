@@ -9,7 +9,7 @@ action! {
     examples: [ceph("crash archive 2025-06-30T10:00:00Z_1")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::ArchiveCrash(_)) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Ceph(change @ CephChange::ArchiveCrash(_)) = write else { return None };
     is_allowed_in_ceph(change).then(|| Terms::applied(true))
 }

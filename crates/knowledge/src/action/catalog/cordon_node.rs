@@ -6,9 +6,9 @@ action! {
     /// **Reach.** No pod is stopped. New pods are, or are no longer, kept off the node.
     ///
     /// **Undo.** The opposite command.
-    examples: [Write::uncordon("worker-1")],
+    examples: [Mutation::uncordon("worker-1")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    matches!(write, Write::Edit(node, Edit::Cordon(_)) if node.is(Resource::Node)).then(|| Terms::applied(true))
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    matches!(write, Mutation::Edit(node, Edit::Cordon(_)) if node.is(Resource::Node)).then(|| Terms::applied(true))
 }

@@ -7,11 +7,11 @@ action! {
     /// **Reach.** A binding grants the permissions of its role.
     ///
     /// **Undo.** Delete the object.
-    examples: [Write::Create(Object::new("serviceaccount", NS, "rook-ceph-osd"), json!({"kind": "ServiceAccount"}))],
+    examples: [Mutation::Create(Object::new("serviceaccount", NS, "rook-ceph-osd"), json!({"kind": "ServiceAccount"}))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Create(object, whole) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Create(object, whole) = write else { return None };
     let is_of_rook = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("rook-"));
     match object.target()?.resource {
         Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),

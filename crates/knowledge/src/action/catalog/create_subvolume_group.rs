@@ -9,7 +9,7 @@ action! {
     examples: [ceph("fs subvolumegroup create shared csi")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::CreateSubvolumeGroup { .. }) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Ceph(change @ CephChange::CreateSubvolumeGroup { .. }) = write else { return None };
     is_allowed_in_ceph(change).then(|| Terms::applied(true))
 }

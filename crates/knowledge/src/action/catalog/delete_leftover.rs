@@ -7,11 +7,11 @@ action! {
     /// **Reach.** Requests no longer pass the webhook. The address can be assigned again. Rook creates the Job again.
     ///
     /// **Undo.** Create the object again; `fix` keeps it in its journal.
-    examples: [Write::Delete(Object::new("job", NS, "rook-ceph-detect-version"))],
+    examples: [Mutation::Delete(Object::new("job", NS, "rook-ceph-detect-version"))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Delete(Object { kind, name, .. }) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Delete(Object { kind, name, .. }) = write else { return None };
     let is_leftover = matches!(kind, Kind::ValidatingWebhook | Kind::MutatingWebhook | Kind::IpReservation)
         || (*kind == Kind::Job && name.starts_with("rook-ceph") && name.ends_with("detect-version"));
     is_leftover.then(|| Terms::applied(false))

@@ -7,9 +7,9 @@ action! {
     /// `spec.mgr.modules` has it.
     ///
     /// **Undo.** `ceph mgr module enable rook`.
-    examples: [Write::CephTask(CephTask::DisableModule("rook".into()))],
+    examples: [Mutation::CephTask(CephTask::DisableModule("rook".into()))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    matches!(write, Write::CephTask(CephTask::DisableModule(name)) if name == "rook").then(|| Terms::applied(false))
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    matches!(write, Mutation::CephTask(CephTask::DisableModule(name)) if name == "rook").then(|| Terms::applied(false))
 }

@@ -6,9 +6,9 @@ action! {
     /// **Reach.** Its pods are evicted, and lose their `emptyDir` volumes.
     ///
     /// **Undo.** Uncordon the node. Pods do not move back.
-    examples: [Write::Drain("worker-1".into())],
+    examples: [Mutation::Drain("worker-1".into())],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    matches!(write, Write::Drain(_)).then(|| Terms::applied(false).requiring([Precondition::PreflightAllows]))
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    matches!(write, Mutation::Drain(_)).then(|| Terms::applied(false).requiring([Precondition::PreflightAllows]))
 }

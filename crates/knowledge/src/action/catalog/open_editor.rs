@@ -6,9 +6,9 @@ action! {
     /// **Reach.** That of the edit.
     ///
     /// **Undo.** Edit it again.
-    examples: [Write::OpenEditor(Object::new("cephcluster", NS, NS))],
+    examples: [Mutation::OpenEditor(Object::new("cephcluster", NS, NS))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    matches!(write, Write::OpenEditor(_)).then(|| Terms::applied(false))
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    matches!(write, Mutation::OpenEditor(_)).then(|| Terms::applied(false))
 }

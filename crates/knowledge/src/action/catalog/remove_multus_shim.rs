@@ -7,11 +7,11 @@ action! {
     /// **Reach.** No pod gets a network on the node until the init container has run again. Pods that run keep theirs.
     ///
     /// **Undo.** The init container writes the file again.
-    examples: [Write::RemoveShim { node: "worker-1".into(), file: "/opt/cni/bin/multus-shim".into() }],
+    examples: [Mutation::RemoveShim { node: "worker-1".into(), file: "/opt/cni/bin/multus-shim".into() }],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::RemoveShim { file, .. } = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::RemoveShim { file, .. } = write else { return None };
     let is_of_multus = ["/multus-shim", "/multus", "/passthru"].iter().any(|name| file.ends_with(name));
     (is_of_multus && file.starts_with('/') && !file.contains("..")).then(|| Terms::applied(false))
 }

@@ -6,10 +6,10 @@ action! {
     /// **Reach.** Any pod can be scheduled on the node.
     ///
     /// **Undo.** Set the taint again.
-    examples: [Write::Edit(Object::node("worker-1"), Edit::Untaint { key: "dedicated".into(), effect: "NoSchedule".into() })],
+    examples: [Mutation::Edit(Object::node("worker-1"), Edit::Untaint { key: "dedicated".into(), effect: "NoSchedule".into() })],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Edit(node, Edit::Untaint { key, .. }) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Edit(node, Edit::Untaint { key, .. }) = write else { return None };
     node.is(Resource::Node).then(|| Terms::applied(key != "node.kubernetes.io/out-of-service"))
 }

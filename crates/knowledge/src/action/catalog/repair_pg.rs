@@ -6,9 +6,9 @@ action! {
     /// **Reach.** The PG is slower while it is read. A repair overwrites the bad replica.
     ///
     /// **Undo.** None.
-    examples: [Write::CephTask(CephTask::RepairPg("2.15".into()))],
+    examples: [Mutation::CephTask(CephTask::RepairPg("2.15".into()))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    matches!(write, Write::CephTask(CephTask::RepairPg(_) | CephTask::DeepScrubPg(_))).then(|| Terms::applied(false))
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    matches!(write, Mutation::CephTask(CephTask::RepairPg(_) | CephTask::DeepScrubPg(_))).then(|| Terms::applied(false))
 }

@@ -7,10 +7,10 @@ action! {
     /// **Reach.** The clients of the daemon wait until it is back or has failed over, usually for less than a minute.
     ///
     /// **Undo.** None is needed.
-    examples: [Write::Restart(Object::deployment(NS, "rook-ceph-osd-1")), Write::Restart(Object::deployment(NS, "rook-ceph-mon-a"))],
+    examples: [Mutation::Restart(Object::deployment(NS, "rook-ceph-osd-1")), Mutation::Restart(Object::deployment(NS, "rook-ceph-mon-a"))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let restart = role::restart(write).filter(|it| matches!(it.role, Role::Mon | Role::Osd | Role::Daemon))?;
     Some(Terms::applied(restart.is_applied).requiring(can_stop(restart)))
 }

@@ -7,10 +7,10 @@ action! {
     /// cluster when it starts.
     ///
     /// **Undo.** None is needed.
-    examples: [Write::Restart(Object::deployment(NS, OPERATOR))],
+    examples: [Mutation::Restart(Object::deployment(NS, OPERATOR))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let restart = role::restart(write).filter(|it| it.role == Role::Controller)?;
     Some(Terms::applied(restart.is_applied).requiring(is_recreated(&restart)).requiring(operator_can_start(write)))
 }

@@ -7,10 +7,10 @@ action! {
     /// **Reach.** No new pod gets a network on the node until it is back. Pods that run keep theirs.
     ///
     /// **Undo.** None is needed.
-    examples: [Write::Restart(Object::pod("kube-system", "kube-multus-ds-x7k2p"))],
+    examples: [Mutation::Restart(Object::pod("kube-system", "kube-multus-ds-x7k2p"))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let restart = role::restart(write).filter(|it| it.role == Role::NodeAgent)?;
     (restart.scope != Scope::AllNodes || restart.is_applied)
         .then(|| Terms::applied(restart.is_applied).requiring(is_recreated(&restart)))

@@ -7,10 +7,10 @@ action! {
     /// serve hang, and so do all if the plugin is not on the host network.
     ///
     /// **Undo.** None is needed.
-    examples: [Write::Restart(Object::pod(NS, "csi-rbdplugin-x7k2p"))],
+    examples: [Mutation::Restart(Object::pod(NS, "csi-rbdplugin-x7k2p"))],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let restart = role::restart(write).filter(|it| it.role == Role::NodePlugin)?;
     Some(Terms::applied(false).requiring([Precondition::MountsSurvive(restart.scope)]))
 }

@@ -6,10 +6,10 @@ action! {
     /// **Reach.** Data moves, and clients are slower meanwhile.
     ///
     /// **Undo.** Set the old weight.
-    examples: [Write::CephTask(CephTask::CrushWeight { osd: 1, weight: "1.81940".into() })],
+    examples: [Mutation::CephTask(CephTask::CrushWeight { osd: 1, weight: "1.81940".into() })],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    matches!(write, Write::CephTask(CephTask::CrushWeight { .. } | CephTask::ResetWeight(_)))
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    matches!(write, Mutation::CephTask(CephTask::CrushWeight { .. } | CephTask::ResetWeight(_)))
         .then(|| Terms::applied(false))
 }

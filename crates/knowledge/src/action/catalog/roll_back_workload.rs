@@ -8,11 +8,11 @@ action! {
     /// **Reach.** Its pods are replaced, those of a CNI agent node by node.
     ///
     /// **Undo.** Roll it back to the newer revision.
-    examples: [Write::RollBack(Object::new("daemonset", "kube-system", "kube-multus-ds"), None)],
+    examples: [Mutation::RollBack(Object::new("daemonset", "kube-system", "kube-multus-ds"), None)],
 }
 
-fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
-    let Write::RollBack(object, revision) = write else { return None };
+fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
+    let Mutation::RollBack(object, revision) = write else { return None };
     match role::of(&object.name) {
         // A named revision may differ in its variables, from which Rook sets up CSI.
         _ if object.name == OPERATOR => Some(

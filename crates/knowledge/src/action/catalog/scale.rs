@@ -7,17 +7,17 @@ action! {
     /// **Reach.** A stopped operator reconciles nothing, and fails no mon over. A stopped daemon lowers redundancy.
     ///
     /// **Undo.** Scale it back.
-    examples: [Write::scale(NS, OPERATOR, 1), Write::scale(NS, "rook-ceph-osd-1", 0)],
+    examples: [Mutation::scale(NS, OPERATOR, 1), Mutation::scale(NS, "rook-ceph-osd-1", 0)],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Edit(object, Edit::Scale(replicas)) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Edit(object, Edit::Scale(replicas)) = write else { return None };
     let is_allowed = match (role::of(&object.name), replicas) {
         (Role::Mon | Role::Osd | Role::Daemon, replicas) => *replicas <= 1,
         (Role::Controller, 0) => [OPERATOR, "ceph-csi-controller-manager"].contains(&object.name.as_str()),
         (role, replicas) => role == Role::Controller && (*replicas == 1 || object.name != OPERATOR),
     };
-    let stops = role::restart(&Write::Restart(object.clone())).filter(|_| *replicas == 0).and_then(can_stop);
+    let stops = role::restart(&Mutation::Restart(object.clone())).filter(|_| *replicas == 0).and_then(can_stop);
     (is_allowed && object.is(Resource::Deployment)).then(|| {
         Terms::applied(role::is_restarted_by_fix(object)).requiring(stops).requiring(operator_can_start(write))
     })

@@ -10,7 +10,7 @@ action! {
     examples: [ceph("config rm osd osd_max_backfills")],
 }
 
-fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::Config { value, .. }) = write else { return None };
+fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
+    let Mutation::Ceph(change @ CephChange::Config { value, .. }) = write else { return None };
     (is_allowed_in_ceph(change) || (is_rollback && value.is_none())).then(|| Terms::applied(true))
 }

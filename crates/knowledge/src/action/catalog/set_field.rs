@@ -12,15 +12,15 @@ action! {
     ///
     /// **Undo.** Set the old value, which `fix` keeps in its journal. A PVC cannot shrink again.
     examples: [
-        Write::patch(Object::new("cephcluster", NS, NS), json!({"spec": {"resources": {"mgr": {"limits": {"memory": "1Gi"}}}}})),
-        Write::patch(Object::new("configmap", NS, OPERATOR_CONFIG), json!({"data": {"CSIADDONS_RBD_PORT": "9071"}})),
+        Mutation::patch(Object::new("cephcluster", NS, NS), json!({"spec": {"resources": {"mgr": {"limits": {"memory": "1Gi"}}}}})),
+        Mutation::patch(Object::new("configmap", NS, OPERATOR_CONFIG), json!({"data": {"CSIADDONS_RBD_PORT": "9071"}})),
     ],
 }
 
 const OPERATOR_CONFIG: &str = "rook-ceph-operator-config";
 
-fn terms(write: &Write, is_rollback: bool) -> Option<Terms> {
-    let Write::Edit(object, edit @ (Edit::Merge(_) | Edit::JsonPatch(_) | Edit::Container { .. })) = write else {
+fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
+    let Mutation::Edit(object, edit @ (Edit::Merge(_) | Edit::JsonPatch(_) | Edit::Container { .. })) = write else {
         return None;
     };
     if let Some([from, to]) = edit.moved() {

@@ -9,12 +9,12 @@ action! {
     examples: [ceph("fs set shared joinable true")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     match write {
-        Write::Ceph(CephChange::Joinable(name)) => {
+        Mutation::Ceph(CephChange::Joinable(name)) => {
             Some(Terms::applied(true).requiring([Precondition::IsUndamaged(name.clone())]))
         }
-        Write::CephTask(CephTask::StandbysWanted { .. }) => Some(Terms::applied(false)),
+        Mutation::CephTask(CephTask::StandbysWanted { .. }) => Some(Terms::applied(false)),
         _ => None,
     }
 }

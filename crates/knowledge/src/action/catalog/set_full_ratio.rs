@@ -10,7 +10,7 @@ action! {
     examples: [ceph("osd set-full-ratio 0.95")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::Ratio { .. }) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Ceph(change @ CephChange::Ratio { .. }) = write else { return None };
     is_allowed_in_ceph(change).then(|| Terms::applied(true))
 }

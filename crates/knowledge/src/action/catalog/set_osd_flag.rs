@@ -11,7 +11,7 @@ action! {
     examples: [ceph("osd unset noout")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::Flag { .. }) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Ceph(change @ CephChange::Flag { .. }) = write else { return None };
     is_allowed_in_ceph(change).then(|| Terms::applied(!Operation::Ceph(change.clone()).pauses()))
 }

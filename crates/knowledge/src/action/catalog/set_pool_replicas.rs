@@ -10,8 +10,8 @@ action! {
     examples: [ceph("osd pool set replicapool min_size 2")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::Pool { pool, field, value }) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Ceph(change @ CephChange::Pool { pool, field, value }) = write else { return None };
     let is_replicated = (field != "pg_autoscale_mode").then(|| Precondition::IsReplicatedPool(pool.clone()));
     let has_replicas =
         (field == "min_size").then(|| Precondition::HasReplicas { pool: pool.clone(), min_size: value.clone() });

@@ -9,10 +9,10 @@ action! {
     examples: [ceph("osd pool application enable replicapool rbd")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     match write {
-        Write::Ceph(CephChange::Application { .. }) => Some(Terms::applied(true)),
-        Write::CephTask(CephTask::TagPool { .. }) => Some(Terms::applied(false)),
+        Mutation::Ceph(CephChange::Application { .. }) => Some(Terms::applied(true)),
+        Mutation::CephTask(CephTask::TagPool { .. }) => Some(Terms::applied(false)),
         _ => None,
     }
 }

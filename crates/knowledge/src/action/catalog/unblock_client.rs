@@ -9,7 +9,7 @@ action! {
     examples: [ceph("osd blocklist rm 192.0.2.1:0/1")],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Ceph(change @ CephChange::Unblock { .. }) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Ceph(change @ CephChange::Unblock { .. }) = write else { return None };
     is_allowed_in_ceph(change).then(|| Terms::applied(true))
 }

@@ -9,11 +9,11 @@ action! {
     /// their node plugin does. Changes by hand to Rook's roles are overwritten.
     ///
     /// **Undo.** None: neither Rook nor Ceph supports a downgrade.
-    examples: [Write::Upgrade(Upgrade::OperatorImage { ns: NS.into(), image: "docker.io/rook/ceph:v1.20.6".into() })],
+    examples: [Mutation::Upgrade(Upgrade::OperatorImage { ns: NS.into(), image: "docker.io/rook/ceph:v1.20.6".into() })],
 }
 
-fn terms(write: &Write, _: bool) -> Option<Terms> {
-    let Write::Upgrade(upgrade) = write else { return None };
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
+    let Mutation::Upgrade(upgrade) = write else { return None };
     let precondition = match upgrade {
         Upgrade::Manifest { version, .. } | Upgrade::OperatorChart { version, .. } => {
             Precondition::IsVersionAllowed(version.clone())

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::objects::kube::{Pod, Service};
 use crate::operation::{Edit, Resource};
@@ -53,7 +53,7 @@ pub(crate) fn finding(service: &Service, model: &Service, pods: &[Pod]) -> Optio
         "Use the selector of Service {}, which matches the active mgr. Since Rook 1.12 this is the label mgr_role=active, which follows a failover; before that, it is the mgr's name in ceph_daemon_id",
         &model.metadata.name
     ))
-    .step(Write::Edit(Object::of(Resource::Service, &object.namespace, name), Edit::JsonPatch(patch)).into());
+    .step(Mutation::Edit(Object::of(Resource::Service, &object.namespace, name), Edit::JsonPatch(patch)).into());
     let evidence = Evidence::field(&object, "spec.selector", listed(selector));
     Some(Finding::warning(object, summary, remedy).detail("selector").evidence([evidence]))
 }

@@ -1,7 +1,7 @@
 //! An S3 endpoint whose root gives 404. A gateway that has DNS names takes any other host name for a bucket.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::ceph::support::commands::restart_gateway;
+use crate::checks::common::ceph_commands::restart_gateway;
 use crate::checks::common::commands::ceph;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::objects::rook::ObjectStore;

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Container, Pod};
@@ -46,7 +46,7 @@ pub(crate) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
     let Gateway { port, secure_port, .. } = store.spec.gateway;
     let set = |field: &str, port: u64| {
         let object = Object::of(Resource::CephObjectStore, &store.metadata.namespace, &store.metadata.name);
-        Command::from(Write::patch(object, json!({"spec": {"gateway": {field: port}}})))
+        Command::from(Mutation::patch(object, json!({"spec": {"gateway": {field: port}}})))
     };
     if let Some((asked, listens)) = missed(pod) {
         let summary = say!(

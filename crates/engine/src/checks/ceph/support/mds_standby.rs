@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, Remedy, Text};
 use crate::checks::common::commands::{ceph_call, patch_spec};
 use crate::checks::img::{running, tag};
@@ -44,7 +44,7 @@ pub(crate) fn refused(
 
 /// The command that restarts an MDS.
 pub(crate) fn restart(ns: &str, mds: &str) -> Command {
-    Write::Restart(Object::deployment(ns, &format!("rook-ceph-mds-{mds}"))).into()
+    Mutation::Restart(Object::deployment(ns, &format!("rook-ceph-mds-{mds}"))).into()
 }
 
 fn reason(cluster: &Cluster, entry: &FsEntry, standbys: &[Mds], object: Option<&CephCluster>) -> (Text, Remedy) {

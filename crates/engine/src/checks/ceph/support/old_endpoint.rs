@@ -9,7 +9,7 @@ use super::endpoint_history::{History, written};
 use super::gateways::{clients, store_of};
 use super::head_request::{self, Failure};
 use super::silent_clients::{self, Bucket, client_requests};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::{list, name_some};
 use crate::checks::common::inspections::is_unavailable;
@@ -245,5 +245,5 @@ fn restarts<'s>(pods: impl Iterator<Item = &'s Pod>, condition: &'static str) ->
     });
     BTreeSet::from_iter(workloads)
         .into_iter()
-        .map(move |(ns, kind, name)| Command::from(Write::Restart(Object::new(kind, ns, name))).when(condition))
+        .map(move |(ns, kind, name)| Command::from(Mutation::Restart(Object::new(kind, ns, name))).when(condition))
 }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::common::osds::crush_name;
 use crate::facts::{Facts, Gap, Settled, both};
@@ -55,7 +55,7 @@ pub(crate) fn explain(
     // CRUSH writes dashes for the dots of a node's name.
     let nodes = facts.nodes().settled()?.unwrap_or_default();
     let cordoned = nodes.iter().find(|node| crush_name(&node.name) == *host && node.is_cordoned());
-    let remedy = remedy.steps(cordoned.map(|node| Write::uncordon(&node.name).into()));
+    let remedy = remedy.steps(cordoned.map(|node| Mutation::uncordon(&node.name).into()));
     let proof = Evidence::ceph("osd crush rule dump", format!("{first}: its rule chooses by osd"));
     let finding = Finding { summary, remedy, ..finding }.evidence([proof]);
     // That a node is drained is no fault, and may stop nothing.

@@ -1,6 +1,6 @@
 //! Replicas that have no other place while an OSD is out of service. Waiting restores nothing, and `safe-to-destroy` never passes.
 
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::{Remedy, Text};
 use crate::checks::common::commands::ceph;
 use crate::checks::common::crush::room_on;
@@ -43,7 +43,7 @@ pub(crate) fn cause(facts: &Facts<'_>, pools: &[&Pool]) -> Result<Option<(Text, 
     let (ns, id) = (&cluster.ns, first.id);
     let name = deployment(id);
     let remedy = Remedy::proved(say!("if the disk of osd.{} works, start the OSD and mark it in. If it is dead, put in an empty disk", id).then_losing(say!("a purged OSD cannot come back with its data, so keep its disk until all PGs are clean"),say!("Then, only if all PGs are active, purge the OSD (osd purge), delete Deployment {} and restart the operator, which creates a new OSD", name)))
-    .step(Command::from(Write::scale(ns, &name, 1)).when("if its disk works"))
+    .step(Command::from(Mutation::scale(ns, &name, 1)).when("if its disk works"))
     .step(ceph(cluster, CephChange::MarkIn(id.to_string())).after_that())
     .step(Command::disrupts(format!("kubectl -n {ns} delete deployment {name}")).when("if it was purged"))
     .step(restart(&cluster.operator_ns).after_that());

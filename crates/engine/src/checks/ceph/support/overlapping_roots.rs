@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::ceph::support::commands::set_pool;
+use crate::checks::common::ceph_commands::set_pool;
 use crate::checks::common::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, known};
 use crate::lang::listed;

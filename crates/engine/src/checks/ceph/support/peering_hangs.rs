@@ -1,6 +1,6 @@
 //! Placement groups that do not get through their peering, though all OSDs are up: one of these does not answer.
 
-use crate::action::{Pods, Write};
+use crate::action::{Mutation, Pods};
 use crate::check::{Finding, Place, Remedy};
 use crate::checks::common::commands::ceph_call;
 use crate::checks::common::health::acting;
@@ -55,7 +55,7 @@ fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
     } else {
         let mut pods = Pods::new(&cluster.ns, "app", &["rook-ceph-osd"], None);
         pods.daemon = Some(("ceph-osd-id".into(), osd.to_string()));
-        Write::RestartPods(pods).into()
+        Mutation::RestartPods(pods).into()
     };
     let summary = say!("{}. All of these are waiting for osd.{}, their primary", finding.summary, osd);
     let remedy = Remedy::proved(say!(

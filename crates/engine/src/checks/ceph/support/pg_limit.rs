@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::ceph::support::commands::set_option;
+use crate::checks::common::ceph_commands::set_option;
 use crate::checks::common::commands::ceph_call;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem, ObjectStore};
@@ -72,7 +72,7 @@ impl Owner<'_> {
     }
 
     fn patch(&self, ns: &str, patch: Value) -> Command {
-        Write::Edit(Object::new(self.kind.kind, ns, self.name), Edit::JsonPatch(patch)).into()
+        Mutation::Edit(Object::new(self.kind.kind, ns, self.name), Edit::JsonPatch(patch)).into()
     }
 }
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::pods::{crashing, daemon_place, status_evidence};
 use crate::checks::node::daemon_of;
@@ -64,7 +64,7 @@ pub(crate) fn lettered<'s>(row: &'s PodRow, prefix: &str) -> Option<&'s str> {
 
 /// A service without any pod, which someone may have switched off. What the operator says of it is read on.
 pub(crate) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Result<(Remedy, Option<Evidence>), Gap> {
-    let scale = Command::from(Write::scale(ns, deployment, 1));
+    let scale = Command::from(Mutation::scale(ns, deployment, 1));
     let start = Remedy::guided(say!("scale Deployment {} back up, unless it was stopped on purpose", deployment));
     let read = optional(facts.object::<Deployment>(ns, deployment))?;
     let replicas = read.flatten().map(|it| it.spec.replicas.unwrap_or(1));

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use super::fault::Fault;
 use super::volume_fault::{Reason, Use};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::known::where_set;
@@ -96,10 +96,10 @@ fn remount_kernel(name: &str, delete: Command) -> Remedy {
         "Move the pods with Ceph volumes off {}, or reboot it. Its volumes share one client, which stays locked out as long as any of them is mounted, even after the entry expires. No data in Ceph is damaged. Then find out why it was blocklisted: usually the node was unresponsive for a few minutes, or another node took over its volume. Before a reboot, check that Ceph can spare the node, and drain it",
         name
     ))
-    .step(Command::from(Write::Edit(Object::node(name), Edit::Cordon(true))).untrusted())
+    .step(Command::from(Mutation::Edit(Object::node(name), Edit::Cordon(true))).untrusted())
     .step(delete)
     .step(Command::disrupts(format!("kubectl drain {name} --ignore-daemonsets")).next_when("then, if other pods there use Ceph volumes"))
-    .step(Command::from(Write::uncordon(name)).next_when("then, when no pod there uses a Ceph volume any more"))
+    .step(Command::from(Mutation::uncordon(name)).next_when("then, when no pod there uses a Ceph volume any more"))
 }
 
 /// The initiator of any blocklisting of the node's clients since a volume was mounted, as the monitors logged it: blocklist

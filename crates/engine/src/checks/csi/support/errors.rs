@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::action::{Pods, Write};
+use crate::action::{Mutation, Pods};
 use crate::check::{Remedy, Text};
 use crate::checks::common::commands::{ceph, import_again};
 use crate::checks::common::operator::restart;
@@ -105,7 +105,7 @@ pub(crate) fn restart_plugin(cluster: &Cluster, driver: &str, node: Option<&str>
         Some(_) => [format!("csi-{family}plugin"), format!("{driver}-nodeplugin")],
         None => [format!("csi-{family}plugin-provisioner"), format!("{driver}-ctrlplugin")],
     };
-    Some(Write::RestartPods(Pods::new(&cluster.operator_ns, "app", &[&classic, &of_operator], node)).into())
+    Some(Mutation::RestartPods(Pods::new(&cluster.operator_ns, "app", &[&classic, &of_operator], node)).into())
 }
 
 #[cfg(test)]

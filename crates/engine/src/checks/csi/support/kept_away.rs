@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::settings::TOLERATIONS;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::placement::{Barred, barred};
@@ -58,7 +58,8 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
                 words: say!("{} does not tolerate the taint {}", plugin.object(), listed(&written)),
                 remedy: untaint.fold(remedy, |remedy, untaint| {
                     remedy.step(
-                        Command::from(Write::Edit(Object::node(name), untaint)).when("or, if the taint is not needed"),
+                        Command::from(Mutation::Edit(Object::node(name), untaint))
+                            .when("or, if the taint is not needed"),
                     )
                 }),
                 evidence: vec![

@@ -1,6 +1,6 @@
 //! Drivers that the ceph-csi-operator should deploy and does not: a name that it thinks is taken, or what its log says.
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::csi::driver_object;
 use crate::facts::tables::PodRow;
@@ -72,7 +72,7 @@ impl Owner<'_> {
             "delete the old CSIDriver objects and restart the ceph-csi-operator: it recreates them, and then the controllers and node plugins. No volume depends on these objects"
         ))
         .step(Command::changes(format!("kubectl delete csidriver {}", drivers.join(" "))))
-        .step(Command::from(Write::Restart(Object::deployment(ns, MANAGER))).after_that());
+        .step(Command::from(Mutation::Restart(Object::deployment(ns, MANAGER))).after_that());
         let mark = |driver: &&str| {
             let object = objects.iter().find(|it| it.metadata.name == **driver)?;
             let owner = object.metadata.annotations.get(OWNER).map_or("none", String::as_str);

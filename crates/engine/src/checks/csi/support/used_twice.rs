@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::csi::edit;
 use crate::checks::csi::volume_files_slow::patch_template;
@@ -71,7 +71,7 @@ fn remedy(pvc: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
         let Some(patch) = patch_template(pod, &there, &[]).filter(|_| can_move) else {
             return match kind {
                 "Deployment" | "StatefulSet" => remedy.step(
-                    Command::from(Write::Edit(Object::new(kind, ns, owner), Edit::Scale(0)))
+                    Command::from(Mutation::Edit(Object::new(kind, ns, owner), Edit::Scale(0)))
                         .when(format!("to hand the volume over, if {owner} may stop")),
                 ),
                 _ => remedy,
@@ -91,5 +91,5 @@ fn remedy(pvc: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
         "Set the strategy of Deployment {} to Recreate: it then stops the old pod before the new one starts. With RollingUpdate the old one stays until the new one is ready, and each waits for the other. Keep it at one replica",
         owner
     ))
-    .step(Write::patch(Object::deployment(ns, owner), patch).into())
+    .step(Mutation::patch(Object::deployment(ns, owner), patch).into())
 }

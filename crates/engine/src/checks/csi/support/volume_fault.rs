@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::fault::Fault;
 use super::settings::Change;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::csi::volume_files_slow::{on_root_mismatch, patch_template};
 use crate::checks::csi::{delete_pods, edit};
@@ -181,7 +181,7 @@ impl Use<'_> {
         let remedy = match doubled(asked) {
             Some(size) => {
                 let patch = json!({"spec": {"resources": {"requests": {"storage": size}}}});
-                remedy.step(Write::patch(Object::new("pvc", ns, name), patch).into())
+                remedy.step(Mutation::patch(Object::new("pvc", ns, name), patch).into())
             }
             None => remedy.step(edit("pvc", ns, name)),
         };

@@ -1,7 +1,7 @@
 //! Pools with a single copy, which never let the OSD stop that has it.
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::ceph::support::commands::set_pool;
+use crate::checks::common::ceph_commands::set_pool;
 use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::ceph::{Pool, Status};

@@ -1,6 +1,6 @@
 //! The remedy for a monitor whose store is damaged, which depends on what the other monitors can do.
 
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::Remedy;
 use crate::checks::common::recovery::{restore_quorum, resynchronize_mon, survivors};
 use crate::checks::mon::support::exits::Failed;
@@ -54,6 +54,6 @@ fn from_survivors(facts: &Facts<'_>, survivors: &[&str]) -> Result<Option<Remedy
 /// Not by shortening `healthCheck.daemonHealth.mon.timeout`: that starts a reconcile, which waits for the dead monitor and
 /// blocks the failover.
 pub(crate) fn fail_over(ns: &str, id: &str) -> Command {
-    Command::from(Write::scale(ns, &format!("rook-ceph-mon-{id}"), 0))
+    Command::from(Mutation::scale(ns, &format!("rook-ceph-mon-{id}"), 0))
         .when("if it cannot be repaired and the others hold the quorum, so that Rook replaces it in ten minutes")
 }

@@ -1,6 +1,6 @@
 //! A mon that is scaled to 0. Rook does that itself during a failover, and people do it to bring one about.
 
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::{OPERATOR, operator_log};
@@ -22,7 +22,7 @@ pub(crate) fn finding(facts: &Facts<'_>, it: &Deployment, all: &[Deployment]) ->
     }
     let object = deployment(&meta.namespace, id);
     let summary = scaled.attributed(facts, say!("mon.{} is scaled to 0", id));
-    let scale_up = Command::from(Write::scale(&meta.namespace, &meta.name, 1));
+    let scale_up = Command::from(Mutation::scale(&meta.namespace, &meta.name, 1));
     let finding = match both(failover(facts, id, all), crash(facts, &meta.name))? {
         (Some(sign), _) => {
             let summary = say!("Rook is failing over mon.{}, and has scaled it to 0 to do so", id);

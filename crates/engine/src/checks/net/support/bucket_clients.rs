@@ -1,7 +1,7 @@
 //! NetworkPolicies that keep the known clients of a bucket from its gateway.
 
 use super::policies::{Leg, blockers};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::support::gateways::{SAMPLE, clients, ready_gateway, requests, store_of};
 use crate::checks::common::findings::{grouped, name_some};
@@ -102,7 +102,7 @@ fn finding(group: &[Blocked<'_>]) -> Option<Finding> {
         *direction,
         client.metadata.namespace
     ))
-    .step(Write::OpenEditor(Object::new("networkpolicy", &object.namespace, &object.name)).into());
+    .step(Mutation::OpenEditor(Object::new("networkpolicy", &object.namespace, &object.name)).into());
     let evidence = Evidence::field(
         &object,
         format!("spec.{direction}"),

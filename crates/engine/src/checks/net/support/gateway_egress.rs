@@ -1,7 +1,7 @@
 //! Policies that let applications reach the object store at the port of its Service: what they see is the port of the pod.
 
 use super::policies::{Direction, admits_peer, admits_port, names_port};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, known};
 use crate::objects::kube::{NetworkPolicy, Pod, PolicyRule, Service};
@@ -67,7 +67,7 @@ fn finding(policy: &NetworkPolicy, service: &Service, asked: u16, listens: u16, 
         listens,
         asked
     ))
-    .step(Write::OpenEditor(Object::new("networkpolicy", ns, name)).into());
+    .step(Mutation::OpenEditor(Object::new("networkpolicy", ns, name)).into());
     let evidence = [
         Evidence::field(&object, "spec.egress[].ports", asked),
         Evidence::field(&ObjectRef::pod(pod), "spec.containers[].ports", listens),

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::multus::multus_daemon_sets;
 use crate::facts::{Facts, Gap, Settled};
@@ -26,10 +26,10 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         "set cni.exclusive: false in Cilium's Helm values, restart its agents and then Multus, which rewrites its configuration. After that, {}",
         way
     ))
-    .step(Write::patch(Object::new("configmap", "kube-system", "cilium-config"), json!({"data": {EXCLUSIVE: "false"}})).into())
-    .step(Write::Restart(Object::new("daemonset", "kube-system", "cilium")).into());
+    .step(Mutation::patch(Object::new("configmap", "kube-system", "cilium-config"), json!({"data": {EXCLUSIVE: "false"}})).into())
+    .step(Mutation::Restart(Object::new("daemonset", "kube-system", "cilium")).into());
     let remedy = multus_daemon_sets(facts)?.iter().fold(remedy, |remedy, set| {
-        let restart = Write::Restart(Object::new("daemonset", &set.metadata.namespace, &set.metadata.name));
+        let restart = Mutation::Restart(Object::new("daemonset", &set.metadata.namespace, &set.metadata.name));
         remedy.step(Command::from(restart).when("when its agents are Ready"))
     });
     let remedy = remedy.steps(steps.into_iter().map(|step| step.or_when("when Multus is Ready again")));

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::agent::ends_by_itself;
 use crate::checks::common::multus::{change_daemon_set, multus_daemon_sets, multus_pods};
@@ -41,7 +41,7 @@ pub(crate) fn evicted(pod: &Pod) -> Option<Finding> {
             node
         ));
         let patch = json!({"spec": {"template": {"spec": {"priorityClassName": "system-node-critical"}}}});
-        change_daemon_set(remedy, pod, Write::patch(Object::new("daemonset", ns, owner), patch).into())
+        change_daemon_set(remedy, pod, Mutation::patch(Object::new("daemonset", ns, owner), patch).into())
     };
     let object = ObjectRef::pod(pod);
     let finding = Finding::critical(object.clone(), summary, remedy)

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ipnet::IpNet;
 
 use super::recreate::{Addressed, address_of, readdressed};
-use crate::action::{Pods, Write};
+use crate::action::{Mutation, Pods};
 use crate::check::Finding;
 use crate::facts::{Facts, Gap, Settled, Unknown, kinds, known};
 use crate::lang::listed;
@@ -56,7 +56,7 @@ fn finding(node: &str, pods: &[Addressed<'_>]) -> Finding {
         "move the configurations of other tools, such as Podman or CRI-O, out of /etc/cni/net.d on {}, and restart the Multus pod there, which uses the first file by name at startup. Then delete that node's pods that are on the pod network, including CoreDNS; they come back with correct addresses",
         node
     );
-    let restart = Write::RestartPods(Pods::new("", "app", &["multus"], Some(node))).into();
+    let restart = Mutation::RestartPods(Pods::new("", "app", &["multus"], Some(node))).into();
     let seen = pods.iter().take(4).map(|(row, address)| address_of(row, address));
     readdressed(node, (summary, fix), Some(restart), pods).evidence(seen)
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::commands::ceph_shell;
 use crate::checks::common::operator::restart;
@@ -29,7 +29,7 @@ pub(crate) fn readdressed(
     let remedy = Remedy::proved(fix)
         .step(Command::reads("ls /etc/cni/net.d").on(node))
         .step(Command::changes("mv /etc/cni/net.d/<file> /var/tmp/").on(node).when("for each file of another tool"));
-    let deletes = pods.iter().take(4).map(|(row, _)| Command::from(Write::Restart(Object::pod(&row.ns, &row.name))));
+    let deletes = pods.iter().take(4).map(|(row, _)| Command::from(Mutation::Restart(Object::pod(&row.ns, &row.name))));
     let remedy = remedy.steps(restart.into_iter().chain(deletes).map(Command::after_that));
     Finding::critical(ObjectRef::node(node), summary, remedy.step(others_on(node)))
         .at([Place::node(node)])
@@ -52,7 +52,7 @@ pub(crate) fn address_of(row: &PodRow, address: impl std::fmt::Display) -> Evide
 pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Command> {
     let ns = &cluster.ns;
     let mut commands = Vec::new();
-    let delete = |pod: &str| Write::Restart(Object::pod(ns, pod));
+    let delete = |pod: &str| Mutation::Restart(Object::pod(ns, pod));
     let wait = |label: &str| {
         Command::reads(format!("kubectl -n {ns} wait pod -l {label} --for=condition=Ready --timeout=10m"))
     };

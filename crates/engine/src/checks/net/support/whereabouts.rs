@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef};
 use crate::checks::common::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Select, kinds};
@@ -105,13 +105,13 @@ pub(crate) fn release(book: &Book<'_>, given: &Given<'_>, reservations: &[Reserv
         {"op": "remove", "path": path},
     ]);
     let mut writes =
-        vec![Write::Edit(Object::new("ippools.whereabouts.cni.cncf.io", ns, pool), Edit::JsonPatch(patch))];
+        vec![Mutation::Edit(Object::new("ippools.whereabouts.cni.cncf.io", ns, pool), Edit::JsonPatch(patch))];
     let mut evidence =
         vec![Evidence::field(&book.object(), format!("spec.allocations[{key}]"), format!("{address} {of}/{pod}"))];
     if let Some(reservation) = reservation_of(*address, &allocation.podref, reservations) {
         let (ns, name) = (&reservation.metadata.namespace, &reservation.metadata.name);
         let kind = "overlappingrangeipreservations.whereabouts.cni.cncf.io";
-        writes.push(Write::Delete(Object::new(kind, ns, name)));
+        writes.push(Mutation::Delete(Object::new(kind, ns, name)));
         let object = ObjectRef::of::<Reservation>(&reservation.metadata);
         let made = reservation.metadata.creation_timestamp;
         evidence.push(Evidence::field(&object, "spec.podref", &reservation.spec.podref).at(made));

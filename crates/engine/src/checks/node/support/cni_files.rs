@@ -1,6 +1,6 @@
 //! A node whose runtime finds no network although the agent of the CNI runs there: the files between them are at fault.
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::common::multus::multus_pods;
 use crate::checks::common::pods::last_words;
@@ -48,7 +48,7 @@ pub(crate) fn despite_agent(facts: &Facts<'_>, node: &NodeRow, finding: Finding)
         "delete pod {}: the new one rewrites the file, and the node becomes Ready on its own. If it does not, check whether the container runtime reads a different directory than the pod writes to, or a corrupt file there sorts first by name",
         writer.name
     ))
-    .step(Write::Restart(Object::pod(&writer.ns, &writer.name)).into())
+    .step(Mutation::Restart(Object::pod(&writer.ns, &writer.name)).into())
     .step(Command::reads("ls -l /etc/cni/net.d").on(&node.name))
     .step(restart_runtime(node).when("if the files are correct and the node stays NotReady"));
     Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence))

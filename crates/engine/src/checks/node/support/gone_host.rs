@@ -3,7 +3,7 @@
 use jiff::SignedDuration;
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Remedy, Text};
 use crate::checks::common::commands::ceph_call;
 use crate::facts::tables::PodRow;
@@ -41,7 +41,7 @@ fn moved(row: &PodRow, id: u32, host: &str, nodes: &[&str]) -> Remedy {
         host
     ))
     .step(
-        Command::from(Write::patch(Object::deployment(&row.ns, &format!("rook-ceph-osd-{id}")), patch))
+        Command::from(Mutation::patch(Object::deployment(&row.ns, &format!("rook-ceph-osd-{id}")), patch))
             .when("if that node has the disk"),
     )
     .step(Command::reads("lsblk -f").on(nodes.join(", ")).note("the disk of an OSD shows ceph_bluestore or LVM2_member"))

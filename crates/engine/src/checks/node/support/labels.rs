@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST};
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, Requirement};
@@ -93,6 +93,6 @@ fn labelling(lacking: &[&Requirement]) -> Option<Command> {
         can_be_set.then(|| (it.key.clone(), json!(value)))
     });
     let labels: Value = labels.collect::<Option<_>>()?;
-    let label = Write::patch(Object::node("<node>"), json!({"metadata": {"labels": labels}}));
+    let label = Mutation::patch(Object::node("<node>"), json!({"metadata": {"labels": labels}}));
     Some(Command::from(label).when("for each node that is meant"))
 }

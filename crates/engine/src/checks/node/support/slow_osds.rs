@@ -1,7 +1,7 @@
 //! Findings about OSDs that are far slower than their peers.
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source};
-use crate::checks::osd::mark_out;
+use crate::checks::common::ceph_commands::mark_out;
 use crate::facts::query::OsdLatency;
 use crate::facts::{Cluster, Facts, Gap, both, kinds, optional};
 use crate::say;

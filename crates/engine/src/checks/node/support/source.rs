@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::checks::common::commands::{edit_cluster, patch_spec};
 use crate::checks::common::known::rook_tag;
 use crate::checks::common::operator::OPERATOR;
@@ -65,7 +65,7 @@ pub(crate) fn roll_back(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Opt
     if pod.workload().is_some_and(|(_, name)| name == OPERATOR) {
         let deployment = optional(facts.object::<Deployment>(ns, OPERATOR))?.flatten();
         let revision = deployment.and_then(|it| it.metadata.annotations.get("deployment.kubernetes.io/revision"));
-        let undo = Command::from(Write::RollBack(Object::deployment(ns, OPERATOR), None)).when(PRECONDITION);
+        let undo = Command::from(Mutation::RollBack(Object::deployment(ns, OPERATOR), None)).when(PRECONDITION);
         // An image that has run may be missing on another node. Going back from it would be a downgrade.
         let rollout = deployment.and_then(|it| condition(&it.status.conditions, "Progressing"));
         let has_run = rollout.is_some_and(|it| it.reason == "NewReplicaSetAvailable")
@@ -94,7 +94,7 @@ fn has_image_set(facts: &Facts<'_>) -> Result<bool, Gap> {
 }
 
 fn edit(ns: &str, kind: &str, name: &str) -> Command {
-    Write::OpenEditor(Object::new(kind, ns, name)).into()
+    Mutation::OpenEditor(Object::new(kind, ns, name)).into()
 }
 
 /// The patch that sets a value at this path.

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::webhooks::service;
 use crate::facts::tables::PodRow;
@@ -94,7 +94,7 @@ fn conversion(
         ),
     )
     .step(Command::reads(format!("kubectl get {crd} -A")))
-    .step(Command::from(Write::patch(Object::new("crd", "", &crd), no_webhook)).when("if the webhook is gone for good"));
+    .step(Command::from(Mutation::patch(Object::new("crd", "", &crd), no_webhook)).when("if the webhook is gone for good"));
     evidence.extend(definition.map(|it| {
         let object = ObjectRef::of::<Definition>(&it.metadata);
         Evidence::field(

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::{ObjectRef, Remedy};
 use crate::checks::common::commands::patch_spec;
 use crate::checks::common::known::rook_tag;
@@ -53,7 +53,7 @@ pub(crate) fn with_crds(facts: &Facts<'_>) -> Result<Vec<Command>, Gap> {
     let Cluster { ns, operator_ns, .. } = cluster;
     // Another cluster would keep the CRD terminating after this one is gone.
     let (Some(version), [_]) = (rook_tag(facts)?, facts.ceph_clusters()?) else { return Ok(Vec::new()) };
-    let scale = |replicas| Command::from(Write::scale(operator_ns, OPERATOR, replicas));
+    let scale = |replicas| Command::from(Mutation::scale(operator_ns, OPERATOR, replicas));
     let remove = |field| format!(r#"xargs kubectl -n {ns} patch --type merge -p '{{"metadata":{{"{field}":null}}}}'"#);
     let owned = format!(
         r#"kubectl -n {ns} get secrets,configmaps,services,deployments,pvc -o 'custom-columns=:.kind,:.metadata.name,:.metadata.ownerReferences[*].apiVersion' | awk '$3 ~ /ceph.rook.io/ {{print $1 "/" $2}}'"#

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::collector::{Standstill, standstill, suspects};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::{ago, older};
 use crate::checks::opr::reconcile_failing::error_of_cluster;
@@ -63,7 +63,7 @@ pub(crate) fn stuck(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<F
                 finalizer
             );
             let remove = Edit::JsonPatch(json!([{"op": "remove", "path": "/metadata/finalizers/0"}]));
-            let remove = Write::Edit(Object::new(kind.plural, &meta.namespace, &meta.name), remove);
+            let remove = Mutation::Edit(Object::new(kind.plural, &meta.namespace, &meta.name), remove);
             let remedy = Remedy::proved(say!("restore the controller that owns finalizer {}: the deletion then proceeds. Only if it is gone for good, remove the finalizer manually", finalizer))
             .step(Command::from(remove).when("if it is gone for good"));
             Finding::warning(object, summary, remedy)

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::lost::{Lost, Sight};
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::osds::names;
 use crate::checks::common::scaled::ScaledToZero;
@@ -17,7 +17,7 @@ use crate::shell::Command;
 pub(crate) fn while_cordoned(finding: Finding, host: &str) -> Finding {
     let remedy =
         Remedy::guided(say!("when the work on {} is done, uncordon it; the OSDs then come back on their own", host))
-            .step(Write::uncordon(host).into());
+            .step(Mutation::uncordon(host).into());
     let line = Evidence::field(&ObjectRef::node(host), "spec.unschedulable", "true");
     Finding { remedy, ..finding }.evidence([line])
 }
@@ -96,7 +96,7 @@ pub(crate) fn scaled_down(facts: &Facts<'_>, osds: &[&Lost<'_>], finding: Findin
         _ => say!("{}, because their Deployments are scaled to 0", finding.summary),
     };
     let summary = first.attributed(facts, summary);
-    let scale = Command::of(scaled.iter().map(|(name, _)| Write::scale(ns, name, 1)));
+    let scale = Command::of(scaled.iter().map(|(name, _)| Mutation::scale(ns, name, 1)));
     let remedy = Remedy::proved(say!("scale the OSD's Deployment back to one replica"))
         .step(scale.when("if no maintenance is going on"));
     let evidence = scaled.iter().map(|(_, it)| it.evidence.clone()).chain(finding.evidence).collect();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::prepare_log::disk_of;
-use crate::action::Write;
+use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::operator::OPERATOR;
 use crate::checks::osd::env_of;
@@ -89,7 +89,7 @@ fn finding(facts: &Facts<'_>, node: &str, osd: &str, partitions: &[&str]) -> Res
             say!("Then remove the OSDs on {}, wipe it and let Rook create one new OSD there", disk),
         ),
     )
-    .step(Write::scale(&cluster.operator_ns, OPERATOR, 0).into())
+    .step(Mutation::scale(&cluster.operator_ns, OPERATOR, 0).into())
     .step(Command::reads(format!("lsblk /dev/{disk}")).on(node));
     Ok(Finding::critical(ObjectRef::node(node), summary, remedy)
         .denies(State::Selection)

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::json;
 
 use super::prepare_log::{PrepareLog, Verdict, parse, quote};
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::checks::common::osds::names;
 use crate::checks::common::{inspections, operator};
@@ -88,7 +88,7 @@ fn wrong(own: &str) -> Text {
 
 fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
     let cluster = facts.cluster()?;
-    let patch = Write::patch(Object::new("secret", &cluster.ns, SECRET), json!({"stringData": {"fsid": own}}));
+    let patch = Mutation::patch(Object::new("secret", &cluster.ns, SECRET), json!({"stringData": {"fsid": own}}));
     Ok(Remedy::proved(say!(
         "leave the disks as they are: their data is intact. Write Ceph's fsid to the Secret {}, then restart the operator, which uses the disks to recreate what is missing",
         SECRET

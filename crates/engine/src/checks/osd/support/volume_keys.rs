@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::facts::tables::VolumeRow;
@@ -59,7 +59,7 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
     );
     let remedy = Remedy::guided(say!("restore the service, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI retries automatically"))
         .step(
-            Command::from(Write::OpenEditor(Object::new("configmap", &cluster.operator_ns, "rook-ceph-csi-kms-config")))
+            Command::from(Mutation::OpenEditor(Object::new("configmap", &cluster.operator_ns, "rook-ceph-csi-kms-config")))
                 .when("if the entry is wrong"),
         );
     Some(

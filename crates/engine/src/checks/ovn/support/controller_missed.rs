@@ -4,7 +4,7 @@
 use jiff::Timestamp;
 
 use super::miscounted::miscounted;
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::sandbox::{Failure, Failures, failures};
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
@@ -76,7 +76,7 @@ fn refused(facts: &Facts<'_>, leader: &Pod, log: &Log, hung: &[&Failure<'_>]) ->
         "delete the kube-ovn-controller leader pod: another replica takes over, and {}. Running pods keep their addresses, and waiting pods start on their own",
         why
     ))
-    .step(Write::Restart(Object::pod(ns, name)).into());
+    .step(Mutation::Restart(Object::pod(ns, name)).into());
     let first = all.first().and_then(|line| line.at);
     let since = all.first().map(|line| Evidence::log(ns, name, CONTROLLER, line));
     let finding = Finding::critical(ObjectRef::pod(leader), summary, remedy)
@@ -142,7 +142,7 @@ fn full_name(meta: &Meta) -> String {
 fn delete_command(pod: &Pod) -> Command {
     let Meta { namespace, name, .. } = &pod.metadata;
     match pod.metadata.controller() {
-        Some(_) => Write::Restart(Object::pod(namespace, name)).into(),
+        Some(_) => Mutation::Restart(Object::pod(namespace, name)).into(),
         None => {
             Command::disrupts(format!("kubectl -n {namespace} get pod {name} -o yaml | kubectl replace --force -f -"))
         }

@@ -1,7 +1,7 @@
 //! Pods without an address although their Subnet has free ones: kube-ovn-controller keeps its own count in memory, and
 //! misses there that pods were deleted.
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::sandbox::{Failure, without_address};
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
@@ -46,7 +46,7 @@ pub(crate) fn miscounted(
     let remedy = Remedy::proved(say!(
         "restart kube-ovn-controller: it recounts the addresses on startup, and waiting pods then get theirs. Running pods keep their network"
     ))
-    .step(Write::Restart(Object::deployment(ns, CONTROLLER)).into());
+    .step(Mutation::Restart(Object::deployment(ns, CONTROLLER)).into());
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);
     let counts = format!("v4availableIPs {free}, v4usingIPs {}", subnet.status.v4_using);
     let finding = Finding::critical(ObjectRef::new(kinds::DEPLOYMENT, ns, CONTROLLER), summary, remedy)

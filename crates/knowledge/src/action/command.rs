@@ -4,11 +4,11 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::placeholder;
-use crate::action::{self, CephShell, Verdict, Write};
+use crate::action::{self, CephShell, Mutation, Verdict};
 use crate::hazard::{Current, Hazard};
 use crate::lang::{Lang, Text, phrase};
 use crate::operation::Operation;
+use crate::quoting::placeholder;
 use crate::say;
 
 /// The effect of a command, from harmless to harmful.
@@ -76,7 +76,7 @@ pub(crate) enum Body {
     /// The same with a call of one of Ceph's tools, which runs wherever the cluster has a shell for them.
     CephTool { before: String, call: String, after: String },
     /// Changes, which run only if Ceph agrees that the OSDs of `asks_about` can stop.
-    Writes { writes: Vec<Write>, asks_about: Vec<String> },
+    Writes { writes: Vec<Mutation>, asks_about: Vec<String> },
 }
 
 /// What a cluster must have for a command to make sense, from the least to the most.
@@ -127,8 +127,8 @@ pub struct Command {
     verdict: Verdict,
 }
 
-impl From<Write> for Command {
-    fn from(write: Write) -> Self {
+impl From<Mutation> for Command {
+    fn from(write: Mutation) -> Self {
         Self::of([write])
     }
 }
@@ -160,9 +160,9 @@ impl Command {
     }
 
     /// One line that makes these changes. It is runnable only after [`action::check`].
-    pub fn of(writes: impl IntoIterator<Item = Write>) -> Self {
+    pub fn of(writes: impl IntoIterator<Item = Mutation>) -> Self {
         let writes = Vec::from_iter(writes);
-        let effect = writes.iter().map(Write::effect).max().unwrap_or(Effect::Changes);
+        let effect = writes.iter().map(Mutation::effect).max().unwrap_or(Effect::Changes);
         Self::new(effect, "").with_body(Body::Writes { writes, asks_about: Vec::new() })
     }
 
@@ -183,7 +183,7 @@ impl Command {
             Body::Text => (self.text.clone(), None),
             Body::CephTool { before, call, after } => (format!("{before}{}{after}", self.shell.line(call)), None),
             Body::Writes { writes, asks_about } => {
-                (action::line(writes, asks_about, &self.shell), writes.iter().map(Write::operation).collect())
+                (action::line(writes, asks_about, &self.shell), writes.iter().map(Mutation::operation).collect())
             }
         };
         let verdict = if self.is_from_own_fact { action::trusted(&text) } else { Verdict::Unchecked };
@@ -197,7 +197,7 @@ impl Command {
         let moved = moved.clone().with_body(moved.body);
         let is_bare = match &moved.body {
             Body::CephTool { before, .. } => before.is_empty(),
-            _ => moved.writes().iter().any(|it| matches!(it, Write::Ceph(_) | Write::CephTask(_))),
+            _ => moved.writes().iter().any(|it| matches!(it, Mutation::Ceph(_) | Mutation::CephTask(_))),
         };
         if is_external && is_bare { moved.on_external_ceph() } else { moved }
     }
@@ -218,18 +218,18 @@ impl Command {
         Self { shell, ..self }.with_body(Body::Writes { writes, asks_about })
     }
 
-    pub(crate) fn asks_about_osd(&self, id: &String) -> bool {
+    pub(super) fn asks_about_osd(&self, id: &String) -> bool {
         matches!(&self.body, Body::Writes { asks_about, .. } if asks_about.contains(id))
     }
 
     /// Empty for a read, and for advice.
-    pub fn writes(&self) -> &[Write] {
+    pub fn writes(&self) -> &[Mutation] {
         if let Body::Writes { writes, .. } = &self.body { writes } else { &[] }
     }
 
     /// The object that it opens in an editor.
     pub fn edited(&self) -> Option<&action::Object> {
-        if let [Write::OpenEditor(object)] = self.writes() { Some(object) } else { None }
+        if let [Mutation::OpenEditor(object)] = self.writes() { Some(object) } else { None }
     }
 
     /// Declares what a read or advice needs. For writes that is derived.
@@ -239,7 +239,7 @@ impl Command {
 
     pub fn platform(&self) -> Platform {
         let derived = match &self.runs_on {
-            _ if self.writes().iter().any(Write::needs_rook) || self.shell().is_some() => Platform::Rook,
+            _ if self.writes().iter().any(Mutation::needs_rook) || self.shell().is_some() => Platform::Rook,
             RunsOn::Workstation => Platform::Kubernetes,
             RunsOn::Host(_) | RunsOn::ExternalCeph => Platform::Any,
         };
@@ -366,15 +366,15 @@ impl Command {
         Self { hazard: hazards.chain((!is_listed).then_some(Hazard::Unlisted)).min(), ..self }
     }
 
-    pub(crate) fn with_verdict(self, verdict: Verdict) -> Self {
+    pub(super) fn with_verdict(self, verdict: Verdict) -> Self {
         Self { verdict, ..self }
     }
 
-    pub(crate) fn verdict(&self) -> &Verdict {
+    pub(super) fn verdict(&self) -> &Verdict {
         &self.verdict
     }
 
-    pub(crate) fn is_from_own_fact(&self) -> bool {
+    pub(super) fn is_from_own_fact(&self) -> bool {
         self.is_from_own_fact
     }
 

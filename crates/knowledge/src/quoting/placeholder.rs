@@ -7,7 +7,7 @@ pub(crate) fn is_plain(value: &str) -> bool {
         && value.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._:@+/".contains(&byte))
 }
 
-pub(super) fn names(text: &str) -> Vec<String> {
+pub(crate) fn names(text: &str) -> Vec<String> {
     let mut names = Vec::new();
     fill(text, |name| {
         names.push(name.to_owned());

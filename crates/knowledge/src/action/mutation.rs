@@ -2,16 +2,16 @@
 
 use serde_json::Value;
 
+use super::command::Effect;
 use super::role::OPERATOR;
 use super::upgrade::Upgrade;
 use super::{Kind, Object, fields};
 use crate::operation::{CephChange, Edit, Operation, Resource, fill_json};
-use crate::shell::Effect;
 
 /// One change. It is an action only if an entry of the catalog accepts it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Write {
+pub enum Mutation {
     Edit(Object, Edit),
     OpenEditor(Object),
     /// Deletes a pod that its owner recreates, or the pods of a workload.
@@ -83,7 +83,7 @@ pub enum CephTask {
     Unmute(String),
 }
 
-impl Write {
+impl Mutation {
     pub fn patch(object: Object, patch: Value) -> Self {
         Self::Edit(object, Edit::Merge(patch))
     }

@@ -1,6 +1,6 @@
-//! Commands that several checks of this area print.
+//! Changes of Ceph that several checks advise.
 
-use crate::action::{Object, Write};
+use crate::action::{Mutation, Object};
 use crate::checks::common::commands::{ceph, ceph_call};
 use crate::facts::Cluster;
 use crate::hazard::Hazard;
@@ -27,5 +27,9 @@ pub(crate) fn mute_until_upgraded(cluster: &Cluster, code: &str) -> Command {
 }
 
 pub(crate) fn restart_gateway(ns: &str, store: &str) -> Command {
-    Write::Restart(Object::deployment(ns, &format!("rook-ceph-rgw-{store}-a"))).into()
+    Mutation::Restart(Object::deployment(ns, &format!("rook-ceph-rgw-{store}-a"))).into()
+}
+
+pub(crate) fn mark_out(cluster: &Cluster, osd: &str) -> Command {
+    ceph_call(Effect::Disrupts, cluster, &format!("osd out {osd}")).with_hazard(Hazard::LowerRedundancy)
 }
