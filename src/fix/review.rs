@@ -1,6 +1,8 @@
 //! The rules that every plan passes before it is shown, whichever check or fact it comes from.
 
+use rookdoctor_engine::actions::operator_can_start;
 use rookdoctor_engine::hazards::takes_blank_disks;
+use rookdoctor_knowledge::action::Precondition;
 
 use super::hazard::{self, Accept};
 use super::pause::{Pause, in_effect};
@@ -35,6 +37,9 @@ pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan, origi
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
     }
     if starts_reconcile(&plan) {
+        if !stops_operator(&plan) && optional(operator_can_start(facts))? == Some(Some(false)) {
+            return Ok(Proposal::Guided(Precondition::OperatorCanStart.harm()));
+        }
         for warning in reconcile_warnings(facts)? {
             if !plan.warnings.contains(&warning) {
                 plan.warnings.push(warning);
@@ -111,6 +116,13 @@ pub(crate) fn starts_reconcile(plan: &Plan) -> bool {
             object.kind == kinds::CEPH_CLUSTER.kind || object.name.starts_with(OPERATOR)
         }
         Act::Create { .. } | Act::Ceph { .. } | Act::Wait { .. } => false,
+    })
+}
+
+/// Such a plan repairs what the operator must not see, and starts it last.
+fn stops_operator(plan: &Plan) -> bool {
+    plan.steps.iter().any(|step| {
+        matches!(&step.act, Act::Patch { object, after, .. } if object.name == OPERATOR && after["spec"]["replicas"] == 0)
     })
 }
 

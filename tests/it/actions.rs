@@ -254,7 +254,19 @@ fn operator_starts_only_if_it_destroys_nothing() {
     });
     let pod = "rook-ceph-mon-a-wt489lnbzf-ql2g7";
     let without_secret = healthy(json!([{"missing": {"what": "Secret/rook-ceph-mon", "pod": pod, "since": "5m"}}]));
-    assert_decided(&Mutation::scale(NS, "rook-ceph-operator", 1), [tree(HEALTHY), wiping, without_secret]);
+    assert_decided(&Mutation::scale(NS, "rook-ceph-operator", 1), [tree(HEALTHY), wiping.clone(), without_secret]);
+
+    let patch = |spec| Mutation::patch(Object::new("cephcluster", NS, NS), json!({"spec": spec}));
+    assert!(checked(wiping.clone(), patch(json!({"mgr": {"count": 2}}))).starts_with("not now, as "));
+    assert!(checked(wiping, patch(json!({"cleanupPolicy": {"confirmation": ""}}))).contains("kubectl "));
+}
+
+#[test]
+fn old_event_about_the_mon_secret_does_not_hold_back_the_operator() {
+    let about = "Pod/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7";
+    let message = r#"MountVolume.SetUp failed for volume "ceph-admin-secret" : secret "rook-ceph-mon" not found"#;
+    let event = json!([{"event": {"about": about, "reason": "FailedMount", "message": message, "since": "30m"}}]);
+    assert!(checked(healthy(event), Mutation::scale(NS, "rook-ceph-operator", 1)).starts_with("kubectl "));
 }
 
 #[test]

@@ -5,8 +5,9 @@ mod preconditions;
 
 use serde_json::Value;
 
+pub use self::preconditions::operator_can_start;
 use crate::action::{self, CephShell, Precondition, State};
-use crate::check::Remedy;
+use crate::check::{FixKind, Remedy};
 use crate::checks::common::commands::{ceph_shell, data_shell};
 use crate::checks::common::operator::operator;
 use crate::checks::img::toolbox_stale::toolbox;
@@ -45,11 +46,15 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
             "correct it where ceph-csi was installed from (its manifests or Helm chart values), or in the Ceph cluster itself; then restart the driver's pods in {}",
             cluster.ns
         );
-        (remedy.fix, remedy.changes) = (crate::check::FixKind::Guided, Vec::new());
+        (remedy.fix, remedy.changes) = (FixKind::Guided, Vec::new());
     }
     let mut harm = None;
     remedy.edit_steps(|steps| harm = action::check(steps, &Cluster(facts)));
     if let Some(harm) = harm {
+        // A plan has guards of its own for the other preconditions.
+        if harm == Precondition::OperatorCanStart.harm() && remedy.fix == FixKind::Auto {
+            remedy.fix = FixKind::Guided;
+        }
         remedy.summary = say!("not now, as {}. After that: {}", harm, remedy.summary);
     }
 }

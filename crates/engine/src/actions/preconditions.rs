@@ -7,7 +7,7 @@ use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::operator::operator;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
-use crate::objects::kube::ConfigMap;
+use crate::objects::kube::{ConfigMap, Pod};
 
 /// `None` if what was read does not decide it.
 pub(super) fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bool>, Gap> {
@@ -168,19 +168,35 @@ fn is_recreated(facts: &Facts<'_>, pod: &Object) -> Result<Option<bool>, Gap> {
 }
 
 /// Secrets are not read: that one is missing shows only in the Events of the pods that need it.
-fn operator_can_start(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
+pub fn operator_can_start(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
     let deleted = Vec::from_iter(facts.ceph_clusters()?.iter().filter(|it| it.metadata.deletion_timestamp.is_some()));
     if !deleted.is_empty() {
         let wipes = deleted.iter().any(|it| !it.spec.cleanup_policy.confirmation.is_empty());
         let runs = operator(facts)?.is_some_and(|it| it.status.ready_replicas > 0);
         return Ok((wipes || runs).then_some(!wipes));
     }
-    if !facts.has_cluster() || facts.mon_deployments()?.is_empty() {
+    if !facts.has_cluster() || (facts.mon_deployments()?.is_empty() && !has_had_mons(facts)?) {
         return Ok(Some(true));
     }
-    let endpoints = facts.object::<ConfigMap>(&facts.cluster()?.ns, "rook-ceph-mon-endpoints");
+    let ns = &facts.cluster()?.ns;
+    let endpoints = facts.object::<ConfigMap>(ns, "rook-ceph-mon-endpoints");
     let (endpoints, events) = both(endpoints, optional(facts.cluster_events()))?;
-    let lacks_secret =
-        events.unwrap_or_default().iter().any(|it| it.message.contains(r#"secret "rook-ceph-mon" not found"#));
-    Ok(endpoints.map_or(Some(false), |_| (!lacks_secret).then_some(true)))
+    if endpoints.is_none() {
+        return Ok(Some(false));
+    }
+    let events = events.unwrap_or_default().iter();
+    let events = Vec::from_iter(events.filter(|it| it.message.contains(r#"secret "rook-ceph-mon" not found"#)));
+    // A pod that started before Rook created the Secret leaves such an Event too.
+    let waits = facts.each(&events, |facts, it| {
+        Ok(facts.object::<Pod>(ns, &it.involved_object.name)?.is_some_and(|pod| !pod.is_ready()))
+    })?;
+    Ok((waits.blind.is_empty() && !waits.seen.iter().any(|(_, waits)| *waits)).then_some(true))
+}
+
+fn has_had_mons(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let cluster = facts.cluster()?;
+    if cluster.external || cluster.without_rook {
+        return Ok(false);
+    }
+    Ok(!facts.ceph_cluster()?.status.ceph.fsid.is_empty() || !facts.osd_pods()?.is_empty())
 }

@@ -351,7 +351,7 @@ messages:
     loses: a repair rewrites the store and a purge gives it up, so copy the disk first if PGs depend on it
     advice: If nobody cleared the disk, stop the OSD and write the label back with "ceph-bluestore-tool repair". If it was cleared, wait until `ceph osd safe-to-destroy` agrees, then delete its Deployment, run "ceph osd purge" with its ID, and restart the operator.
   run:
-  - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if nobody cleared the disk, to stop the OSD for the repair (plugin rook-ceph)'}
+  - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if nobody cleared the disk, to stop the OSD for the repair (plugin rook-ceph)', hazard: stop-io}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}', if: 'if it was cleared, before it is replaced'}
   seen: 'debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00 -1 No valid bdev label found'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
@@ -366,7 +366,7 @@ messages:
     advice: If only the label is damaged, "ceph-bluestore-tool repair" restores it from another copy while the OSD is stopped.
   run:
   - {reads: 'dmesg -T | grep -iE "i/o error|medium error|nvme|ata[0-9]"', on: '{node}'}
-  - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'to stop the OSD for the repair (plugin rook-ceph)'}
+  - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'to stop the OSD for the repair (plugin rook-ceph)', hazard: stop-io}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-2) _check_main_bdev_label not all labels read properly, 2!=1'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
 - id: ceph-no-valid-bdev-label-found-in-osd-0

@@ -34,7 +34,7 @@ messages:
   releases: kube-ovn <1.13
   lasts: true
   means: an IptablesEIP was deleted or is not known yet when kube-ovn-controller works on it, and this version crashes on that
-  cure: Upgrade Kube-OVN to 1.12.5 or later.
+  cure: Upgrade Kube-OVN to 1.13 or later.
   look: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.image']
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).createOrUpdateCrdEip(0xc000b2a000, {0xc00098a000, 0x5})'
   source: https://github.com/kubeovn/kube-ovn/issues/3660

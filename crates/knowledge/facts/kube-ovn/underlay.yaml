@@ -239,10 +239,10 @@ messages:
   says: 'provider {provider} new vlan {vlan} conflict with old vlan {old}'
   lasts: true
   means: 'Vlan {vlan} has the same id as Vlan {old} in ProviderNetwork {provider}'
-  cure: Give Vlan {vlan} the id that the switch really uses. Or name {old} in spec.vlan of its Subnets, and then delete it. Subnets of {vlan} are not set up until then.
+  cure: Either Vlan can be called the new one. Take the one on which no pod runs, and give it the id that the switch really uses, or let its Subnets use the other. Never change the id of a Vlan with running pods, as they lose their network.
   run:
-  - {changes: 'kubectl edit vlans.kubeovn.io {vlan}', if: 'if the switch uses another id for it'}
-  - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"vlan":"{old}"}}''', if: 'otherwise, for each of its Subnets'}
+  - {changes: 'kubectl edit vlans.kubeovn.io {vlan}', if: 'if no pod runs on it and the switch uses another id for it', hazard: stop-io}
+  - {changes: 'kubectl patch subnets.kubeovn.io <name> --type merge -p ''{"spec":{"vlan":"{old}"}}''', if: 'otherwise, if no pod runs on it, for each of its Subnets', hazard: stop-io}
   - {changes: 'kubectl delete vlans.kubeovn.io {vlan}', if: 'and once no Subnet names it'}
   seen: 'provider provider1 new vlan vlan20b conflict with old vlan vlan20'
   source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vlan.go'
@@ -278,10 +278,10 @@ messages:
   says: 'subnet {subnet} has invalid conflict vlan {vlan}'
   lasts: true
   means: 'the Vlan {vlan} of Subnet {subnet} has the same id as another one in its ProviderNetwork'
-  cure: Let Subnet {subnet} use the Vlan that had the id first, or give {vlan} another id. Delete {vlan} only when no Subnet names it.
+  cure: Both Vlans can be reported. Find the newer one, on which no pod runs, and let its Subnets use the other, or give it another id. Never change the id of a Vlan with running pods, as they lose their network.
   run:
-  - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"vlan":"<vlan>"}}''', if: 'with the Vlan that had the id first'}
-  - {changes: 'kubectl edit vlans.kubeovn.io {vlan}', if: 'or, to give {vlan} another id'}
+  - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"vlan":"<vlan>"}}''', if: 'if no pod runs in it, with the Vlan that had the id first', hazard: stop-io}
+  - {changes: 'kubectl edit vlans.kubeovn.io {vlan}', if: 'or, if no pod runs on {vlan}, to give it another id', hazard: stop-io}
   seen: 'subnet public-storage has invalid conflict vlan vlan100b'
   source: https://github.com/kubeovn/kube-ovn/pull/6527
 - id: kube-ovn-timed-out-waiting-ovs-bridge-kernel-interface

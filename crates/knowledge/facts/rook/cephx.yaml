@@ -240,7 +240,7 @@ messages:
   says: 'operator or cluster ceph version does not support ceph auth rotate'
   lasts: true
   means: the CephCluster requests new cephx keys, and the running Ceph version has no command to rotate them
-  cure: 'Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled; the old keys keep working. Or upgrade Ceph to 19.2.3, 20.2 or later, which starts the rotation: first set csi.keepPriorKeyCountMax to at least 1, so that mounted volumes keep their key.'
+  cure: 'Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled; the old keys keep working. Or upgrade Ceph to 19.2.3, 20.2 or later, which starts the rotation: first set csi.keepPriorKeyCountMax to at least 1, so that mounted volumes keep their key, and disable rbdMirrorPeer, whose peers need a new token.'
   look: ['CephCluster spec.security.cephx.*.keyRotationPolicy']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"<part>":{"keyRotationPolicy":"Disabled"}}}}}''', if: 'for each of daemon, csi and rbdMirrorPeer that asks for it'}

@@ -31,7 +31,7 @@ messages:
   means: '{option} is missing from the connectionDetails of the KMS, and Rook cannot reach Vault without it'
   cure: 'Add {option} to spec.security.kms.connectionDetails of the CephCluster, for example https://vault.vault.svc:8200 for VAULT_ADDR. If encrypted OSDs have their keys elsewhere, undo the change of spec.security.kms instead: Rook moves no keys, and these OSDs would not start.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{option}":"<value>"}}}}}''', if: 'with its value'}
+  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"kms":{"connectionDetails":{"{option}":"<value>"}}}}}''', if: 'if it is the CephCluster that reports it, and no CephObjectStore, with its value'}
   seen: 'failed to validate vault connection details: failed to find connection details "VAULT_ADDR"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/kms/vault.go
 - id: rook-failed-find-tls-connection-details-secret

@@ -30,6 +30,7 @@ check! {
     /// # Fix
     /// Usually the NIC has a different name on that node, or is missing: name it in `customInterfaces`, or exclude the
     /// node in `excludeNodes`. Then delete the kube-ovn-cni pod on that node if it does not retry on its own.
+    /// Kube-OVN moves the addresses and routes of that NIC to its bridge, which can cut off the node: have a console.
     ///
     /// # References
     /// Kube-OVN: start, "Underlay installation"; pkg/daemon/controller.go, pkg/controller/provider_network.go.
@@ -83,7 +84,7 @@ fn finding(
     let said = condition.map_or_else(|| say!("kube-ovn-cni gives no reason"), |it| say!("{}", it.message));
     let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, cause(&who));
     let edit = Mutation::OpenEditor(Object::new("provider-networks.kubeovn.io", "", name));
-    let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork specifies; set a different one in customInterfaces, or exclude the node", node))
+    let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork specifies; exclude the node, or set another NIC in customInterfaces, with a console at hand: Kube-OVN takes over its addresses, which can cut off the node", node))
         .step(Command::reads("ip -br link").on(node))
         .step(Command::from(edit).when("if the card has another name there, or none"));
     let object = ObjectRef::new(kinds::PROVIDER_NETWORK, "", name);

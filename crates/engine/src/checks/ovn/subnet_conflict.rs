@@ -164,10 +164,15 @@ fn finding(subnet: &Subnet, summary: crate::check::Text) -> Finding {
     let name = &subnet.metadata.name;
     let object = ObjectRef::of::<Subnet>(&subnet.metadata);
     let remedy = Remedy::proved(
-        say!("create a Subnet with a range that nothing else uses, to take the place of {}", name).then_interrupting(
-            say!("every pod in it restarts with another address, and one that is left loses its network"),
-            say!("Move the namespaces of {} to it, recreate their pods one at a time, and delete {} last", name, name),
-        ),
+        say!("create a Subnet with a free range, which nothing else uses, to take the place of {}", name)
+            .then_interrupting(
+                say!("every pod in it restarts with another address, and one that is left loses its network"),
+                say!(
+                    "Move the namespaces of {} to it, recreate their pods one at a time, and delete {} last",
+                    name,
+                    name
+                ),
+            ),
     );
     let spec = &subnet.spec;
     // The ranges of Kube-OVN's own Subnets are also set in its controller's flags.

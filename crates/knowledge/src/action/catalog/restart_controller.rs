@@ -4,7 +4,7 @@ action! {
     /// Restarts the Rook operator, the toolbox, or a controller of CSI, DNS or the network.
     ///
     /// **Reach.** No I/O passes through these. New volumes or pods wait until it is back. The operator reconciles every
-    /// cluster when it starts.
+    /// cluster when it starts. Secrets are not read: a deleted `rook-ceph-mon` is noticed only once a pod waits for it.
     ///
     /// **Undo.** None is needed.
     examples: [Mutation::Restart(Object::deployment(NS, OPERATOR))],

@@ -41,10 +41,11 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
         is_applied &= may_apply(object, path, is_rollback)?;
     }
     let restarts_plugins = fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
+    let stops_cleanup = fields.iter().all(|(path, _)| path.starts_with(&["spec".into(), "cleanupPolicy".into()]));
     Some(
         Terms::applied(is_applied)
             .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes)))
-            .requiring(operator_can_start(write)),
+            .requiring((write.starts_reconcile() && !stops_cleanup).then_some(Precondition::OperatorCanStart)),
     )
 }
 
