@@ -20,7 +20,7 @@ use rookdoctor_knowledge::operation::CephChange;
 use serde_json::{Value, json};
 
 use crate::cli::{run, stderr, stdout};
-use crate::fixes::{after, capture, tree};
+use crate::fixes::{Fixture, after, capture, tree};
 use crate::rollback::edited;
 use crate::scenarios::{DIAGNOSES, diagnosis};
 use crate::support;
@@ -259,6 +259,18 @@ fn operator_starts_only_if_it_destroys_nothing() {
     let patch = |spec| Mutation::patch(Object::new("cephcluster", NS, NS), json!({"spec": spec}));
     assert!(checked(wiping.clone(), patch(json!({"mgr": {"count": 2}}))).starts_with("not now, as "));
     assert!(checked(wiping, patch(json!({"cleanupPolicy": {"confirmation": ""}}))).contains("kubectl "));
+}
+
+#[test]
+fn plan_of_a_check_does_not_restart_an_operator_that_would_create_a_new_cluster() {
+    let maps = "namespaces/rook-ceph/core/configmaps.yaml";
+    let lost = edited(tree("OPR005-reconcile-stalled"), maps, "rook-ceph-mon-endpoints", |it| {
+        it["metadata"]["name"] = "other".into();
+    });
+    let cluster = Fixture::serve(lost);
+    let refused = cluster.run("fix OPR005 --yes");
+    assert!(refused.says("Why it was not applied") && refused.says("create a new cluster"), "{refused:?}");
+    assert!(cluster.changes_made().is_empty());
 }
 
 #[test]

@@ -201,7 +201,6 @@ messages:
   look: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'for each node in a wrong zone that has no OSDs and no mon'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd tree'}
   seen: 'failed to configure stretch arbiter: stretch mode failed to be enabled. : exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mon.go
 - id: rook-stretchcluster-zones-must-equal-3
