@@ -159,7 +159,14 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
         }
     }
     if findings.iter().any(|(check, finding)| finding.severity > Severity::Info && !check.about_sight) {
-        wants.extend(crate::changes::read(facts).1.wanted);
+        let (changes, reads) = crate::changes::read(facts);
+        wants.extend(reads.wanted);
+        // A rollback is added to a remedy after the last read, and may start a reconcile.
+        if !changes.is_empty()
+            && let Err(Gap::Wanted(wanted)) = actions::operator_can_start(facts)
+        {
+            wants.extend(wanted);
+        }
     }
     let mut reads = Reads::default();
     let counted = findings.iter().filter(|(check, it)| it.severity > Severity::Info && !check.about_sight);
