@@ -37,8 +37,13 @@ pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan, origi
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
     }
     if starts_reconcile(&plan) {
-        if !stops_operator(&plan) && optional(operator_can_start(facts))? == Some(Some(false)) {
-            return Ok(Proposal::Guided(Precondition::OperatorCanStart.harm()));
+        if !stops_operator(&plan) {
+            let harm = Precondition::OperatorCanStart.harm();
+            match optional(operator_can_start(facts))?.flatten() {
+                Some(true) => {}
+                Some(false) => return Ok(Proposal::Guided(harm)),
+                None => plan.add_hazard(Accept::Irreversible, say!("it cannot be ruled out that {}", harm)),
+            }
         }
         for warning in reconcile_warnings(facts)? {
             if !plan.warnings.contains(&warning) {

@@ -274,11 +274,42 @@ fn plan_of_a_check_does_not_restart_an_operator_that_would_create_a_new_cluster(
 }
 
 #[test]
-fn old_event_about_the_mon_secret_does_not_hold_back_the_operator() {
-    let about = "Pod/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7";
+fn plan_is_not_applied_unattended_if_the_mon_secret_may_be_missing() {
+    let pod = "rook-ceph-mon-a-wt489lnbzf-ql2g7";
+    let verbs = json!([{"event": missing_mon_secret(pod, "1m")}]);
+    let cluster = Fixture::serve(after(tree("OPR005-reconcile-stalled"), verbs));
+    let refused = cluster.run("fix OPR005 --yes");
+    assert!(refused.says("cannot be ruled out") && refused.says("irreversible"), "{refused:?}");
+    assert!(cluster.changes_made().is_empty());
+}
+
+fn missing_mon_secret(pod: &str, since: &str) -> Value {
     let message = r#"MountVolume.SetUp failed for volume "ceph-admin-secret" : secret "rook-ceph-mon" not found"#;
-    let event = json!([{"event": {"about": about, "reason": "FailedMount", "message": message, "since": "30m"}}]);
-    assert!(checked(healthy(event), Mutation::scale(NS, "rook-ceph-operator", 1)).starts_with("kubectl "));
+    json!({"about": format!("Pod/{NS}/{pod}"), "reason": "FailedMount", "message": message, "since": since})
+}
+
+#[test]
+fn event_about_the_mon_secret_counts_unless_its_pod_became_ready_later() {
+    let pod = "rook-ceph-mon-a-wt489lnbzf-ql2g7";
+    let start = |tree| checked(tree, Mutation::scale(NS, "rook-ceph-operator", 1));
+    let warned = || healthy(json!([{"event": missing_mon_secret(pod, "30m")}]));
+    assert!(start(warned()).starts_with("# if "));
+    let ready_later = edited(warned(), "namespaces/rook-ceph/core/pods.yaml", pod, |it| {
+        it["status"]["conditions"] =
+            json!([{"type": "Ready", "status": "True", "lastTransitionTime": "2099-01-01T00:00:00Z"}]);
+    });
+    assert!(start(ready_later).starts_with("kubectl "));
+}
+
+#[test]
+fn operator_does_not_start_without_the_identity_of_a_cluster_whose_mons_are_gone() {
+    let rename = |it: &mut Value| it["metadata"] = json!({"name": "other", "namespace": NS});
+    let mut lost =
+        edited(tree(HEALTHY), "namespaces/rook-ceph/core/configmaps.yaml", "rook-ceph-mon-endpoints", rename);
+    for mon in ["a", "b", "c"] {
+        lost = edited(lost, "namespaces/rook-ceph/apps/deployments.yaml", &format!("rook-ceph-mon-{mon}"), rename);
+    }
+    assert!(checked(lost, Mutation::scale(NS, "rook-ceph-operator", 1)).starts_with("not now, as "));
 }
 
 #[test]

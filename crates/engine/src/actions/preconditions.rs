@@ -184,11 +184,12 @@ pub fn operator_can_start(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
     if endpoints.is_none() {
         return Ok(Some(false));
     }
-    let events = events.unwrap_or_default().iter();
-    let events = Vec::from_iter(events.filter(|it| it.message.contains(r#"secret "rook-ceph-mon" not found"#)));
+    let Some(events) = events else { return Ok(None) };
+    let events = Vec::from_iter(events.iter().filter(|it| it.message.contains(r#"secret "rook-ceph-mon" not found"#)));
     // A pod that started before Rook created the Secret leaves such an Event too.
     let waits = facts.each(&events, |facts, it| {
-        Ok(facts.object::<Pod>(ns, &it.involved_object.name)?.is_some_and(|pod| !pod.is_ready()))
+        let pod = facts.object::<Pod>(ns, &it.involved_object.name)?;
+        Ok(pod.is_some_and(|pod| !pod.is_ready() || it.last_seen() > pod.ready_since()))
     })?;
     Ok((waits.blind.is_empty() && !waits.seen.iter().any(|(_, waits)| *waits)).then_some(true))
 }
