@@ -113,7 +113,8 @@ struct Verdict(May);
 
 impl action::State for Verdict {
     fn holds(&self, precondition: &Precondition) -> Option<bool> {
-        let is_judged = matches!(precondition, Precondition::PreflightAllows | Precondition::IsVersionAllowed(_));
+        use Precondition::{IsVersionAllowed, OperatorCanStart, PreflightAllows};
+        let is_judged = matches!(precondition, PreflightAllows | IsVersionAllowed(_) | OperatorCanStart);
         (is_judged && self.0 == May::Yes).then_some(true)
     }
 

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use self::change::{Change, change};
-use self::guards::refused;
+use self::guards::{harmful_reconcile, refused};
 use super::journal::{Begun, Ended, Journal, Outcome, Trail, What};
 use super::object::Object;
 use super::{Act, Condition, Step, pause};
@@ -219,6 +219,9 @@ impl Applying<'_> {
         let guards: Vec<&Condition> = plan.guards.iter().chain(&step.guards).collect();
         if let Some(why) = self.guarded(&guards, at > self.from).await {
             return Ok(Some(Ended::Refused { step: at, why }));
+        }
+        if let Some(harm) = harmful_reconcile(&self.live.fresh(), self.cluster, &step.act).await {
+            return Ok(Some(Ended::Refused { step: at, why: harm.english() }));
         }
         if self.stopped() {
             return Ok(Some(Ended::Interrupted { step: at }));

@@ -161,7 +161,7 @@ fn patch(
             _ => fields::hazard(&kind, &object.name, &field.path, Some(&old), field.after),
         };
         match (harm, class) {
-            (Some(harm), _) => plan.add_hazard(Accept::of(harm), effect),
+            (Some(harm), _) => plan.add_hazard(Accept::of(harm), with_interruption(effect, Some(harm))),
             (None, Class::Routine) => {}
             (None, Class::Rollout | Class::Marker) => plan.disrupts(),
             (None, _) if field.before.is_null() => plan.disrupts(),
@@ -169,6 +169,11 @@ fn patch(
         }
     }
     Ok(())
+}
+
+/// No name of [`Accept`] says that I/O may stop.
+fn with_interruption(effect: Text, harm: Option<Harm>) -> Text {
+    if harm == Some(Harm::StopIo) { say!("{}: {}", effect, Harm::StopIo.text()) } else { effect }
 }
 
 fn is_running_image(image: &Value, cluster: &Value) -> bool {
@@ -197,6 +202,7 @@ fn ceph(plan: &mut Plan, change: &CephChange, inverse: Option<&CephChange>) {
         _ => say!("{}", command),
     };
     let harm = of_ceph(change, current.map(Value::from).as_ref());
+    let effect = with_interruption(effect, harm);
     match (harm.map(Accept::of).or(current.map(|_| Accept::OverrideSetting)), change) {
         (Some(accept), _) => plan.add_hazard(accept, effect),
         (None, Flag { .. } | Application { .. } | Joinable(_)) => {}

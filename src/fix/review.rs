@@ -37,7 +37,8 @@ pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan, origi
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
     }
     if starts_reconcile(&plan) {
-        if !stops_operator(&plan) {
+        // Such a plan repairs what the operator must not see, and starts it last.
+        if !plan.steps.iter().any(|step| stops_operator(&step.act)) {
             let harm = Precondition::OperatorCanStart.harm();
             match optional(operator_can_start(facts))?.flatten() {
                 Some(true) => {}
@@ -116,19 +117,21 @@ fn can_complete(plan: &Plan) -> Result<(), Text> {
 
 /// Whether Rook reconciles the whole cluster because of it, and so looks for new disks.
 pub(crate) fn starts_reconcile(plan: &Plan) -> bool {
-    plan.steps.iter().any(|step| match &step.act {
+    plan.steps.iter().any(|step| is_reconciled(&step.act))
+}
+
+pub(super) fn is_reconciled(act: &Act) -> bool {
+    match act {
+        _ if stops_operator(act) => false,
         Act::Patch { object, .. } | Act::Delete { object, .. } | Act::Evict { object } => {
             object.kind == kinds::CEPH_CLUSTER.kind || object.name.starts_with(OPERATOR)
         }
         Act::Create { .. } | Act::Ceph { .. } | Act::Wait { .. } => false,
-    })
+    }
 }
 
-/// Such a plan repairs what the operator must not see, and starts it last.
-fn stops_operator(plan: &Plan) -> bool {
-    plan.steps.iter().any(|step| {
-        matches!(&step.act, Act::Patch { object, after, .. } if object.name == OPERATOR && after["spec"]["replicas"] == 0)
-    })
+fn stops_operator(act: &Act) -> bool {
+    matches!(act, Act::Patch { object, after, .. } if object.name == OPERATOR && after["spec"]["replicas"] == 0)
 }
 
 #[cfg(test)]

@@ -312,6 +312,43 @@ fn operator_does_not_start_without_the_identity_of_a_cluster_whose_mons_are_gone
     assert!(checked(lost, Mutation::scale(NS, "rook-ceph-operator", 1)).starts_with("not now, as "));
 }
 
+fn without_endpoints(tree: Tree) -> Tree {
+    edited(tree, "namespaces/rook-ceph/core/configmaps.yaml", "rook-ceph-mon-endpoints", |it| it["data"] = json!({}))
+}
+
+#[test]
+fn nothing_unblocks_an_operator_that_would_create_a_new_cluster() {
+    let account = Object::new("serviceaccount", NS, "rook-ceph-system");
+    for write in [
+        Mutation::scale(NS, "rook-ceph-operator", 1),
+        Mutation::Create(account, json!({"kind": "ServiceAccount"})),
+        Mutation::Upgrade(Upgrade::OperatorImage { ns: NS.into(), image: "rook/ceph:v1.20.6".into() }),
+        Mutation::patch(Object::new("cephcluster", NS, NS), json!({"spec": {"cleanupPolicy": {"confirmation": ""}}})),
+    ] {
+        let lines = [tree(HEALTHY), without_endpoints(tree(HEALTHY))].map(|it| checked(it, write.clone()));
+        assert!(lines[0].contains("kubectl ") && lines[1].contains("create a new cluster"), "{lines:#?}");
+    }
+}
+
+#[test]
+fn operator_does_not_start_if_it_would_destroy_another_cluster() {
+    let beside = |other: Value| {
+        let mut cluster = json!({"kind": "CephCluster", "metadata": {"name": "old", "namespace": "old"}});
+        json_patch::merge(&mut cluster, &other);
+        let mut tree = tree(HEALTHY);
+        tree.write("namespaces/old/ceph.rook.io/cephclusters/old.yaml", cluster.to_string().into_bytes());
+        tree.write("namespaces/old/core/configmaps.yaml", br#"{"kind": "List", "items": []}"#.to_vec());
+        tree
+    };
+    let start = |tree| checked(tree, Mutation::scale(NS, "rook-ceph-operator", 1));
+    let deleted = json!({"deletionTimestamp": "2024-01-01T00:00:00Z"});
+    let wipes = json!({"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}});
+    assert!(start(beside(json!({}))).starts_with("kubectl "));
+    assert!(start(beside(json!({"metadata": deleted, "spec": wipes}))).starts_with("not now, as "));
+    assert!(start(beside(json!({"status": {"ceph": {"fsid": "1"}}}))).starts_with("not now, as "));
+    assert!(start(without_endpoints(beside(json!({"metadata": deleted})))).starts_with("not now, as "));
+}
+
 #[test]
 fn min_size_is_raised_only_if_the_replicas_exist() {
     let set = Mutation::Ceph(CephChange::parse(&["osd", "pool", "set", "replicapool", "min_size", "3"]).unwrap());

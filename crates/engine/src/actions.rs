@@ -2,10 +2,11 @@
 
 pub mod mounts;
 mod preconditions;
+mod reconcile;
 
 use serde_json::Value;
 
-pub use self::preconditions::operator_can_start;
+pub use self::reconcile::operator_can_start;
 use crate::action::{self, CephShell, Precondition, State};
 use crate::check::{FixKind, Remedy};
 use crate::checks::common::commands::{ceph_shell, data_shell};

@@ -2,11 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use rookdoctor_engine::actions::operator_can_start;
+use rookdoctor_knowledge::action::Precondition;
+
 use super::QUESTION;
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Fact, Gap, Source, Unknown, Why};
-use crate::fix::Condition;
 use crate::fix::condition::Held;
+use crate::fix::review::is_reconciled;
+use crate::fix::{Act, Condition};
 use crate::lang::Text;
 use crate::say;
 
@@ -48,6 +52,13 @@ pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: 
         }
     });
     refused.collect()
+}
+
+/// The harm of a reconcile that this act would start now. The cluster may have changed since the plan or its fix.
+pub(super) async fn harmful_reconcile(source: &dyn Source, cluster: &Cluster, act: &Act) -> Option<Text> {
+    let is_harmful =
+        is_reconciled(act) && matches!(ask(source, cluster, QUESTION, operator_can_start).await, Ok(Some(false)));
+    is_harmful.then(|| Precondition::OperatorCanStart.harm())
 }
 
 fn is_silence(gap: &Gap) -> bool {

@@ -1,13 +1,12 @@
 //! Decides the preconditions of actions.
 
 use super::mounts::{self, Mounts};
+use super::reconcile::{mons_are_known, operator_can_start};
 use crate::action::{Object, Precondition, Scope};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::common::operator::operator;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, optional};
-use crate::objects::kube::{ConfigMap, Pod};
+use crate::facts::{Facts, Gap, both};
 
 /// `None` if what was read does not decide it.
 pub(super) fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bool>, Gap> {
@@ -25,6 +24,7 @@ pub(super) fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Op
             Ok(is_recreated(facts, pod)?.filter(|is_recreated| !is_recreated || !is_of_system))
         }
         Precondition::OperatorCanStart => operator_can_start(facts),
+        Precondition::MonsAreKnown => mons_are_known(facts),
         Precondition::HasReplicas { pool, min_size } => {
             let states = &facts.ceph_status()?.pgmap.pgs_by_state;
             let pool = facts.pools()?.iter().find(|it| it.pool_name == *pool);
@@ -165,39 +165,4 @@ fn is_recreated(facts: &Facts<'_>, pod: &Object) -> Result<Option<bool>, Gap> {
         Some(owner) => ["ReplicaSet", "DaemonSet", "StatefulSet"].contains(&owner.kind.as_str()).then_some(true),
         None => Some(false),
     })
-}
-
-/// Secrets are not read: that one is missing shows only in the Events of the pods that need it.
-pub fn operator_can_start(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
-    let deleted = Vec::from_iter(facts.ceph_clusters()?.iter().filter(|it| it.metadata.deletion_timestamp.is_some()));
-    if !deleted.is_empty() {
-        let wipes = deleted.iter().any(|it| !it.spec.cleanup_policy.confirmation.is_empty());
-        let runs = operator(facts)?.is_some_and(|it| it.status.ready_replicas > 0);
-        return Ok((wipes || runs).then_some(!wipes));
-    }
-    if !facts.has_cluster() || (facts.mon_deployments()?.is_empty() && !has_had_mons(facts)?) {
-        return Ok(Some(true));
-    }
-    let ns = &facts.cluster()?.ns;
-    let endpoints = facts.object::<ConfigMap>(ns, "rook-ceph-mon-endpoints");
-    let (endpoints, events) = both(endpoints, optional(facts.cluster_events()))?;
-    if endpoints.is_none() {
-        return Ok(Some(false));
-    }
-    let Some(events) = events else { return Ok(None) };
-    let events = Vec::from_iter(events.iter().filter(|it| it.message.contains(r#"secret "rook-ceph-mon" not found"#)));
-    // A pod that started before Rook created the Secret leaves such an Event too.
-    let waits = facts.each(&events, |facts, it| {
-        let pod = facts.object::<Pod>(ns, &it.involved_object.name)?;
-        Ok(pod.is_some_and(|pod| !pod.is_ready() || it.last_seen() > pod.ready_since()))
-    })?;
-    Ok((waits.blind.is_empty() && !waits.seen.iter().any(|(_, waits)| *waits)).then_some(true))
-}
-
-fn has_had_mons(facts: &Facts<'_>) -> Result<bool, Gap> {
-    let cluster = facts.cluster()?;
-    if cluster.external || cluster.without_rook {
-        return Ok(false);
-    }
-    Ok(!facts.ceph_cluster()?.status.ceph.fsid.is_empty() || !facts.osd_pods()?.is_empty())
 }

@@ -21,6 +21,8 @@ pub enum Precondition {
     IsRecreated(Object),
     /// A reconcile would neither wipe a CephCluster that is being deleted, nor create a new identity for one that has mons.
     OperatorCanStart,
+    /// Only the second of these, for the change that cancels a wipe.
+    MonsAreKnown,
     IsReplicatedPool(String),
     /// Every PG of the pool has this many replicas, or its `min_size` is not raised.
     HasReplicas {
@@ -59,6 +61,9 @@ impl Precondition {
                     "if no CephCluster is being deleted, and the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints exist"
                 )
             }
+            Self::MonsAreKnown => {
+                say!("if the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints are intact")
+            }
             Self::HasReplicas { pool, min_size } => say!("if every PG of {} has {} replicas", pool, min_size),
             Self::IsReplaceable(_) | Self::IsRecreated(_) => {
                 say!("if a controller recreates the pod, and it may be interrupted")
@@ -83,8 +88,11 @@ impl Precondition {
                 )
             }
             Self::OperatorCanStart => say!(
-                "the operator would wipe a CephCluster that is being deleted, or create a new cluster because rook-ceph-mon or rook-ceph-mon-endpoints is missing"
+                "the operator would wipe a CephCluster that is being deleted, or create a new cluster because rook-ceph-mon or rook-ceph-mon-endpoints is missing or empty"
             ),
+            Self::MonsAreKnown => {
+                say!("the operator would create a new cluster, because rook-ceph-mon-endpoints lists no mon")
+            }
             Self::HasReplicas { pool, .. } => say!("the PGs of {} would become inactive", pool),
             Self::IsReplaceable(pod) | Self::IsRecreated(pod) => say!("nothing would recreate the pod {}", pod.name),
             Self::IsReplicatedPool(pool) => say!("{} is erasure coded, and its profile decides what is safe", pool),

@@ -154,7 +154,15 @@ pub fn of_field(path: &[String], old: Option<&Value>, new: &Value) -> Option<Haz
         of_field(&[path, std::slice::from_ref(&key)].concat(), old.map(|it| child(it, &key)), child(new, &key))
     });
     let own = Safeguard::at(path).filter(|it| !new.is_object() && !it.is_kept(old.map(text).as_deref(), &text(new)));
-    below.chain(own.map(|it| it.hazard)).min()
+    below.chain(own.map(|it| it.hazard)).chain(raises_min_size(path, old, new).then_some(Hazard::StopIo)).min()
+}
+
+/// Ceph raises `min_size` to 2 with a `size` of 3 or more, and I/O waits until the second replica exists.
+fn raises_min_size(path: &[String], old: Option<&Value>, new: &Value) -> bool {
+    let path = path.join(".");
+    (path.ends_with("replicated.size") || path == "pool.size")
+        && old.is_some_and(|it| text(it) == "1")
+        && text(new).parse().is_ok_and(|size: u32| size >= 3)
 }
 
 fn keys(value: &Value) -> Vec<String> {

@@ -7,18 +7,26 @@ action! {
     /// **Reach.** A binding grants the permissions of its role.
     ///
     /// **Undo.** Delete the object.
-    examples: [Mutation::Create(Object::new("serviceaccount", NS, "rook-ceph-osd"), json!({"kind": "ServiceAccount"}))],
+    examples: [
+        Mutation::Create(Object::new("serviceaccount", NS, "rook-ceph-osd"), json!({"kind": "ServiceAccount"})),
+        Mutation::Create(Object::new("serviceaccount", NS, OPERATOR_ACCOUNT), json!({"kind": "ServiceAccount"})),
+    ],
 }
+
+const OPERATOR_ACCOUNT: &str = "rook-ceph-system";
 
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let Mutation::Create(object, whole) = write else { return None };
     let is_of_rook = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("rook-"));
-    match object.target()?.resource {
+    let terms = match object.target()?.resource {
         Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),
         Resource::Service => object.name.starts_with("rook-").then(|| Terms::applied(true)),
         Resource::RoleBinding | Resource::ClusterRoleBinding => (is_of_rook(&whole["roleRef"])
             && whole["subjects"].as_array()?.iter().all(is_of_rook))
         .then(|| Terms::applied(true)),
         _ => None,
-    }
+    }?;
+    let mut accounts = whole["subjects"].as_array().into_iter().flatten().filter_map(|it| it["name"].as_str());
+    let unblocks_operator = object.name == OPERATOR_ACCOUNT || accounts.any(|it| it == OPERATOR_ACCOUNT);
+    Some(terms.requiring(unblocks_operator.then_some(Precondition::OperatorCanStart)))
 }

@@ -42,10 +42,11 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     }
     let restarts_plugins = fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
     let stops_cleanup = fields.iter().all(|(path, _)| path.starts_with(&["spec".into(), "cleanupPolicy".into()]));
+    let can_reconcile = if stops_cleanup { Precondition::MonsAreKnown } else { Precondition::OperatorCanStart };
     Some(
         Terms::applied(is_applied)
             .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes)))
-            .requiring((write.starts_reconcile() && !stops_cleanup).then_some(Precondition::OperatorCanStart)),
+            .requiring(write.starts_reconcile().then_some(can_reconcile)),
     )
 }
 

@@ -20,5 +20,8 @@ fn terms(write: &Mutation, _: bool) -> Option<Terms> {
         }
         _ => Precondition::PreflightAllows,
     };
-    Some(Terms::applied(false).requiring([precondition]))
+    let is_of_rook = !matches!(upgrade, Upgrade::DriversChart { .. });
+    Some(
+        Terms::applied(false).requiring([precondition]).requiring(is_of_rook.then_some(Precondition::OperatorCanStart)),
+    )
 }
