@@ -4,7 +4,6 @@
 //! A namespaced list is always read in full for its namespace, never by label: anything not in the file does not exist.
 //! Failures are recorded and do not stop the capture.
 
-mod applications;
 mod ceph;
 mod collected;
 pub mod pack;
@@ -101,7 +100,7 @@ pub async fn capture(live: &Live, plan: &Plan, progress: Progress<'_>) -> anyhow
     capture.complete().await?;
     capture.metrics().await?;
     let manifest = capture.manifest();
-    let (mut tree, mut replaced) = (capture.collected.tree_with(&manifest)?, Vec::new());
+    let (mut tree, mut replaced) = (capture.collected.scrubbed_tree_with(&manifest)?, Vec::new());
     if plan.anonymize {
         Anonymized { tree, replaced } = anonymize(&tree);
     }

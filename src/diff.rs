@@ -285,7 +285,8 @@ fn states(difference: &mut Difference, old: &Look, new: &Look) {
             old: it.old,
             new: it.new,
         }));
-        difference.not_compared.extend(comparison.not_compared.iter().map(|why| format!("{CONFIGURATION}: {why}")));
+        let unknown = comparison.not_compared.iter().chain(comparison.withheld());
+        difference.not_compared.extend(unknown.map(|why| format!("{CONFIGURATION}: {why}")));
     }
 }
 

@@ -9,3 +9,4 @@ pub(crate) mod paging;
 pub(crate) mod relay;
 pub(crate) mod seal;
 pub(crate) mod tools;
+pub(crate) mod withheld;

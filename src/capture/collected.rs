@@ -1,10 +1,11 @@
 //! Data read so far, as bundle files, and the record of requests.
 
-use super::applications;
 use crate::facts::inspect;
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::Read as _;
 
 use jiff::Timestamp;
+use rookdoctor_facts::withhold::Withheld;
 
 use super::read::{Got, Read};
 use crate::facts::archive::{Packer, Tree};
@@ -40,6 +41,7 @@ pub struct Collected {
     counts: Counts,
     log_bytes: u64,
     budget: Budget,
+    withheld: Withheld,
     pub time: Option<Timestamp>,
 }
 
@@ -52,6 +54,7 @@ impl Collected {
             counts: Counts::default(),
             log_bytes: 0,
             budget,
+            withheld: Withheld::default(),
             time: None,
         }
     }
@@ -82,6 +85,10 @@ impl Collected {
                 Some(line) => self.object(&kind.resource(), kind.group, kind.plural, ns, line),
                 None => Ok(()),
             },
+            (Read::Fact(fact), Got::Text(text)) => {
+                let text = self.withheld.output(fact, text);
+                self.text(read, text)
+            }
             (_, Got::Text(text)) => self.text(read, text),
             _ => Err(Why::Malformed("the answer is of another kind than the question".into())),
         });
@@ -108,7 +115,7 @@ impl Collected {
             by_ns.insert(String::new(), Vec::new());
         }
         for mut line in lines {
-            applications::strip(&of.plural, &mut line);
+            self.withhold(&of.name(), &mut line);
             let within = if of.namespaced { line.ns.clone() } else { String::new() };
             by_ns.entry(within).or_default().push(line);
         }
@@ -129,6 +136,12 @@ impl Collected {
         Ok(())
     }
 
+    fn withhold(&mut self, resource: &str, line: &mut Line) {
+        let mut object = serde_json::from_str(&line.json).unwrap_or_default();
+        self.withheld.object(resource, &mut object);
+        line.json = object.to_string();
+    }
+
     /// Namespaces in which this kind was read separately.
     fn namespaces_of(&self, of: &Resource) -> BTreeSet<String> {
         let from = format!("{}/", of.name());
@@ -144,7 +157,7 @@ impl Collected {
     }
 
     fn object(&mut self, resource: &str, group: &str, plural: &str, ns: &str, mut line: Line) -> Result<(), Why> {
-        applications::strip(plural, &mut line);
+        self.withhold(resource, &mut line);
         if resource == kinds::NAMESPACE.plural {
             return self.namespace(&line);
         }
@@ -243,6 +256,22 @@ impl Collected {
         // JSON is valid YAML and parses a hundred times faster; the record can be long.
         tree.write(MANIFEST, serde_json::to_vec_pretty(manifest)?);
         Ok(tree)
+    }
+
+    /// The finished bundle. A log may have been read before the object whose value it repeats.
+    pub fn scrubbed_tree_with(&self, manifest: &Manifest) -> anyhow::Result<Tree> {
+        let (tree, scrubber) = (self.tree_with(manifest)?, self.withheld.scrubber());
+        let mut scrubbed = tree.clone();
+        for (path, file) in tree.below("") {
+            let mut content = Vec::new();
+            file.stored()?.read_to_end(&mut content)?;
+            if let Some(content) = scrubber.file(path.ends_with(".log"), &content) {
+                let mut packer = Packer::default();
+                packer.add(&content);
+                scrubbed.write_packed(path, packer);
+            }
+        }
+        Ok(scrubbed)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use rookdoctor_facts::withhold::{Owner, owner};
 use serde_json::Value;
 
 use crate::diagnosis::Scope;
@@ -50,20 +51,6 @@ pub fn resource((group, version, plural, namespaced): Builtin) -> Resource {
     Resource { group: group.to_owned(), version: version.to_owned(), plural: plural.to_owned(), namespaced }
 }
 
-/// Parts of the names of what Rook, CSI, Multus and Kube-OVN run.
-const OURS: [&str; 11] = [
-    "rook",
-    "ceph",
-    "csi-addons",
-    "csi-rbdplugin",
-    "csi-nfsplugin",
-    "multus",
-    "whereabouts",
-    "kube-ovn",
-    "ovs-ovn",
-    "ovn-central",
-    "snapshot-controller",
-];
 /// Groups whose objects lie beside what runs for them.
 const OUR_GROUPS: [&str; 3] = ["ceph.rook.io", "csi.ceph.io", "csiaddons.openshift.io"];
 
@@ -92,7 +79,7 @@ pub fn namespaces(tree: &Tree, scope: &Scope) -> Vec<String> {
 }
 
 pub(super) fn is_system_workload(object: &Value) -> bool {
-    OURS.iter().any(|part| text(object, "/metadata/name").contains(part))
+    owner("deployments.apps", object) != Owner::Application
 }
 
 /// The monitors that run: pod and daemon.
@@ -153,10 +140,10 @@ mod tests {
 
     #[test]
     fn namespaces_of_strangers_do_not_matter() {
-        let named = |name: &str| json!([{"metadata": {"name": name}}]);
+        let named = |name: &str| json!([{"metadata": {"name": name, "labels": {"app": name}}}]);
         let tree = tree(&[
-            ("namespaces/shop/apps/deployments.yaml", named("ledger")),
-            ("namespaces/net/apps/daemonsets.yaml", named("kube-multus-ds")),
+            ("namespaces/shop/apps/deployments.yaml", named("brooklyn-api")),
+            ("namespaces/net/apps/daemonsets.yaml", named("multus")),
             ("namespaces/storage/ceph.rook.io/cephclusters.yaml", named("main")),
             ("namespaces/other/ceph.rook.io/cephclusters.yaml", json!([])),
         ]);

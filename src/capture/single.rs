@@ -4,13 +4,14 @@ use std::time::Duration;
 
 use anyhow::{anyhow, bail, ensure};
 use futures::future::join_all;
+use rookdoctor_facts::withhold::{Scrubber, Withheld};
 use serde_json::Value;
 
 use super::collected::ceph_file;
 use super::read::{Got, Read};
-use super::{Plan, applications, ceph, scope};
+use super::{Plan, ceph, scope};
 use crate::diagnosis::Scope;
-use crate::facts::bundle::log_path;
+use crate::facts::bundle::{Bundle, log_path};
 use crate::facts::live::{Line, Live};
 use crate::facts::{Answer, CephCommand, Fact, Kind, Select, Source, Why, kinds};
 use crate::redact;
@@ -19,8 +20,11 @@ use crate::redact;
 const LOG_AGE: Duration = Duration::from_secs(24 * 3600);
 
 pub(crate) struct Reader<'r> {
+    /// It withholds and redacts by itself.
     pub source: &'r dyn Source,
+    pub scrubber: &'r Scrubber,
     pub live: Option<&'r Live>,
+    pub bundle: Option<&'r Bundle>,
 }
 
 /// The Ceph commands, without `ceph`.
@@ -54,12 +58,8 @@ impl Reader<'_> {
         };
         let reading = self.source.fetch(&fact).await.map_err(|why| anyhow!("{fact}: {why}"))?;
         let Answer::Objects(objects) = reading.answer else { bail!("{fact}: the answer has no objects") };
-        let redacted = objects.into_iter().map(|object| {
-            let mut line = Line::new(object);
-            applications::strip(kind.plural, &mut line);
-            serde_json::from_slice(&redact::file("a.json", line.json.into_bytes()))
-        });
-        Ok((redacted.collect::<Result<_, _>>()?, reading.flaws))
+        let trimmed = objects.into_iter().map(|object| serde_json::from_str(&Line::new(object).json));
+        Ok((trimmed.collect::<Result<_, _>>()?, reading.flaws))
     }
 
     pub async fn log(&self, ns: &str, pod: &str, container: &str, previous: bool) -> anyhow::Result<String> {
@@ -90,8 +90,7 @@ impl Reader<'_> {
 
     /// `path` is its place in a bundle.
     async fn text(&self, read: &Read, path: &str) -> anyhow::Result<String> {
-        let file =
-            self.source.recorded().and_then(|it| it.tree().file(path).or(it.tree().file(&format!("{path}-pretty"))));
+        let file = self.bundle.and_then(|it| it.tree().file(path).or(it.tree().file(&format!("{path}-pretty"))));
         let bounds = Plan::new(Scope::default(), true, LOG_AGE).logs;
         let text = match (self.live, file, read) {
             (Some(live), ..) => {
@@ -106,6 +105,8 @@ impl Reader<'_> {
             _ => Err(Why::NotCaptured),
         };
         let text = text.map_err(|why| anyhow!("{}: {why}", read.describe()))?;
+        let text = if let Read::Fact(fact) = read { Withheld::default().output(fact, text) } else { text };
+        let text = self.scrubber.file(path.ends_with(".log"), &text).unwrap_or(text);
         Ok(String::from_utf8_lossy(&redact::file(path, text)).into_owned())
     }
 

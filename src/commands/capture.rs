@@ -33,6 +33,13 @@ const NAMED: usize = 6;
 /// Longest line of missing things.
 const LINE: usize = 300;
 
+const KEPT_AND_WITHHELD: &str = "  kept: the objects of Rook and CSI, Ceph's state, logs and Events;
+    of other objects, the fields that a diagnosis reads
+  withheld: Secrets, and the values of options, variables, flags, annotations
+    and ConfigMaps that are not known to be harmless
+  logs and Events are free text: look through them before you post the bundle
+";
+
 /// Capture summary, for humans and programs.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -246,6 +253,7 @@ fn human(summary: &Summary) -> String {
         text += &format!("  the name mapping, to be kept private: {}\n", clean(replaced, LINE));
     }
     if let Some(report) = report {
+        text += KEPT_AND_WITHHELD;
         text += &format!("  for the issue: attach the bundle, and paste {}\n", clean(report, LINE));
         if *size > issue::AT_MOST {
             text += "  it is larger than the 25 MB that GitHub takes\n";

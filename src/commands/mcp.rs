@@ -14,7 +14,7 @@ use rmcp::{ErrorData, ServerHandler, serve_server};
 use serde_json::{Value, json};
 use tokio::io::DuplexStream;
 
-use super::opening::{open, target};
+use super::opening::{Target, open, target};
 use super::progress::Progress;
 use super::question::Question;
 use super::{diagnose, explain, fix, top, trace, why};
@@ -148,7 +148,6 @@ impl Server {
         let cli = self.aimed(tool, arguments)?;
         let full = arguments.full;
         let mut question = Question::of(&cli)?;
-        question.redacted = true;
         let progress = Progress::hidden();
         let ns = arguments.namespace.as_deref();
         let alert = why::alert_name(&arguments.object).or(arguments.alert.as_deref());
@@ -215,12 +214,17 @@ impl Server {
 
 /// Answers a tool that needs no diagnosis.
 async fn read(tool: Tool, cli: &Cli, mut scope: Scope, arguments: &Arguments) -> Result<Value, Failed> {
-    let opened = open(target(cli)?, scope.timeout).await?;
+    let mut target = target(cli)?;
+    if let Target::Redacted(_, scope) = &mut target {
+        scope.namespace = arguments.namespace.clone().or(scope.namespace.take());
+    }
+    let opened = open(target, scope.timeout).await?;
     if let Some(why) = opened.unconnected() {
         return Err(Failed::unseen(anyhow::anyhow!("{why}")));
     }
     scope.fallback_namespace = opened.namespace.clone().unwrap_or(scope.fallback_namespace);
-    let reader = Reader { source: opened.source(), live: opened.live() };
+    let scrubber = opened.scrubber.as_ref().ok_or_else(|| anyhow::anyhow!("the source is not redacted"))?;
+    let reader = Reader { source: opened.source(), scrubber, live: opened.live(), bundle: opened.bundle() };
     let answer = match tool {
         Tool::Objects => evidence::objects(&reader, arguments).await,
         Tool::Events => evidence::events(&reader, arguments).await,

@@ -7,11 +7,12 @@ use std::time::Duration;
 
 use anyhow::Context;
 use futures::FutureExt;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, join_all};
 use jiff::Timestamp;
+use rookdoctor_facts::withhold::Scrubber;
 
 use super::progress::Progress;
-use crate::cli::{Cli, Connection, Source as SourceFlags};
+use crate::cli::{Cli, Command, Connection, Source as SourceFlags};
 use crate::diagnosis::{Diagnosis, Scope};
 use crate::examples;
 use crate::exit::Failed;
@@ -20,9 +21,10 @@ use crate::facts::layout::Format;
 use crate::facts::live::{Live, Options, connect, connect_to_read};
 use crate::facts::pieces::Pieces;
 use crate::facts::recordings::{self, Recorded};
-use crate::facts::{Cost, Fact, Reading, Source, Why};
+use crate::facts::{Cluster, Cost, Fact, Reading, Source, Why};
 use crate::lang::Text;
 use crate::lookup;
+use crate::mcp::withheld;
 use crate::report::SourceKind;
 use crate::screen::Screen;
 use crate::shell::Aim;
@@ -31,6 +33,8 @@ use crate::shell::Aim;
 pub(super) enum Target {
     Recorded(Recording),
     Live(Box<Options>),
+    /// The same for an agent, which sees only what a capture would hold.
+    Redacted(Box<Target>, Box<Scope>),
 }
 
 /// An unopened source that may contain bundles.
@@ -84,6 +88,8 @@ pub(super) struct Opened {
     pub namespace: Option<String>,
     /// Notes about a bundle.
     pub notes: Vec<Text>,
+    /// Set if the target is redacted.
+    pub scrubber: Option<Scrubber>,
 }
 
 enum Reached {
@@ -94,6 +100,15 @@ enum Reached {
 
 impl Opened {
     pub fn source(&self) -> &dyn Source {
+        if self.scrubber.is_some() { self } else { self.unredacted() }
+    }
+
+    /// Its files are not redacted.
+    pub fn bundle(&self) -> Option<&Bundle> {
+        self.unredacted().recorded()
+    }
+
+    fn unredacted(&self) -> &dyn Source {
         match &self.cluster {
             Reached::Live(live) => live.as_ref(),
             Reached::Recorded(bundle) => bundle.as_ref(),
@@ -103,10 +118,10 @@ impl Opened {
 
     /// The same connection with nothing remembered; none if there is no connection.
     pub fn reopened(&self) -> Option<Self> {
-        let Reached::Live(live) = &self.cluster else { return None };
+        let (Reached::Live(live), None) = (&self.cluster, &self.scrubber) else { return None };
         let (context, namespace) = (self.context.clone(), self.namespace.clone());
         let cluster = Reached::Live(Box::new(live.reopened()));
-        Some(Self { cluster, kind: self.kind, context, namespace, notes: Vec::new() })
+        Some(Self { cluster, kind: self.kind, context, namespace, notes: Vec::new(), scrubber: None })
     }
 
     /// Why there is no connection, if there is none.
@@ -148,11 +163,43 @@ impl Opened {
             Reached::Recorded(_) | Reached::Not(_) => None,
         }
     }
+
+    async fn redacted(self, mut scope: Scope) -> Self {
+        scope.fallback_namespace = self.namespace.clone().unwrap_or(scope.fallback_namespace);
+        Self { scrubber: Some(withheld::scrubber(self.unredacted(), &scope).await), ..self }
+    }
+}
+
+/// It is not `recorded`, because the engine would then read the bundle itself.
+impl Source for Opened {
+    fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
+        match &self.scrubber {
+            Some(scrubber) => withheld::fetch(self.unredacted(), scrubber, fact).boxed(),
+            None => self.unredacted().fetch(fact),
+        }
+    }
+    fn now(&self) -> Timestamp {
+        self.unredacted().now()
+    }
+    fn cost(&self) -> Cost {
+        self.unredacted().cost()
+    }
+    fn clusters(&self, clusters: &[Cluster]) {
+        self.unredacted().clusters(clusters);
+    }
+    fn server_version(&self) -> Option<String> {
+        self.unredacted().server_version()
+    }
+    fn implied(&self) -> Option<&Cluster> {
+        self.unredacted().implied()
+    }
 }
 
 pub(super) fn target(cli: &Cli) -> Result<Target, Failed> {
     let recorded = recording(cli.source.bundle.as_deref(), cli.choice.example.as_deref())?;
-    Ok(recorded.map_or_else(|| Target::Live(Box::new(to_diagnose(cli))), Target::Recorded))
+    let target = recorded.map_or_else(|| Target::Live(Box::new(to_diagnose(cli))), Target::Recorded);
+    let is_for_agent = matches!(cli.command, Some(Command::Mcp));
+    Ok(if is_for_agent { Target::Redacted(Box::new(target), Box::new(scope(&cli.source))) } else { target })
 }
 
 /// How to reach the cluster, and how to look at it.
@@ -192,7 +239,7 @@ pub(super) fn scope(flags: &SourceFlags) -> Scope {
 fn recorded(recorded: Recorded, is_one: bool) -> Opened {
     let (context, notes) = ((!is_one).then(|| recorded.name.clone()), recorded.notes());
     let cluster = Reached::Recorded(Box::new(recorded.bundle));
-    Opened { cluster, kind: SourceKind::Bundle, context, namespace: None, notes }
+    Opened { cluster, kind: SourceKind::Bundle, context, namespace: None, notes, scrubber: None }
 }
 
 /// Every cluster that is meant: a bundle may hold several.
@@ -203,6 +250,10 @@ pub(super) async fn open_all(target: Target, at_most: Duration) -> Result<Vec<Op
             let is_one = all.len() == 1;
             Ok(all.into_iter().map(|one| recorded(one, is_one)).collect())
         }
+        Target::Redacted(target, scope) => {
+            let all = Box::pin(open_all(*target, at_most)).await?;
+            Ok(join_all(all.into_iter().map(|it| it.redacted((*scope).clone()))).await)
+        }
         live => Ok(vec![open(live, at_most).await?]),
     }
 }
@@ -210,6 +261,7 @@ pub(super) async fn open_all(target: Target, at_most: Duration) -> Result<Vec<Op
 pub(super) async fn open(target: Target, at_most: Duration) -> Result<Opened, Failed> {
     let options = match target {
         Target::Recorded(recording) => return Ok(recorded(recording.one()?, true)),
+        Target::Redacted(target, scope) => return Ok(Box::pin(open(*target, at_most)).await?.redacted(*scope).await),
         Target::Live(options) => options,
     };
     let unconnected = |why, may_pass| Opened {
@@ -217,6 +269,7 @@ pub(super) async fn open(target: Target, at_most: Duration) -> Result<Opened, Fa
         context: options.context.clone(),
         namespace: None,
         notes: Vec::new(),
+        scrubber: None,
         cluster: Reached::Not(Unconnected { why, may_pass }),
     };
     Ok(match tokio::time::timeout(at_most, connect_to_read(&options)).await {
@@ -226,6 +279,7 @@ pub(super) async fn open(target: Target, at_most: Duration) -> Result<Opened, Fa
             namespace: Some(live.default_namespace().to_owned()),
             cluster: Reached::Live(Box::new(live)),
             notes: Vec::new(),
+            scrubber: None,
         },
         Ok(Err(error)) => {
             let why = Why::Unreachable(format!("{}: {error}; {}", error.stage(), error.next_step()));

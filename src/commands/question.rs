@@ -17,8 +17,7 @@ use crate::cli::{Cli, Source};
 use crate::decode::decoded;
 use crate::diagnosis::{Diagnosis, Placed, Scope, diagnose_since};
 use crate::exit::Failed;
-use crate::facts::redacted::Redacted;
-use crate::facts::{Source as FactSource, Why};
+use crate::facts::Why;
 use crate::lang::Lang;
 use crate::lookup;
 use crate::report::{FailOn, Report, Run};
@@ -45,8 +44,6 @@ pub(super) struct Question {
     /// Flags that repeat the request, excluding the connection flags.
     again: String,
     reach: Reach,
-    /// Secrets are taken out of all that is read.
-    pub redacted: bool,
     pub baseline: Option<Baseline>,
     /// Whether advice that can do harm is left to the runbook.
     pub is_brief: bool,
@@ -70,7 +67,6 @@ impl Question {
             lang: Lang::English,
             again: again(cli),
             reach: Reach::of(&cli.source.connection),
-            redacted: false,
             baseline: None,
             is_brief: false,
         })
@@ -96,8 +92,7 @@ impl Question {
         if self.timeline {
             scope.also.push(Arc::new(timeline::wants));
         }
-        let clean = Redacted(opened.source());
-        let source: &dyn FactSource = if self.redacted { &clean } else { opened.source() };
+        let source = opened.source();
         let tell = |round, facts| progress.round(round, facts);
         let baseline = self.baseline.as_ref().map(Baseline::source);
         let mut diagnoses = diagnose_since(source, baseline, &self.checks, &scope, &tell).await;

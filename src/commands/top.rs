@@ -105,7 +105,7 @@ pub(super) async fn read(opened: &Opened, scope: Scope, mut request: Request) ->
     let pvs = if request.view == View::Osds {
         Pvs::default()
     } else {
-        read_pvs(source, opened.live(), first, scope.timeout).await
+        read_pvs(source, opened.live(), opened.bundle(), first, scope.timeout).await
     };
     let mut items = Vec::new();
     for cluster in &clusters {

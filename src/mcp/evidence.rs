@@ -14,7 +14,6 @@ use super::tools::Arguments;
 use crate::capture::single::Reader;
 use crate::clean::{clean, telling};
 use crate::diagnosis::{Scope, ask, ask_each};
-use crate::facts::redacted::Redacted;
 use crate::facts::{Cluster, Kind, Why, kinds};
 use crate::objects::kube::Event;
 use crate::why::target::Target;
@@ -131,7 +130,7 @@ pub(crate) async fn ceph(reader: &Reader<'_>, scope: &Scope, arguments: &Argumen
 }
 
 pub(crate) async fn changes(reader: &Reader<'_>, scope: &Scope, arguments: &Arguments) -> anyhow::Result<Value> {
-    let read = ask(&Redacted(reader.source), &cluster(reader, scope).await?, scope.timeout, recent_changes).await;
+    let read = ask(reader.source, &cluster(reader, scope).await?, scope.timeout, recent_changes).await;
     let (changes, unread) = read.ok().context("the changes could not be read in time")?;
     let unread: Vec<String> = unread.iter().map(|it| format!("{}: {}", it.fact, it.why)).collect();
     Ok(answer(changes.iter().map(|it| json!({"at": it.at, "what": it.what.english()})).collect(), &unread, arguments))

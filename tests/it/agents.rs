@@ -1,6 +1,7 @@
 //! `mcp`: an agent talks to the real program over pipes.
 
 mod evidence;
+mod withheld;
 
 use std::collections::BTreeMap;
 use std::fs;

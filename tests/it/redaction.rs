@@ -155,7 +155,8 @@ fn capture_keeps_no_argument_of_an_application() {
     let pods = [
         pod("a", "example.com/brooklyn-api:1", "Canary01"),
         pod("b", "api:on-ceph", "Canary01"),
-        pod("c", "mirror/cephcsi:v3", "Kept01"),
+        pod("c", "mirror/cephcsi:v3", "Canary01"),
+        pod("d", "mirror/driver:v3", "--drivername=kept01.rbd.csi.ceph.com"),
     ];
     let mut tree = support::base("healthy-classic-podnet");
     tree.write(
@@ -173,5 +174,5 @@ fn capture_keeps_no_argument_of_an_application() {
     let mut archive = Vec::new();
     MultiGzDecoder::new(std::fs::File::open(file).unwrap()).read_to_end(&mut archive).unwrap();
     let text = String::from_utf8_lossy(&archive);
-    assert_eq!(["Canary01", "Kept01", "Team-a"].map(|it| text.contains(it)), [false, true, true]);
+    assert_eq!(["Canary01", "kept01", "Team-a"].map(|it| text.contains(it)), [false, true, false]);
 }

@@ -42,6 +42,7 @@ pub struct Configuration {
 pub struct Comparison {
     pub(crate) since: Timestamp,
     pub(crate) deltas: Vec<(Subject, Delta)>,
+    withheld: Vec<String>,
     /// Each read that one side lacks, and why.
     pub not_compared: Vec<String>,
 }
@@ -102,7 +103,8 @@ impl Configuration {
 
     /// What one side could not read has not been deleted or created.
     pub fn compare(&self, new: &Self) -> Comparison {
-        let mut comparison = Comparison { since: self.at, deltas: Vec::new(), not_compared: Vec::new() };
+        let mut comparison =
+            Comparison { since: self.at, deltas: Vec::new(), withheld: Vec::new(), not_compared: Vec::new() };
         for (fact, after) in &new.groups {
             match (self.groups.get(fact).unwrap_or(&Err(Why::NotCaptured)), after) {
                 (Ok(before), Ok(after)) => {
@@ -111,6 +113,9 @@ impl Configuration {
                         .into_iter()
                         .filter_map(|it| Some((it.clone(), delta(it, before.get(it), after.get(it))?)));
                     comparison.deltas.extend(deltas);
+                    comparison
+                        .withheld
+                        .extend(after.iter().filter_map(|(it, after)| withheld(it, before.get(it)?, after)));
                 }
                 (Err(why), _) | (_, Err(why)) => comparison.not_compared.push(sentence(format!("{fact}: {why}"))),
             }
@@ -120,6 +125,11 @@ impl Configuration {
 }
 
 impl Comparison {
+    /// The fields that both sides have, and whose values are not known.
+    pub fn withheld(&self) -> &[String] {
+        &self.withheld
+    }
+
     pub fn differences(&self) -> Vec<Difference> {
         let of_subject = |(subject, delta): &(Subject, Delta)| {
             let (what, exists) = (sentence(subject.text().english()), Some("exists".to_owned()));
@@ -162,6 +172,22 @@ fn object(kind: Kind, object: &Value) -> Option<(Subject, Value)> {
     let mut content = object.as_object().filter(|_| kind != kinds::CONFIG_MAP || CONFIG_MAPS.contains(&name))?.clone();
     content.retain(|key, _| !["apiVersion", "kind", "metadata", "status"].contains(&key.as_str()));
     Some((Subject::Object(ObjectRef::new(kind, ns, name)), content.into()))
+}
+
+fn withheld(subject: &Subject, before: &Value, after: &Value) -> Option<String> {
+    fn paths(path: &str, before: &Value, after: &Value) -> Vec<String> {
+        match after {
+            Value::Object(fields) => {
+                fields.iter().flat_map(|(key, it)| paths(&format!("{path}.{key}"), &before[key], it)).collect()
+            }
+            _ if !before.is_null() && format!("{before}{after}").contains(REDACTED) => {
+                vec![path.trim_start_matches('.').to_owned()]
+            }
+            _ => Vec::new(),
+        }
+    }
+    let paths = Some(paths("", before, after)).filter(|it| !it.is_empty())?;
+    Some(sentence(format!("{}: withheld: {}", subject.text().english(), paths.join(", "))))
 }
 
 fn delta(subject: &Subject, before: Option<&Value>, after: Option<&Value>) -> Option<Delta> {

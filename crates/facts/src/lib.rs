@@ -7,6 +7,7 @@
 //! - `clean`: sanitizes the cluster's text before it reaches a terminal or a file.
 //! - `decode`, `yaml`, `json_text`: text as people and tools write it.
 //! - [`redact`]: removes secrets from everything written to a bundle.
+//! - [`withhold`]: lets only the values leave that are known to be harmless.
 //! - [`objects`]: views of what is read, only the fields that checks use.
 //! - `products`: what other programs are called and say, by component and version.
 //! - [`facts`]: what can be known. `bundle` is the offline source; `rows` is the table of reads; `read` parses;
@@ -24,6 +25,7 @@ pub mod json_text;
 pub mod objects;
 pub mod products;
 pub mod redact;
+pub mod withhold;
 pub mod yaml;
 
 use rookdoctor_knowledge::{knowledge, lang, operation, say, shell};

@@ -16,6 +16,11 @@ use serde_json::Value;
 /// The replacement for a secret.
 pub const REDACTED: &str = "<redacted>";
 
+/// Whether the name of a field, a variable or an option is that of a key or a password.
+pub(crate) fn suggests_secret(name: &str) -> bool {
+    names::class(name.as_bytes()) > names::Class::Open
+}
+
 /// The content of a file of a bundle without its secrets. A file without any is handed back as it came.
 pub fn file(path: &str, content: Vec<u8>) -> Vec<u8> {
     let seen = look(&content);

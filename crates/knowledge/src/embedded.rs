@@ -2,7 +2,8 @@
 
 use flate2::bufread::DeflateDecoder;
 
-pub(crate) fn knowledge() -> String {
+/// The built-in facts as one text.
+pub fn knowledge() -> String {
     inflate(include_bytes!(concat!(env!("OUT_DIR"), "/knowledge.tsv.deflate")))
 }
 

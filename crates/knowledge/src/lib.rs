@@ -16,7 +16,7 @@
 //! - [`knowledge`]: what messages of the products mean, which controller creates an object, where a field is set; in YAML files.
 
 pub mod action;
-mod embedded;
+pub mod embedded;
 pub mod hazard;
 pub mod knowledge;
 pub mod lang;

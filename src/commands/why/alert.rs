@@ -122,7 +122,7 @@ async fn read(
         return Err(Failed::unseen(anyhow::anyhow!("{why}")));
     }
     // First, so that a diagnosis that keeps the thread busy does not use up the time of the queries.
-    let metrics = match opened.source().recorded().filter(|_| url.is_none()) {
+    let metrics = match opened.bundle().filter(|_| url.is_none()) {
         Some(bundle) => Metrics::recorded(bundle),
         None => Metrics::read(opened.live(), url.as_ref()).await,
     };

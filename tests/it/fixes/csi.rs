@@ -512,7 +512,7 @@ fn fewer_pods_are_offered_only_where_there_are_nodes_for_them() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn undo_starts_no_reconcile_that_would_create_a_new_cluster() {
     let fixture = Fixture::healing(&CASES[0]);
-    let id = fixture.run("fix NODE009 --yes -o json").json()["id"].as_str().unwrap().to_owned();
+    let id = fixture.run("fix CSI004 --yes -o json").json()["id"].as_str().unwrap().to_owned();
     fixture.double.change(|it| it.remove("rook-ceph", "configmaps", "rook-ceph-mon-endpoints"));
     let before = fixture.changes_made();
     let refused = fixture.run(&format!("fix undo {id} --yes"));

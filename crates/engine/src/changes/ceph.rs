@@ -4,6 +4,7 @@ mod rollback;
 
 use std::collections::BTreeMap;
 
+use rookdoctor_facts::withhold::is_harmless_option;
 use serde_json::Value;
 
 use super::fields::Path;
@@ -13,6 +14,7 @@ use crate::facts::query::{SettingChange, SettingKind};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::hazard::Hazard;
 use crate::products::rook_users;
+use crate::redact::REDACTED;
 
 /// The last change of each setting, unless it only reverts the one before.
 pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
@@ -53,7 +55,13 @@ fn change(cluster: &Cluster, it: &SettingChange, all: &[SettingChange]) -> Chang
     let unset = (it.kind == SettingKind::Config).then(|| UNSET.to_owned());
     let old = it.old.clone().or(default(it).map(|value| format!("{value} (default)"))).or(unset);
     let before = old.as_deref().map(|it| Value::from(Some(it).filter(|it| *it != UNSET)));
-    let field = Field::of(&Path::new(&it.field), before.as_ref(), &it.new.as_deref().into());
+    let mut field = Field::of(&Path::new(&it.field), before.as_ref(), &it.new.as_deref().into());
+    for (value, shown) in [(&it.old, field.old.as_mut()), (&it.new, Some(&mut field.new))] {
+        let is_withheld = |value: &String| it.kind == SettingKind::Config && !is_harmless_option(&it.field, value);
+        if let Some(shown) = shown.filter(|_| value.as_ref().is_some_and(is_withheld)) {
+            REDACTED.clone_into(shown);
+        }
+    }
     let rollback = match rollback::of(cluster, it, all) {
         // The old value was redacted or shortened.
         Rollback::Steps(_) if it.kind != SettingKind::User && field.old != old => Rollback::Manual,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use rookdoctor_facts::withhold;
 use serde_json::Value;
 
 use super::secrets::may_hold_secret;
@@ -27,6 +28,7 @@ pub(crate) struct Field {
 impl Field {
     pub(super) fn of(path: &Path, old: Option<&Value>, new: &Value) -> Self {
         let shown = |value: &Value, other: Option<&Value>| {
+            let redacted = |value: &Value| redacted(&path.withheld(value));
             let text = own_part(&redacted(value), &other.map(redacted).unwrap_or_default());
             if may_hold_secret(&path.shown, value) { REDACTED.to_owned() } else { clean(&text, VALUE_LENGTH) }
         };
@@ -97,6 +99,12 @@ impl Path {
     pub fn index(&self, at: Option<usize>) -> Self {
         let address = self.address.max(if at.is_some() { Address::Indexed } else { Address::None });
         Self { address, ..self.key(&at.unwrap_or_default().to_string()) }
+    }
+
+    /// The field's value as a capture would hold it.
+    pub fn withheld(&self, value: &Value) -> Value {
+        let item = self.shown.rsplit_once('[').and_then(|(_, rest)| rest.split(']').next());
+        withhold::field(&self.keys, item.unwrap_or_default(), value)
     }
 
     fn item(&self, name: &str, at: Option<usize>) -> Self {

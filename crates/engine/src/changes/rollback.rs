@@ -205,11 +205,14 @@ fn forbids_rollback(hazard: Hazard, Values { path, old, new }: &Values) -> bool 
 /// The values of a field, unless one may be or hold a secret.
 fn printable(field: &Field) -> Option<&Values> {
     let values = &field.values;
-    let mut text = format!("{} {}", values.old, values.new);
+    // A merge patch has only the old value.
+    let new = Some(&values.new).filter(|_| values.path.address != Address::Keys);
+    let mut text =
+        format!("{} {}", values.path.withheld(&values.old), values.path.withheld(new.unwrap_or(&Value::Null)));
     redact::string(&mut text);
     // Of a list, the field shows only the items that differ, and a patch has all.
     let hides_secret = [&values.old, &values.new].iter().any(|it| may_hold_secret(&field.path, it));
-    (!field.text().contains(REDACTED) && !text.contains(REDACTED) && !hides_secret).then_some(values)
+    (!field.path.contains(REDACTED) && !text.contains(REDACTED) && !hides_secret).then_some(values)
 }
 
 /// A merge patch would replace a whole list, so an item gets a JSON patch that first tests its value.

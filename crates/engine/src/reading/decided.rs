@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::names;
 use crate::check::{Evidence, Finding, ObjectRef, Source, Text};
 use crate::checks::common::known;
-use crate::checks::common::known::{Whole, is_name, quoted_field};
+use crate::checks::common::known::{Whole, is_name, is_withheld, quoted_field};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
 use crate::knowledge::{Condition, Meaning, Product, Refutation, Subject, Words, filled};
 use crate::objects::kube::Pod;
@@ -37,7 +37,8 @@ pub(super) fn test(
     let mut words = names::meant(facts, finding, evidence);
     names::overrule(&mut words, &meaning.words);
     let read = |condition: &Condition, words: &Words| {
-        optional(subject(facts, finding, evidence, &condition.subject, words)).map(Option::flatten)
+        let read = optional(subject(facts, finding, evidence, &condition.subject, words));
+        read.map(|it| it.flatten().filter(|(_, whole)| !is_withheld(condition, whole)))
     };
     for (at, condition) in message.conditions.iter().enumerate() {
         let Some((from, whole)) = read(condition, &words)? else { return Ok(Verdict::NotApplicable) };

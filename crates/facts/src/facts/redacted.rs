@@ -6,6 +6,7 @@ use jiff::Timestamp;
 
 use super::{Answer, Cluster, Cost, Fact, Reading, Source, Why};
 use crate::redact;
+use crate::withhold::Withheld;
 
 /// Takes the secrets out as a capture does, before any check reads the answer, cuts or quotes it.
 pub struct Redacted<'s>(pub &'s dyn Source);
@@ -14,7 +15,8 @@ impl Source for Redacted<'_> {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
         let form = if matches!(fact, Fact::Log { .. } | Fact::FileErrors { .. }) { "a.log" } else { "a.json" };
         async move {
-            let Reading { answer, flaws } = self.0.fetch(fact).await?;
+            let Reading { mut answer, flaws } = self.0.fetch(fact).await?;
+            Withheld::default().answer(fact, &mut answer);
             let answer = match answer {
                 Answer::Text(text) => Answer::Text(redact::file(form, text)),
                 Answer::Objects(objects) => Answer::Objects(objects.into_iter().map(redact::value).collect()),

@@ -36,7 +36,7 @@ const TRAILERS: [&str; 14] = [
     "raw",
 ];
 /// Words that mark a `key` as secret, whatever it looks like.
-const KEYS: [&str; 17] = [
+const KEYS: [&str; 18] = [
     "access",
     "secret",
     "private",
@@ -54,6 +54,7 @@ const KEYS: [&str; 17] = [
     "dmcrypt",
     "passwd",
     "aws",
+    "sts",
 ];
 /// Endings of names that are written in one piece.
 const ENDS: [(&str, Class); 19] = [
@@ -104,6 +105,7 @@ fn by_words(words: &[&str]) -> Class {
         ("", "pwd") => Class::Open,
         ("", "pass") => Class::Key,
         (_, "pass" | "passwords") => Class::Password,
+        (_, "psk") => Class::Secret,
         ("key", "id") if before.contains(&"access") => Class::Secret,
         ("url", "key") if before.contains(&"temp") => Class::Secret,
         ("secret", "id") => Class::Secret,

@@ -13,6 +13,7 @@ use crate::knowledge::{
 };
 use crate::lang::Text;
 use crate::objects::kube::Pod;
+use crate::redact::REDACTED;
 
 /// The release of every product of which it can be known without a request of its own.
 pub(crate) fn running(facts: &Facts<'_>) -> Result<Versions, Gap> {
@@ -79,10 +80,16 @@ pub(crate) fn shown(facts: &Facts<'_>, fault: &Fault, words: &Words) -> Result<O
     let mut evidence = Vec::new();
     for condition in &fault.conditions {
         let Some((from, whole)) = whole(facts, &condition.subject, words)? else { return Ok(None) };
-        let Some(value) = condition.met_by(&whole) else { return Ok(None) };
+        let Some(value) = condition.met_by(&whole).filter(|_| !is_withheld(condition, &whole)) else { return Ok(None) };
         evidence.push(quoted_field(from, condition, &value));
     }
     Ok(Some(evidence))
+}
+
+/// Whether a withheld value could decide the condition either way.
+pub(crate) fn is_withheld(condition: &Condition, whole: &Value) -> bool {
+    let is_undecided = condition.met_by(whole).is_none_or(|value| value == REDACTED);
+    condition.is_comparison() && is_undecided && condition.values(whole).contains(REDACTED)
 }
 
 /// Text quoted for an unset field.

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ipnet::IpNet;
+use rookdoctor_facts::withhold;
+use serde_json::{Value, json};
 
 use crate::checks::common::quantity::text;
 use crate::clean::clean;
@@ -63,8 +65,11 @@ impl Properties {
                 self.add(Group::Container(name.clone()), &format!("{kind}.{resource}"), text(it))
             });
         }
-        let flags = args.iter().filter(|it| it.starts_with("--")).cloned();
-        for mut pair in flags.chain(env.iter().map(|it| format!("{}={}", it.name, it.value))) {
+        let env = Value::from_iter(env.iter().map(|it| json!({"name": it.name, "value": it.value})));
+        let container = withhold::field(&[], "", &json!({"args": args, "env": env}));
+        let items = |key: &str| container[key].as_array().into_iter().flatten();
+        let flags = items("args").map(text).filter(|it| it.starts_with("--"));
+        for mut pair in flags.chain(items("env").map(|it| format!("{}={}", text(&it["name"]), text(&it["value"])))) {
             // Apart from its name, a secret is not recognized.
             redact::string(&mut pair);
             let (key, value) = pair.split_once('=').unwrap_or((&pair, "set"));
