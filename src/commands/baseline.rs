@@ -47,8 +47,13 @@ impl Baseline {
         let mut notes = Vec::new();
         for cluster in diagnoses.iter().filter_map(|it| it.cluster.as_ref()) {
             let read = Configuration::read(self.source(), cluster, timeout).await;
-            let gaps = read.compare(&read).not_compared;
-            notes.extend(gaps.first().map(|it| say!("the baseline is incomplete (see diff): {}", it)));
+            let gaps = read.compare(&read);
+            notes.extend(
+                gaps.not_compared
+                    .first()
+                    .or(gaps.withheld().first())
+                    .map(|it| say!("the baseline is incomplete (see diff): {}", it)),
+            );
         }
         notes
     }

@@ -158,24 +158,27 @@ impl Server {
             }
             Tool::Top => {
                 let request = Request { namespace: arguments.namespace.clone(), ..Request::new(arguments.view) };
-                let opened = open(target(&cli)?, question.scope.timeout).await?;
+                let opened = open(target_of(tool, &cli, arguments)?, question.scope.timeout).await?;
                 paged(serde_json::to_value(top::read(&opened, question.scope, request).await?)?)
             }
-            Tool::Trace => paged(trace::json(target(&cli)?, question, &arguments.object, ns).await?),
+            Tool::Trace => {
+                paged(trace::json(target_of(tool, &cli, arguments)?, question, &arguments.object, ns).await?)
+            }
             Tool::Alerts => paged(why::alert::json(&cli, question, alert.unwrap_or("all")).await?),
             Tool::Why if alert.is_some() => why::alert::json(&cli, question, alert.unwrap_or("all")).await?,
-            Tool::Why => {
-                answer::why(&why::look(target(&cli)?, question, &arguments.object, ns, &progress).await?, full)?
-            }
+            Tool::Why => answer::why(
+                &why::look(target_of(tool, &cli, arguments)?, question, &arguments.object, ns, &progress).await?,
+                full,
+            )?,
             Tool::Plan => {
                 answer::plans(fix::planned(&cli, &arguments.finding, &self.screen).await?, &arguments.finding, full)
             }
             Tool::Timeline => {
                 question.timeline = true;
-                answer::timeline(&diagnose::ask(target(&cli)?, question, progress).await?, full)
+                answer::timeline(&diagnose::ask(target_of(tool, &cli, arguments)?, question, progress).await?, full)
             }
             Tool::Diagnose | Tool::Explain | Tool::Message => {
-                answer::diagnosis(&diagnose::ask(target(&cli)?, question, progress).await?, full)?
+                answer::diagnosis(&diagnose::ask(target_of(tool, &cli, arguments)?, question, progress).await?, full)?
             }
         };
         answer["readFrom"] = read_from(&cli);
@@ -212,13 +215,19 @@ impl Server {
     }
 }
 
+/// The namespace of an object is not that of the CephCluster, and so not on the command line.
+fn target_of(tool: Tool, cli: &Cli, arguments: &Arguments) -> Result<Target, Failed> {
+    let mut target = target(cli)?;
+    if let Target::Redacted(_, subject) = &mut target {
+        subject.scope.namespace = arguments.namespace.clone().or(subject.scope.namespace.take());
+        subject.has_all_events = tool == Tool::Events && arguments.namespace.is_none();
+    }
+    Ok(target)
+}
+
 /// Answers a tool that needs no diagnosis.
 async fn read(tool: Tool, cli: &Cli, mut scope: Scope, arguments: &Arguments) -> Result<Value, Failed> {
-    let mut target = target(cli)?;
-    if let Target::Redacted(_, scope) = &mut target {
-        scope.namespace = arguments.namespace.clone().or(scope.namespace.take());
-    }
-    let opened = open(target, scope.timeout).await?;
+    let opened = open(target_of(tool, cli, arguments)?, scope.timeout).await?;
     if let Some(why) = opened.unconnected() {
         return Err(Failed::unseen(anyhow::anyhow!("{why}")));
     }

@@ -24,7 +24,7 @@ use crate::facts::recordings::{self, Recorded};
 use crate::facts::{Cluster, Cost, Fact, Reading, Source, Why};
 use crate::lang::Text;
 use crate::lookup;
-use crate::mcp::withheld;
+use crate::mcp::withheld::{self, Subject};
 use crate::report::SourceKind;
 use crate::screen::Screen;
 use crate::shell::Aim;
@@ -34,7 +34,7 @@ pub(super) enum Target {
     Recorded(Recording),
     Live(Box<Options>),
     /// The same for an agent, which sees only what a capture would hold.
-    Redacted(Box<Target>, Box<Scope>),
+    Redacted(Box<Target>, Box<Subject>),
 }
 
 /// An unopened source that may contain bundles.
@@ -164,9 +164,9 @@ impl Opened {
         }
     }
 
-    async fn redacted(self, mut scope: Scope) -> Self {
-        scope.fallback_namespace = self.namespace.clone().unwrap_or(scope.fallback_namespace);
-        Self { scrubber: Some(withheld::scrubber(self.unredacted(), &scope).await), ..self }
+    async fn redacted(self, mut subject: Subject) -> Self {
+        subject.scope.fallback_namespace = self.namespace.clone().unwrap_or(subject.scope.fallback_namespace);
+        Self { scrubber: Some(withheld::scrubber(self.unredacted(), &subject).await), ..self }
     }
 }
 
@@ -199,7 +199,11 @@ pub(super) fn target(cli: &Cli) -> Result<Target, Failed> {
     let recorded = recording(cli.source.bundle.as_deref(), cli.choice.example.as_deref())?;
     let target = recorded.map_or_else(|| Target::Live(Box::new(to_diagnose(cli))), Target::Recorded);
     let is_for_agent = matches!(cli.command, Some(Command::Mcp));
-    Ok(if is_for_agent { Target::Redacted(Box::new(target), Box::new(scope(&cli.source))) } else { target })
+    Ok(if is_for_agent {
+        Target::Redacted(Box::new(target), Box::new(Subject { scope: scope(&cli.source), has_all_events: false }))
+    } else {
+        target
+    })
 }
 
 /// How to reach the cluster, and how to look at it.
@@ -250,9 +254,9 @@ pub(super) async fn open_all(target: Target, at_most: Duration) -> Result<Vec<Op
             let is_one = all.len() == 1;
             Ok(all.into_iter().map(|one| recorded(one, is_one)).collect())
         }
-        Target::Redacted(target, scope) => {
+        Target::Redacted(target, subject) => {
             let all = Box::pin(open_all(*target, at_most)).await?;
-            Ok(join_all(all.into_iter().map(|it| it.redacted((*scope).clone()))).await)
+            Ok(join_all(all.into_iter().map(|it| it.redacted((*subject).clone()))).await)
         }
         live => Ok(vec![open(live, at_most).await?]),
     }
@@ -261,7 +265,9 @@ pub(super) async fn open_all(target: Target, at_most: Duration) -> Result<Vec<Op
 pub(super) async fn open(target: Target, at_most: Duration) -> Result<Opened, Failed> {
     let options = match target {
         Target::Recorded(recording) => return Ok(recorded(recording.one()?, true)),
-        Target::Redacted(target, scope) => return Ok(Box::pin(open(*target, at_most)).await?.redacted(*scope).await),
+        Target::Redacted(target, subject) => {
+            return Ok(Box::pin(open(*target, at_most)).await?.redacted(*subject).await);
+        }
         Target::Live(options) => options,
     };
     let unconnected = |why, may_pass| Opened {

@@ -6,19 +6,36 @@ use std::time::Duration;
 use futures::future::join_all;
 use rookdoctor_facts::withhold::{Scrubber, Withheld};
 
+use crate::checks::common::operator::operator_log;
 use crate::diagnosis::{Scope, ask_each};
+use crate::facts::query::{SettingChange, SettingKind};
 use crate::facts::redacted::Redacted;
-use crate::facts::{Answer, CephCommand, Fact, Reading, Select, Source, Why, kinds};
+use crate::facts::{Answer, CephCommand, Fact, Facts, Gap, Reading, Select, Source, Why, both, kinds, optional};
 
 /// Without a quorum, Ceph does not answer.
 const AT_MOST: Duration = Duration::from_secs(10);
 
-/// Knows the values of Ceph's options, and those in Rook's namespaces, in `kube-system` and in the namespace of the scope.
-pub(crate) async fn scrubber(source: &dyn Source, scope: &Scope) -> Scrubber {
+/// What a call is about.
+#[derive(Clone)]
+pub(crate) struct Subject {
+    pub scope: Scope,
+    /// It returns the Events of all namespaces, which may repeat the variables of any pod.
+    pub has_all_events: bool,
+}
+
+/// Knows the values of Ceph's options, and those in Rook's namespaces, in `kube-system` and in the namespace of the subject.
+pub(crate) async fn scrubber(source: &dyn Source, Subject { scope, has_all_events }: &Subject) -> Scrubber {
     let timeout = AT_MOST.min(scope.timeout);
     let everywhere = Scope { namespace: None, cluster_name: None, timeout, ..scope.clone() };
-    let clusters = ask_each(source, &everywhere, |_| Ok(())).await;
-    let clusters = Vec::from_iter(clusters.into_iter().filter_map(|(cluster, _)| cluster));
+    let (mut withheld, mut clusters) = (Withheld::default(), Vec::new());
+    for (cluster, past) in ask_each(source, &everywhere, past_values).await {
+        clusters.extend(cluster);
+        let (history, diffs) = past.unwrap_or_default();
+        for change in history.iter().filter(|it| it.kind == SettingKind::Config) {
+            change.old.iter().for_each(|old| withheld.option(&change.field, old));
+        }
+        diffs.iter().for_each(|line| withheld.log_line(line));
+    }
     let of_clusters = clusters.iter().flat_map(|it| [&it.ns, &it.operator_ns]);
     let namespaces =
         BTreeSet::from_iter(of_clusters.chain(&scope.namespace).map(String::as_str).chain(["kube-system"]));
@@ -33,21 +50,38 @@ pub(crate) async fn scrubber(source: &dyn Source, scope: &Scope) -> Scrubber {
         kinds::FILESYSTEM,
         kinds::BLOCK_POOL,
     ];
+    let shared = [
+        kinds::NODE,
+        kinds::NAMESPACE,
+        kinds::STORAGE_CLASS,
+        kinds::PERSISTENT_VOLUME,
+        kinds::VALIDATING_WEBHOOKS,
+        kinds::MUTATING_WEBHOOKS,
+    ];
+    let commands = [CephCommand::ConfigDump, CephCommand::OsdPoolLsDetail];
     // There may be thousands of OSDs, whose values come from the CephCluster.
     let list = |kind, ns| Fact::List { kind, ns, select: Select::label("app!=rook-ceph-osd") };
     let facts = Vec::from_iter(
         (namespaces.iter().flat_map(|ns| namespaced.map(|kind| list(kind, Some((*ns).to_owned())))))
-            .chain([kinds::NODE, kinds::NAMESPACE, kinds::STORAGE_CLASS].map(|kind| list(kind, None)))
-            .chain(clusters.iter().map(|it| Fact::Ceph { ns: it.ns.clone(), command: CephCommand::ConfigDump })),
+            .chain(shared.into_iter().chain(has_all_events.then_some(kinds::POD)).map(|kind| list(kind, None)))
+            .chain(clusters.iter().flat_map(|it| commands.map(|command| Fact::Ceph { ns: it.ns.clone(), command }))),
     );
     let readings = join_all(facts.iter().map(|fact| tokio::time::timeout(timeout, source.fetch(fact)))).await;
-    let mut withheld = Withheld::default();
     for (fact, reading) in facts.iter().zip(readings) {
         if let Ok(Ok(mut reading)) = reading {
             withheld.answer(fact, &mut reading.answer);
         }
     }
     withheld.scrubber()
+}
+
+/// Ceph's history, and the lines that the operator's diffs have removed.
+fn past_values(facts: &Facts<'_>) -> Result<(Vec<SettingChange>, Vec<String>), Gap> {
+    // Without a quorum the history would wait for its timeout.
+    let history = optional(facts.ceph_status().and_then(|_| facts.setting_changes()));
+    let (history, log) = both(history, optional(operator_log(facts)))?;
+    let lines = log.flatten().into_iter().flat_map(|(_, log)| &log.lines).filter(|it| it.text.starts_with('-'));
+    Ok((history.unwrap_or_default().to_vec(), lines.map(|it| it.text.clone()).collect()))
 }
 
 /// A fact as a capture would hold it.

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use jiff::Timestamp;
+use rookdoctor_facts::withhold::is_harmless_option;
 use serde_json::{Map, Value};
 
 use crate::changes::fields::{Path, differences};
@@ -174,13 +175,18 @@ fn object(kind: Kind, object: &Value) -> Option<(Subject, Value)> {
     Some((Subject::Object(ObjectRef::new(kind, ns, name)), content.into()))
 }
 
+/// Of two values of which one is withheld. No version withholds a flag or a number, unless its name is that of a password.
+fn may_be_same(one: &Value, other: &Value) -> bool {
+    [one, other].iter().all(|it| it.as_str().is_some_and(|it| it == REDACTED || !is_harmless_option("", it)))
+}
+
 fn withheld(subject: &Subject, before: &Value, after: &Value) -> Option<String> {
     fn paths(path: &str, before: &Value, after: &Value) -> Vec<String> {
         match after {
             Value::Object(fields) => {
                 fields.iter().flat_map(|(key, it)| paths(&format!("{path}.{key}"), &before[key], it)).collect()
             }
-            _ if !before.is_null() && format!("{before}{after}").contains(REDACTED) => {
+            _ if (before == after || may_be_same(before, after)) && format!("{before}{after}").contains(REDACTED) => {
                 vec![path.trim_start_matches('.').to_owned()]
             }
             _ => Vec::new(),
@@ -199,8 +205,7 @@ fn delta(subject: &Subject, before: Option<&Value>, after: Option<&Value>) -> Op
     fields.retain(|Field { values, .. }| {
         let key = values.path.keys.last().map_or("", String::as_str);
         // Versions differ in what they redact.
-        let is_masked = [&values.old, &values.new].iter().all(|it| it.is_string())
-            && (values.old == REDACTED || values.new == REDACTED);
+        let is_masked = may_be_same(&values.old, &values.new) && (values.old == REDACTED || values.new == REDACTED);
         !is_masked && sorted(key, &values.old) != sorted(key, &values.new)
     });
     (!fields.is_empty()).then_some(Delta::Fields(fields))

@@ -13,6 +13,7 @@ pub mod owners;
 mod rank;
 mod rounds;
 
+mod scrub;
 mod stated;
 mod without_kubernetes;
 
@@ -348,7 +349,7 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
         explain::doubts(findings, outcomes);
     }
     let owners = owners::Owners::new(facts, rook.and_then(parse_version));
-    for Placed { finding, not_ruled_out, .. } in findings {
+    for Placed { finding, not_ruled_out, .. } in findings.iter_mut() {
         if facts.is_without_kubernetes() {
             without_kubernetes::adapt(finding);
             not_ruled_out.clear();
@@ -367,6 +368,7 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
         // Logs and messages were redacted when they were read. Evidence also quotes fields, such as arguments and settings.
         finding.evidence.iter_mut().for_each(|it| redact::string(&mut it.excerpt));
     }
+    scrub::findings(facts, findings);
 }
 
 /// The tag of the operator's image.

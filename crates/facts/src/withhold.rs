@@ -8,17 +8,23 @@ mod read_fields;
 mod scrubber;
 
 use std::collections::{BTreeSet, HashSet};
+use std::sync::LazyLock;
 
+use regex::Regex;
 use serde_json::{Map, Value};
 
 use self::harmless::{List, is_harmless, is_listed, is_plain};
 pub use self::owner::{Owner, owner};
 pub use self::scrubber::Scrubber;
+use crate::facts::inspect::Inspection;
 use crate::facts::query::HISTORY;
 use crate::facts::{Answer, CephCommand, Fact};
 use crate::redact::REDACTED;
 
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+/// `"name": "value"`, as go-cmp prints it.
+static ENTRY: LazyLock<Option<Regex>> =
+    LazyLock::new(|| Regex::new(r#""([^"]+)":[ \t\u{a0}]+"((?:[^"\\]|\\.)+)""#).ok());
 
 /// Withholds values, and remembers them.
 #[derive(Default)]
@@ -50,7 +56,10 @@ impl Withheld {
         let (name, values): (_, &[_]) = match fact {
             Fact::Ceph { command: CephCommand::ConfigDump, .. } => ("name", &["value"]),
             Fact::Socket { command: HISTORY, .. } => ("field", &["old", "new", "default"]),
-            _ => return text,
+            _ => {
+                self.learn(fact, &text);
+                return text;
+            }
         };
         if text.trim_ascii().is_empty() {
             return text;
@@ -63,6 +72,35 @@ impl Withheld {
             }
         }
         serde_json::to_vec(&entries).unwrap_or_default()
+    }
+
+    /// For the value of an option that was read in another way.
+    pub fn option(&mut self, name: &str, value: &str) {
+        self.named(List::Options, name, &mut value.into());
+    }
+
+    /// The operator logs each edit of a spec, also with the entries of maps that no object has any more.
+    pub fn log_line(&mut self, line: &str) {
+        let is_diff = |word: &str| ["-", "+"].contains(&word);
+        let Some(entries) = ENTRY.as_ref().filter(|_| line.split_whitespace().take(2).any(is_diff)) else { return };
+        for (_, [name, value]) in entries.captures_iter(line).map(|it| it.extract()) {
+            if ![List::Options, List::Variables, List::Annotations].iter().any(|list| is_listed(*list, name)) {
+                self.remember(name, value);
+            }
+        }
+    }
+
+    /// Pools, buckets and disks have names that no object shows.
+    fn learn(&mut self, fact: &Fact, text: &[u8]) {
+        match fact {
+            Fact::Log { .. } => String::from_utf8_lossy(text).lines().for_each(|line| self.log_line(line)),
+            Fact::Ceph { command: CephCommand::PgDumpBrief | CephCommand::CrashLs, .. } => {}
+            Fact::Ceph { .. } | Fact::Socket { .. } => self.publish(&serde_json::from_slice(text).unwrap_or_default()),
+            Fact::Inspect { inspection: Inspection::Disks | Inspection::Links, .. } => {
+                self.public.extend(scrubber::words(&String::from_utf8_lossy(text)).map(str::to_owned));
+            }
+            _ => {}
+        }
     }
 
     /// Removes all values that were withheld so far from free text.
@@ -129,10 +167,24 @@ impl Withheld {
                 fields.iter_mut().for_each(|(key, value)| self.field(resource, owner, key, value, is_read));
             }
             (_, Value::Array(items)) => items.iter_mut().for_each(|it| self.field(resource, owner, key, it, is_read)),
-            (_, Value::String(text)) if !is_read && !read_fields::is_read(key) && !is_plain("", text) => {
+            ("uri" | "url", Value::String(url)) if is_read => self.url(url),
+            (_, Value::String(text))
+                if (key == "opaqueData" || !is_read && !read_fields::is_read(key)) && !is_plain("", text) =>
+            {
+                self.remember("", text);
                 *text = REDACTED.into();
             }
             _ => {}
+        }
+    }
+
+    /// The path of a webhook is its password.
+    fn url(&mut self, url: &mut String) {
+        let host = url.find("://").map_or(0, |at| at + 3);
+        let path = url[host..].find(['/', '?']).map_or(url.len(), |at| host + at + 1);
+        if url.len() - path > "v3.0/".len() {
+            self.remember("", &url[path..]);
+            url.replace_range(path.., REDACTED);
         }
     }
 
@@ -156,20 +208,23 @@ impl Withheld {
 
     /// A comment may be an option that is no longer set.
     fn ceph_conf(&mut self, text: &str) -> String {
+        let is_remark = |line: &str| {
+            line.trim_start().starts_with(['#', ';']) && !scrubber::words(line).any(scrubber::looks_random)
+        };
         let line = |line: &str| {
             let is_section = line.trim().starts_with('[') && line.trim().ends_with(']');
             let (start, name, value) = match line.split_once('=') {
                 Some((name, value)) if harmless::is_option_name(name.trim_start_matches(['#', ';', ' ', '\t'])) => {
                     (&line[..line.len() - value.trim_start().len()], name, value.trim())
                 }
-                _ if is_section => return line.to_owned(),
+                _ if is_section || is_remark(line) => return line.to_owned(),
                 _ => ("# ", "", line.trim_start_matches(['#', ';', ' ', '\t']).trim()),
             };
             let name = name.trim_start_matches(['#', ';', ' ', '\t']);
             let (value, comment) = value.split_once(['#', ';']).filter(|_| !name.is_empty()).unwrap_or((value, ""));
             let bare = value.trim().trim_matches('"');
             let leaves = is_harmless(List::Options, name, bare);
-            if leaves && is_plain("", comment.trim()) {
+            if leaves && !scrubber::words(comment).any(scrubber::looks_random) {
                 return line.to_owned();
             }
             self.remember("", comment);
@@ -193,9 +248,10 @@ impl Withheld {
         let mut open: Option<String> = None;
         for word in words {
             let Value::String(text) = word else { continue };
-            let (name, at) = match (text.strip_prefix("--"), open.take()) {
+            let flag = text.strip_prefix("--").or(text.strip_prefix('-').filter(|it| it.contains('=')));
+            let (name, at) = match (flag, open.take()) {
                 (Some(flag), _) => match flag.split_once(['=', ' ']) {
-                    Some((name, _)) => (name.to_owned(), name.len() + 3),
+                    Some((name, value)) => (name.to_owned(), text.len() - value.len()),
                     None => {
                         open = Some(flag.to_owned()).filter(|it| !it.is_empty());
                         continue;

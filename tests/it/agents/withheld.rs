@@ -3,14 +3,17 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::Read;
+use std::time::Duration;
 
 use flate2::read::MultiGzDecoder;
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::string::string_regex;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use rookdoctor::diagnosis::Diagnosis;
+use rookdoctor::facts::Cluster;
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::redacted::Redacted;
+use rookdoctor_engine::configuration::Configuration;
 use rookdoctor_scenarios::happens::edit::add;
 use serde_json::{Value, json};
 
@@ -186,6 +189,46 @@ fn random_secrets_under_random_names_do_not_leave() {
     ] {
         random.assert_none_in(tool, &agent.call(tool, arguments).unwrap());
     }
+}
+
+#[test]
+fn report_does_not_quote_the_value_of_an_option_from_a_log() {
+    let pod = "rook-ceph-osd-5-dx55gg29t6-ltrtg";
+    let verbs = json!([
+        {"crash": {"pod": pod, "since": "5m"}},
+        {"log": {"pod": pod, "container": "osd", "ends": "fatal error: failed to parse value Zq81xxkTw0\n"}},
+    ]);
+    let clusters = "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml";
+    let quotes = |option: &str| {
+        let tree = crate::rollback::edited(after(tree("healthy-classic-podnet"), verbs.clone()), clusters, "*", |it| {
+            it["spec"]["cephConfig"] = json!({"global": {option: "Zq81xxkTw0"}});
+        });
+        let findings = support::run(&support::bundle(tree)).findings;
+        String::from_iter(findings.iter().map(|it| format!("{:?}", (&it.finding.summary, &it.finding.evidence))))
+    };
+    assert!(quotes("osd_op_queue").contains("parse value Zq81xxkTw0"));
+    let withheld = quotes("osd_other");
+    assert!(withheld.contains("parse value <redacted>") && !withheld.contains("Zq81"), "{withheld}");
+}
+
+#[test]
+fn diff_knows_that_a_withheld_value_is_no_flag_and_nothing_else() {
+    let configuration = |value: &str| {
+        let option = json!({"section": "global", "name": "other", "value": value});
+        let bundle = support::bundle(after(
+            capture("helm-mgr-memory"),
+            json!([{"answer": {"to": "config dump", "set": {"/0": option}}}]),
+        ));
+        let cluster =
+            Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        runtime.block_on(Configuration::read(&bundle, &cluster, Duration::from_secs(60)))
+    };
+    let [flag, one, other] = ["false", "one", "another"].map(configuration);
+    let [known, unknown] = [flag, other].map(|it| it.compare(&one));
+    assert_eq!(Vec::from_iter(known.differences().into_iter().filter_map(|it| it.new)), ["<redacted>"]);
+    assert!(known.withheld().is_empty(), "{:?}", known.withheld());
+    assert!(unknown.differences().is_empty() && unknown.withheld().concat().ends_with("withheld: other"));
 }
 
 #[test]

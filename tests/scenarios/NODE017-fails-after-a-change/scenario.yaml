@@ -27,6 +27,7 @@ add:
   - apiVersion: apps/v1
     kind: ReplicaSet
     metadata:
+      labels: {rook_cluster: rook-ceph}
       name: rook-ceph-discover-old
       namespace: rook-ceph
       creationTimestamp: "2024-07-01T00:00:00Z"
@@ -36,6 +37,7 @@ add:
   - apiVersion: apps/v1
     kind: ReplicaSet
     metadata:
+      labels: {rook_cluster: rook-ceph}
       name: rook-ceph-discover-7d9f6c5b8
       namespace: rook-ceph
       creationTimestamp: "2024-07-09T07:51:50Z"

@@ -10,7 +10,7 @@ add:
     metadata:
       name: rook-ceph-osd-5-old
       namespace: rook-ceph
-      labels: {ceph_daemon_id: "5"}
+      labels: {ceph_daemon_id: "5", rook_cluster: rook-ceph}
       annotations: {deployment.kubernetes.io/revision: "1"}
       ownerReferences: [{kind: Deployment, name: rook-ceph-osd-5}]
     spec: {replicas: 0, template: {spec: {containers: [{name: osd, args: [--foreground]}]}}}

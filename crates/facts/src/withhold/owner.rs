@@ -18,19 +18,9 @@ pub enum Owner {
 const STORAGE_GROUPS: [&str; 3] = ["ceph.rook.io", "csi.ceph.io", "csiaddons.openshift.io"];
 /// Labels that only Rook sets.
 const ROOK_LABELS: [&str; 3] = ["rook_cluster", "rook-version", "rook.io/operator-namespace"];
-/// Labels whose value names a program.
-const APP_LABELS: [&str; 9] = [
-    "app",
-    "app.kubernetes.io/name",
-    "app.kubernetes.io/part-of",
-    "app.kubernetes.io/managed-by",
-    "component",
-    "control-plane",
-    "k8s-app",
-    "name",
-    "operator",
-];
-const STORAGE_APPS: &str = "rook rook-ceph rook-ceph-operator rook-ceph-tools rook-discover rook-ceph-mon rook-ceph-mgr \
+/// Labels whose value names a program. Tools set `part-of` and `managed-by` on all that they deploy together.
+const APP_LABELS: [&str; 6] = ["app", "app.kubernetes.io/name", "component", "control-plane", "k8s-app", "name"];
+const STORAGE_APPS: &str = "rook-ceph-operator rook-ceph-tools rook-discover rook-ceph-mon rook-ceph-mgr \
     rook-ceph-osd rook-ceph-osd-prepare rook-ceph-mds rook-ceph-rgw rook-ceph-nfs rook-ceph-exporter rook-ceph-crashcollector \
     rook-ceph-detect-version rook-ceph-csi-detect-version rook-ceph-network-canary rook-ceph-cleanup rook-direct-mount \
     ceph-file-controller-detect-version ceph-object-controller-detect-version ceph-nfs-controller-detect-version \
@@ -80,6 +70,7 @@ pub fn owner(resource: &str, object: &Value) -> Owner {
         || is_one_of(STORAGE_APPS)
         || apps().any(is_of_csi_operator)
         || templates.into_iter().any(runs_ceph_csi)
+        || (resource == "csidrivers.storage.k8s.io" && family(text("/metadata/name")).is_some())
         || (resource == "configmaps" && STORAGE_CONFIG_MAPS.contains(&text("/metadata/name")))
     {
         Owner::Storage

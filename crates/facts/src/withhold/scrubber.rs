@@ -41,7 +41,7 @@ impl Scrubber {
             let is_flag = value.starts_with("--") && !value.contains('=');
             let whole = [Some(value), of_flag].into_iter().flatten().filter(|it| it.len() <= LONGEST && !is_flag);
             for part in whole.chain(words(value).filter(|it| looks_random(it))) {
-                if part.len() >= SHORTEST && !words(part).all(is_known) {
+                if part.len() >= SHORTEST && !part.contains("/dev/") && !words(part).all(is_known) {
                     let quoted = Value::from(part).to_string();
                     patterns.extend([part.to_owned(), quoted[1..quoted.len() - 1].to_owned()]);
                 }
@@ -72,15 +72,17 @@ impl Scrubber {
         self.field("", value);
     }
 
+    pub fn string(&self, text: &mut String) {
+        if let Some(scrubbed) = self.text(text.as_bytes()) {
+            *text = String::from_utf8_lossy(&scrubbed).into_owned();
+        }
+    }
+
     fn field(&self, key: &str, value: &mut Value) {
         match value {
             Value::Object(fields) => fields.iter_mut().for_each(|(key, it)| self.field(key, it)),
             Value::Array(items) => items.iter_mut().for_each(|it| self.field(key, it)),
-            Value::String(text) if key == "message" || text.contains(char::is_whitespace) => {
-                if let Some(scrubbed) = self.text(text.as_bytes()) {
-                    *text = String::from_utf8_lossy(&scrubbed).into_owned();
-                }
-            }
+            Value::String(text) if key == "message" || text.contains(char::is_whitespace) => self.string(text),
             _ => {}
         }
     }
@@ -104,7 +106,7 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty())
 }
 
-fn looks_random(word: &str) -> bool {
+pub(super) fn looks_random(word: &str) -> bool {
     let has_digit = word.contains(|it: char| it.is_ascii_digit());
-    word.contains(char::is_alphabetic) && word.len() >= if has_digit { 8 } else { 16 }
+    word.contains(char::is_alphabetic) && word.len() >= if has_digit { 9 } else { 16 }
 }

@@ -45,6 +45,11 @@ fn owner_is_known_by_labels_and_drivers_but_not_by_names_or_images() {
     let standalone = json!({"args": ["--type=rbd", "--drivername=blocks.example.com"]});
     for (resource, object, expected) in [
         ("pods", stranger, Owner::Application),
+        (
+            "pods",
+            json!({"metadata": {"labels": {"app.kubernetes.io/part-of": "rook-ceph-operator"}}}),
+            Owner::Application,
+        ),
         ("pods", pod("brooklyn-api", &json!({})), Owner::Application),
         ("pods", pod("a", &json!({"args": ["--drivername=smb.csi.k8s.io"]})), Owner::Application),
         ("pods", pod("a", &standalone), Owner::Storage),
@@ -64,7 +69,7 @@ fn owner_is_known_by_labels_and_drivers_but_not_by_names_or_images() {
 fn flags_and_variables_of_storage_keep_their_names() {
     let container = |secret: &str| {
         json!({
-            "args": ["--foreground", "--id", "a", format!("--rgw-sts-key={secret}"), "--other", secret, "--port=80", "-c", "a b"],
+            "args": ["--foreground", "--id", "a", format!("--rgw-sts-key={secret}"), "--other", secret, format!("-license={secret}"), "--port=80", "-c", "a b"],
             "env": [{"name": "ROOK_LOG_LEVEL", "value": "INFO"}, {"name": "ROOK_OTHER", "value": secret},
                 {"name": "CEPH_ARGS", "value": format!("-m $(MONS) --other {secret}")}],
         })
@@ -85,8 +90,9 @@ fn other_objects_keep_only_what_is_read() {
 
 #[test]
 fn ceph_conf_keeps_its_form() {
-    let text = "[global]\nosd op queue = wpq\nmon_warn = false # SECRET\nrgw other = SECRET\n; old_one=SECRET\n\n# see SECRET\nSECRET==\n";
-    let kept = "[global]\nosd op queue = wpq\nmon_warn = false\nrgw other = R\n; old_one=R\n\n# R\n# R\n";
+    let text = "[global]\nosd op queue = wpq\nmon_warn = false # SECRET\nrgw other = SECRET\n; old_one=SECRET\n\n# tuned by ops\n# see SECRET\nSECRET==\n";
+    let kept =
+        "[global]\nosd op queue = wpq\nmon_warn = false\nrgw other = R\n; old_one=R\n\n# tuned by ops\n# R\n# R\n";
     assert_eq!(Withheld::default().ceph_conf(&text.replace("SECRET", SECRET)), kept.replace('R', REDACTED));
 }
 
@@ -119,4 +125,21 @@ fn withheld_values_are_removed_from_logs_and_ordinary_words_are_not() {
     let event = json!({"qwxzvbnm": 1, "message": format!("bad\n{}", values[3])}).to_string();
     let scrubbed: Value = serde_json::from_slice(&scrubber.file(false, event.as_bytes()).unwrap()).unwrap();
     assert_eq!(scrubbed, json!({"qwxzvbnm": 1, "message": "bad\n<redacted>"}));
+}
+
+#[test]
+fn webhooks_and_removed_entries_are_scrubbed_and_names_that_only_ceph_has_are_not() {
+    let mut withheld = Withheld::default();
+    let mut topic = json!({"spec": {"endpoint": {"http": {"uri": "https://hooks.example.com/a/Aq81xxkTw0"}}}});
+    withheld.object("cephbuckettopics.ceph.rook.io", &mut topic);
+    assert_eq!(topic["spec"]["endpoint"]["http"]["uri"], "https://hooks.example.com/<redacted>");
+    withheld.object("persistentvolumes", &mut json!({"spec": {"mountOptions": ["user=bob%Bq81xxkTw0"]}}));
+    withheld.log_line("2026-01-01T00:00:00Z -\u{a0}\t\"example.com/hook\": \"Cq81xxkTw0\",");
+    withheld.object("pods", &mut pod("a", &json!({"args": ["pgbackups", "--device=/dev/nvme13n1"]})));
+    let pools = Fact::Ceph { ns: "a".into(), command: CephCommand::OsdPoolLsDetail };
+    withheld.output(&pools, br#"[{"pool_name": "pgbackups"}]"#.into());
+
+    let mut log = "Aq81xxkTw0 Bq81xxkTw0 Cq81xxkTw0 pgbackups /dev/nvme13n1".to_owned();
+    withheld.scrubber().string(&mut log);
+    assert_eq!(log, "<redacted> <redacted> <redacted> pgbackups /dev/nvme13n1");
 }

@@ -1,0 +1,56 @@
+//! A message may repeat the value of an option. Findings lose the values of the configuration that this run has read.
+
+use rookdoctor_facts::withhold::{Scrubber, Withheld};
+use serde_json::json;
+
+use super::Placed;
+use crate::check::{Finding, Text};
+use crate::facts::{Facts, Select};
+use crate::lang::Arg;
+use crate::objects::kube::ConfigMap;
+
+pub(super) fn findings(facts: &Facts<'_>, findings: &mut [Placed]) {
+    let (facts, mut withheld) = (facts.fresh(), Withheld::default());
+    let (Ok(cluster), false) = (facts.cluster(), findings.is_empty()) else { return };
+    for (name, values) in facts.ceph_settings().ok().and_then(|it| it.as_object()).into_iter().flatten() {
+        values.as_array().into_iter().flatten().filter_map(|it| it.as_str()).for_each(|it| withheld.option(name, it));
+    }
+    if let Ok(it) = facts.ceph_cluster() {
+        withheld.object("cephclusters.ceph.rook.io", &mut json!({"spec": it.spec.all}));
+    }
+    for (ns, name) in [(&cluster.ns, "rook-config-override"), (&cluster.operator_ns, "rook-ceph-operator-config")] {
+        let listed =
+            || facts.list::<ConfigMap>(Some(ns), Select::all()).ok()?.iter().find(|it| it.metadata.name == name);
+        if let Some(map) = facts.object::<ConfigMap>(ns, name).ok().flatten().or_else(listed) {
+            withheld.object("configmaps", &mut json!({"metadata": {"name": name}, "data": map.data}));
+        }
+    }
+    for object in findings.iter().flat_map(|it| &it.finding.objects) {
+        withheld.object("", &mut json!({"metadata": {"namespace": object.namespace, "name": object.name}}));
+    }
+    let scrubber = withheld.scrubber();
+    for Placed { finding: Finding { summary, evidence, remedy, explanation, .. }, .. } in findings {
+        let texts = [summary, &mut remedy.summary]
+            .into_iter()
+            .chain(explanation.ruled_out.iter_mut().map(|it| &mut it.because));
+        texts.for_each(|it| text(&scrubber, it));
+        evidence.iter_mut().for_each(|it| scrubber.string(&mut it.excerpt));
+        for alternative in &mut explanation.alternatives {
+            text(&scrubber, &mut alternative.cause);
+            scrubber.string(&mut alternative.evidence.excerpt);
+        }
+    }
+}
+
+fn text(scrubber: &Scrubber, text: &mut Text) {
+    text.args.iter_mut().for_each(|it| arg(scrubber, it));
+}
+
+fn arg(scrubber: &Scrubber, value: &mut Arg) {
+    match value {
+        Arg::Plain(plain) => scrubber.string(plain),
+        Arg::Text(inner) => text(scrubber, inner),
+        Arg::List(items, _) => items.iter_mut().for_each(|it| arg(scrubber, it)),
+        Arg::Phrase(_) => {}
+    }
+}
