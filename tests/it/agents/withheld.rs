@@ -114,8 +114,16 @@ fn planted(random: &mut Random, operator: &str) -> Tree {
         json!({"metadata": {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": applied}},
             "spec": {"cephConfig": {"global": random.map()}, "annotations": {"mgr": random.map()}}}),
     );
-    let option = json!({"section": "global", "name": random.name(), "value": random.secret()});
-    after(tree, json!([{"answer": {"to": "config dump", "set": {"/0": option}}}]))
+    with_option(tree, &random.name(), &random.secret())
+}
+
+fn with_option(mut tree: Tree, name: &str, value: &str) -> Tree {
+    let dump = json!([{"section": "global", "name": name, "value": value}]).to_string();
+    tree.write(
+        "ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_config_dump_--format_json",
+        dump.into(),
+    );
+    tree
 }
 
 #[test]
@@ -214,11 +222,7 @@ fn report_does_not_quote_the_value_of_an_option_from_a_log() {
 #[test]
 fn diff_knows_that_a_withheld_value_is_no_flag_and_nothing_else() {
     let configuration = |value: &str| {
-        let option = json!({"section": "global", "name": "other", "value": value});
-        let bundle = support::bundle(after(
-            capture("helm-mgr-memory"),
-            json!([{"answer": {"to": "config dump", "set": {"/0": option}}}]),
-        ));
+        let bundle = support::bundle(with_option(capture("helm-mgr-memory"), "other", value));
         let cluster =
             Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();

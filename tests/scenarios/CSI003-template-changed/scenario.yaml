@@ -10,11 +10,11 @@ write:
   namespaces/rook-ceph/apps/controllerrevisions.yaml: |
     {apiVersion: v1, kind: List, items: [
       {apiVersion: apps/v1, kind: ControllerRevision, revision: 1,
-        metadata: {name: csi-cephfsplugin-1, namespace: rook-ceph, creationTimestamp: "2024-07-01T00:00:00Z", ownerReferences: [{kind: DaemonSet, name: csi-cephfsplugin}]},
+        metadata: {name: csi-cephfsplugin-1, namespace: rook-ceph, creationTimestamp: "2024-07-01T00:00:00Z", labels: {app: csi-cephfsplugin}, ownerReferences: [{kind: DaemonSet, name: csi-cephfsplugin}]},
         data: {spec: {template: {spec: {containers: [{name: csi-cephfsplugin, image: cephcsi, args: [--config=a]}]}}}}},
       {apiVersion: apps/v1, kind: ControllerRevision, revision: 2,
-        metadata: {name: csi-cephfsplugin-2, namespace: rook-ceph, creationTimestamp: "2024-07-09T07:45:50Z", ownerReferences: [{kind: DaemonSet, name: csi-cephfsplugin}]},
+        metadata: {name: csi-cephfsplugin-2, namespace: rook-ceph, creationTimestamp: "2024-07-09T07:45:50Z", labels: {app: csi-cephfsplugin}, ownerReferences: [{kind: DaemonSet, name: csi-cephfsplugin}]},
         data: {spec: {template: {spec: {containers: [{name: csi-cephfsplugin, image: cephcsi, args: [--confg=a]}]}}}}},
     ]}
 expect:
-  finds: [{code: CSI003, says: ["--confg=a", kubectl-edit]}]
+  finds: [{code: CSI003, says: ["--confg=<redacted>", kubectl-edit]}]
