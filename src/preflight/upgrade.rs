@@ -1,12 +1,14 @@
 //! The way between two releases of Rook and Ceph: its steps, what moves, and what blocks.
 
+use rookdoctor_engine::actions::operator_can_start;
+use rookdoctor_knowledge::action::Precondition;
 use serde_json::{Value, json};
 
 use super::aim::Aim;
 use super::installation::Installation;
 use super::order::{Stage, Start, order};
 use super::{About, Answer, Reason, Step};
-use crate::check::{Check, ObjectRef, Text};
+use crate::check::{Check, ObjectRef, Severity, Text};
 use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable};
 use crate::checks::common::operator::operator;
 use crate::checks::csi::ceph_classes;
@@ -72,6 +74,21 @@ pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim) -> Answe
                 answer.after.extend(way.after);
             }
             Err(gap) => answer.blind.extend(Asking::default().ask::<()>(Err(gap)).err()),
+        }
+        let harm = Precondition::OperatorCanStart.harm();
+        match ask(&kept, cluster, scope.timeout, operator_can_start).await {
+            Ok(Some(true)) => {}
+            Ok(Some(false)) => {
+                let object = ObjectRef::cluster(cluster).to_string();
+                answer.reasons.push(Reason {
+                    check: None,
+                    severity: Severity::Critical,
+                    object,
+                    spot: None,
+                    summary: harm,
+                });
+            }
+            Ok(None) | Err(_) => answer.blind.push(say!("it cannot be ruled out that {}", harm)),
         }
         if let Some(object) = diagnosis.object.as_ref().filter(|_| aim.ceph.is_some()) {
             known_bad(&kept, &scope, object, aim, diagnosis.operator_version.as_deref(), &mut answer).await;

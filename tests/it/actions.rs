@@ -331,6 +331,14 @@ fn nothing_unblocks_an_operator_that_would_create_a_new_cluster() {
 }
 
 #[test]
+fn preflight_refuses_an_upgrade_that_would_create_a_new_cluster() {
+    let answer = |tree| Fixture::serve(tree).run("preflight --to rook=1.15.9");
+    assert!(answer(tree(HEALTHY)).says("the upgrade can start"));
+    let refused = answer(without_endpoints(tree(HEALTHY)));
+    assert!(refused.says("create a new cluster") && !refused.says("the upgrade can start"), "{refused:?}");
+}
+
+#[test]
 fn operator_does_not_start_if_it_would_destroy_another_cluster() {
     let beside = |other: Value| {
         let mut cluster = json!({"kind": "CephCluster", "metadata": {"name": "old", "namespace": "old"}});

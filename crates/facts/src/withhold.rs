@@ -260,7 +260,7 @@ impl Withheld {
                 (None, Some(name)) if !text.starts_with('-') => (name, 0),
                 _ => continue,
             };
-            if !is_harmless(List::Flags, &name, &text[at..]) && !is_harmless(List::Options, &name, &text[at..]) {
+            if !is_harmless_flag(&name, &text[at..]) {
                 self.remember(&name, &text[at..]);
                 text.replace_range(at.., REDACTED);
             }
@@ -331,6 +331,16 @@ pub fn field(keys: &[String], item: &str, value: &Value) -> Value {
 /// Whether the value of a Ceph option may be shown.
 pub fn is_harmless_option(name: &str, value: &str) -> bool {
     is_harmless(List::Options, name, value)
+}
+
+/// Whether the value of a `--flag` or a variable may be shown.
+pub fn is_harmless_argument(name: &str, value: &str) -> bool {
+    name.strip_prefix("--")
+        .map_or_else(|| is_harmless(List::Variables, name, value), |flag| is_harmless_flag(flag, value))
+}
+
+fn is_harmless_flag(name: &str, value: &str) -> bool {
+    is_listed(List::Flags, name) || is_harmless_option(name, value)
 }
 
 #[cfg(test)]

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ipnet::IpNet;
 use rookdoctor_facts::withhold;
-use serde_json::{Value, json};
 
 use crate::checks::common::quantity::text;
 use crate::clean::clean;
@@ -65,11 +64,8 @@ impl Properties {
                 self.add(Group::Container(name.clone()), &format!("{kind}.{resource}"), text(it))
             });
         }
-        let env = Value::from_iter(env.iter().map(|it| json!({"name": it.name, "value": it.value})));
-        let container = withhold::field(&[], "", &json!({"args": args, "env": env}));
-        let items = |key: &str| container[key].as_array().into_iter().flatten();
-        let flags = items("args").map(text).filter(|it| it.starts_with("--"));
-        for mut pair in flags.chain(items("env").map(|it| format!("{}={}", text(&it["name"]), text(&it["value"])))) {
+        let flags = args.iter().filter(|it| it.starts_with("--")).cloned();
+        for mut pair in flags.chain(env.iter().map(|it| format!("{}={}", it.name, it.value))) {
             // Apart from its name, a secret is not recognized.
             redact::string(&mut pair);
             let (key, value) = pair.split_once('=').unwrap_or((&pair, "set"));
@@ -83,6 +79,12 @@ impl Properties {
     }
 }
 
+fn shown<'v>(group: &Group, name: &str, value: &'v str) -> &'v str {
+    let is_shown =
+        !matches!(group, Group::Arguments(_)) || value == "set" || withhold::is_harmless_argument(name, value);
+    if is_shown { value } else { redact::REDACTED }
+}
+
 /// The properties on which the peers agree, and the pod does not.
 pub(super) fn differences(own: &Properties, peers: &[Properties]) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
@@ -94,7 +96,8 @@ pub(super) fn differences(own: &Properties, peers: &[Properties]) -> Vec<String>
             let may_be_identity =
                 matches!(group, Group::Arguments(_)) && others.is_empty() && own.is_some() && peer.is_some();
             if own != peer && !may_be_identity && others.iter().all(|it| it.get(name) == peer) {
-                let [own, peer] = [own, peer].map(|it| clean(it.map_or("(unset)", String::as_str), VALUE_LENGTH));
+                let [own, peer] =
+                    [own, peer].map(|it| clean(it.map_or("(unset)", |it| shown(group, name, it)), VALUE_LENGTH));
                 let text = format!("{name}: {own} (peer: {peer})");
                 match (found.iter_mut().find(|it| it.ends_with(&text)), group) {
                     // Several containers have it.
@@ -129,7 +132,7 @@ mod tests {
         let peers = [osd(1, "a", Some("6.1")), osd(2, "a", Some("6.1"))];
         assert_eq!(
             differences(&osd(0, "b", Some("6.6")), &peers),
-            ["node kernelVersion: 6.6 (peer: 6.1)", "osd --store: b (peer: a)"]
+            ["node kernelVersion: 6.6 (peer: 6.1)", "osd --store: <redacted> (peer: <redacted>)"]
         );
         assert_eq!(differences(&osd(0, "a", None), &peers), [""; 0]);
         assert_eq!(differences(&osd(0, "b", Some("6.1")), &peers[..1]), [""; 0]);
