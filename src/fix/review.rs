@@ -15,6 +15,7 @@ use crate::facts::{Facts, Gap, kinds, optional};
 use crate::lang::listed;
 use crate::operation::CephChange;
 use crate::overview::devices;
+use crate::redact::REDACTED;
 use crate::say;
 use crate::shell::Recorded;
 
@@ -23,6 +24,9 @@ pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan, origi
     if matches!(origin, Origin::Rollback(_)) {
         // It shows how many mons a lower count would remove.
         optional(facts.ceph_status())?;
+    }
+    if plan.steps.iter().any(|step| writes_withheld_value(&step.act)) {
+        return Ok(Proposal::Guided(say!("it would write a value that was withheld: run fix on the cluster itself")));
     }
     if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(facts, &mut plan, origin)) {
         return Ok(Proposal::Guided(why));
@@ -83,6 +87,15 @@ fn is_confirmed(finding: &Finding, plan: &Plan) -> bool {
         )
     });
     is_established(finding) && (quotes_state || only_creates || tests_state)
+}
+
+fn writes_withheld_value(act: &Act) -> bool {
+    match act {
+        Act::Create { whole, .. } => whole.to_string().contains(REDACTED),
+        Act::Patch { before, after, .. } => json_patch::diff(before, after).to_string().contains(REDACTED),
+        Act::Ceph { words, .. } => words.concat().contains(REDACTED),
+        Act::Delete { .. } | Act::Evict { .. } | Act::Wait { .. } => false,
+    }
 }
 
 /// An error if a step would break the guard of a later one, or something would stay paused.

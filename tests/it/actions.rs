@@ -331,6 +331,35 @@ fn nothing_unblocks_an_operator_that_would_create_a_new_cluster() {
 }
 
 #[test]
+fn stopped_operator_does_not_start_unasked_while_a_pool_is_being_deleted() {
+    let stopped = |tree| {
+        edited(tree, "namespaces/rook-ceph/apps/deployments.yaml", "rook-ceph-operator", |it| it["status"] = json!({}))
+    };
+    let deleted = || {
+        edited(tree(HEALTHY), "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml", "*", |it| {
+            it["metadata"]["deletionTimestamp"] = "2024-01-01T00:00:00Z".into();
+        })
+    };
+    let lines = [stopped(tree(HEALTHY)), deleted(), stopped(deleted())]
+        .map(|it| checked(it, Mutation::scale(NS, "rook-ceph-operator", 1)));
+    assert_eq!(lines.each_ref().map(|it| it.starts_with("kubectl ")), [true, true, false], "{lines:#?}");
+}
+
+#[test]
+fn plan_writes_no_withheld_value() {
+    let classes = "cluster-scoped-resources/storage.k8s.io/storageclasses.yaml";
+    let plan = |value: &str| {
+        let tree = edited(capture("class-typo-after-operator-error"), classes, "*", |it| {
+            it["metadata"]["annotations"]["example.com/schedule"] = value.into();
+        });
+        Fixture::serve(tree).run("fix CSI010 --dry-run -o json")
+    };
+    assert!(plan("weekly").says(r#""kind": "Plan""#));
+    let withheld = plan("<redacted>");
+    assert!(!withheld.says(r#""kind": "Plan""#) && withheld.says("withheld"), "{withheld:?}");
+}
+
+#[test]
 fn preflight_refuses_an_upgrade_that_would_create_a_new_cluster() {
     let answer = |tree| Fixture::serve(tree).run("preflight --to rook=1.15.9");
     assert!(answer(tree(HEALTHY)).says("the upgrade can start"));

@@ -65,6 +65,8 @@ impl Withheld {
             return text;
         }
         let Ok(mut entries) = serde_json::from_slice::<Vec<Map<String, Value>>>(&text) else { return REDACTED.into() };
+        // Once both values are withheld, nobody could tell that an entry has changed nothing.
+        entries.retain(|it| it.get("kind").is_none_or(|kind| kind != "config") || it.get("old") != it.get("new"));
         for entry in entries.iter_mut().filter(|it| it.get("kind").is_none_or(|kind| kind == "config")) {
             let name = entry.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
             for (_, value) in entry.iter_mut().filter(|(key, _)| values.contains(&key.as_str())) {

@@ -3,7 +3,7 @@
 use crate::checks::common::operator::operator;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::objects::kube::{ConfigMap, Pod};
-use crate::objects::rook::CephCluster;
+use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore, RadosNamespace, SubvolumeGroup};
 
 /// `None` if what was read does not decide it.
 pub fn operator_can_start(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
@@ -12,7 +12,10 @@ pub fn operator_can_start(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
         return Ok(Some(false));
     }
     // An operator that was stopped may be all that holds a deletion back.
-    let may_delete = !deleted.is_empty() && operator(facts)?.is_none_or(|it| it.status.ready_replicas == 0);
+    let is_stopped = || Ok::<_, Gap>(operator(facts)?.is_none_or(|it| it.status.ready_replicas == 0));
+    let may_delete = (!deleted.is_empty() || facts.has_cluster())
+        && is_stopped()?
+        && (!deleted.is_empty() || may_delete_data(facts)?);
     Ok(mons_are_known(facts)?.filter(|are_known| !are_known || !may_delete))
 }
 
@@ -34,6 +37,22 @@ pub(super) fn mons_are_known(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
     })?;
     let has = |verdict| all.seen.iter().any(|(_, it)| *it == verdict);
     Ok(if has(Some(false)) { Some(false) } else { (all.blind.is_empty() && !has(None)).then_some(true) })
+}
+
+/// Rook blocks the deletion of most of these while they hold data, but not of all: an erasure coded pool has no images.
+fn may_delete_data(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let ns = Some(facts.cluster()?.ns.as_str());
+    macro_rules! any_deleted {
+        ($($view:ty),*) => {
+            [$(facts.list::<$view>(ns, Select::all()).map(|all| all.iter().any(|it| it.metadata.deletion_timestamp.is_some()))),*]
+        };
+    }
+    let kinds = any_deleted!(BlockPool, RadosNamespace, Filesystem, SubvolumeGroup, ObjectStore);
+    let read = facts.each(&kinds, |_, kind| match kind {
+        Err(Gap::NotInstalled(_)) => Ok(false),
+        &read => read.clone(),
+    })?;
+    Ok(!read.blind.is_empty() || read.seen.iter().any(|(_, is_deleted)| *is_deleted))
 }
 
 fn clusters<'s>(facts: &Facts<'s>) -> Result<&'s [CephCluster], Gap> {

@@ -28,6 +28,7 @@ pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
         // Where the first caps are not known, their second change counts as the revert of the first.
         let is_revert = |before: &SettingChange| match before.old.as_deref().or(default(before)) {
             None if before.kind == SettingKind::User => true,
+            Some(REDACTED) => false,
             old => before.old == change.new || old == change.new.as_deref(),
         };
         if last.remove(&key).is_none_or(|before| !is_revert(before)) {
@@ -36,7 +37,7 @@ pub(super) fn changes(facts: &Facts<'_>) -> Result<Vec<Change>, Gap> {
     }
     let is_change = |it: &&SettingChange| match default(it) {
         Some(default) if it.kind == SettingKind::User => it.new.as_deref() != Some(default) && it.old != it.new,
-        _ => it.old != it.new,
+        _ => it.old != it.new || it.old.as_deref() == Some(REDACTED),
     };
     let mut changes: Vec<Change> = last.into_values().filter(is_change).map(|it| change(cluster, it, all)).collect();
     // `auth caps` sets the caps for all daemons in one write.

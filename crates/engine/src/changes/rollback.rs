@@ -14,6 +14,7 @@ use crate::action::{Mutation, Object};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::checks::common::options::remove_from_database;
+use crate::checks::common::quantity;
 use crate::facts::{Facts, Kind, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
@@ -174,7 +175,21 @@ fn hazard(facts: &Facts<'_>, Values { path, old, new }: &Values) -> Option<Hazar
     };
     hazard::of_field(&path.keys, Some(&effective(facts, &path.keys, new)), old)
         .filter(|it| *it != Hazard::Downgrade || !still_runs())
+        .or(tightens_limit(&path.keys, new, old).then_some(Hazard::StopIo))
         .or(is_layout(&path.keys).then_some(Hazard::Unlisted))
+}
+
+/// A limit may have been lifted because writes had stopped.
+fn tightens_limit(keys: &[String], from: &Value, to: &Value) -> bool {
+    // A limit of 0 is none.
+    let amount = |it: &Value| quantity::bytes(&quantity::text(it)).filter(|it| *it > 0.0);
+    let is_lowered = |unset: f64| amount(to).unwrap_or(unset) < amount(from).unwrap_or(unset);
+    match keys {
+        [.., key] if key == "fullRatio" => default_ratio(key).is_some_and(is_lowered),
+        [.., key] if key == "min_size" => amount(from).is_some() && amount(to) > amount(from),
+        [.., quotas, _] if quotas == "quotas" => is_lowered(f64::INFINITY),
+        _ => false,
+    }
 }
 
 /// Whether daemons or data may have moved because of the field, so that its old value would not simply bring them back.
@@ -241,5 +256,24 @@ fn patch(fields: &[Values]) -> Option<Edit> {
             Some(Edit::JsonPatch(operations.collect()))
         }
         Address::Indexed | Address::None => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rollback_to_a_tighter_limit_can_stop_writes() {
+        let tightens = |path: &str, from: Value, to: Value| {
+            tightens_limit(&Vec::from_iter(path.split('.').map(str::to_owned)), &from, &to)
+        };
+        assert!(tightens("spec.quotas.maxSize", json!("10Gi"), json!("1Gi")));
+        assert!(tightens("spec.quotas.maxObjects", Value::Null, json!(5)));
+        assert!(tightens("spec.storage.fullRatio", json!(0.97), Value::Null));
+        assert!(tightens("spec.parameters.min_size", json!("1"), json!("2")));
+        assert!(!tightens("spec.quotas.maxSize", json!("1Mi"), json!("1Gi")));
+        assert!(!tightens("spec.storage.fullRatio", json!(0.1), Value::Null));
+        assert!(!tightens("spec.parameters.min_size", json!("3"), json!("2")));
     }
 }

@@ -25,8 +25,10 @@ pub(super) fn findings(facts: &Facts<'_>, findings: &mut [Placed]) {
             withheld.object("configmaps", &mut json!({"metadata": {"name": name}, "data": map.data}));
         }
     }
-    for object in findings.iter().flat_map(|it| &it.finding.objects) {
-        withheld.object("", &mut json!({"metadata": {"namespace": object.namespace, "name": object.name}}));
+    // The names in an id are shown anyway.
+    for Placed { id, finding, .. } in findings.iter() {
+        let names = finding.objects.iter().flat_map(|it| [&it.namespace, &it.name]).chain([id]);
+        withheld.object("", &mut json!({"name": Vec::from_iter(names)}));
     }
     let scrubber = withheld.scrubber();
     for Placed { finding: Finding { summary, evidence, remedy, explanation, .. }, .. } in findings {

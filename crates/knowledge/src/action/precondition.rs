@@ -19,7 +19,7 @@ pub enum Precondition {
     IsReplaceable(Object),
     /// The same for a pod whose name is that of a controller or a node agent, in any namespace.
     IsRecreated(Object),
-    /// A reconcile would neither wipe a CephCluster that is being deleted, nor create a new identity for one that has mons.
+    /// A reconcile would neither destroy the data of a resource that is being deleted, nor create a new identity for one that has mons.
     OperatorCanStart,
     /// Only the second of these, for the change that cancels a wipe.
     MonsAreKnown,
@@ -58,7 +58,7 @@ impl Precondition {
             }
             Self::OperatorCanStart => {
                 say!(
-                    "if no CephCluster is being deleted, and the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints exist"
+                    "if no CephCluster, pool, filesystem or object store is being deleted, and the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints exist"
                 )
             }
             Self::MonsAreKnown => {
@@ -88,7 +88,7 @@ impl Precondition {
                 )
             }
             Self::OperatorCanStart => say!(
-                "the operator would wipe a CephCluster that is being deleted, or create a new cluster because rook-ceph-mon or rook-ceph-mon-endpoints is missing or empty"
+                "the operator would destroy a CephCluster, pool, filesystem or object store that is being deleted, or create a new cluster because rook-ceph-mon or rook-ceph-mon-endpoints is missing or empty"
             ),
             Self::MonsAreKnown => {
                 say!("the operator would create a new cluster, because rook-ceph-mon-endpoints lists no mon")
