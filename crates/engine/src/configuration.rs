@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use jiff::Timestamp;
-use rookdoctor_facts::withhold::is_harmless_option;
+use rookdoctor_facts::withhold::{Withheld, is_harmless_option};
 use serde_json::{Map, Value};
 
 use crate::changes::fields::{Path, differences};
@@ -18,7 +18,6 @@ use crate::check::ObjectRef;
 use crate::clean::sentence;
 use crate::components::operator::OPERATOR_CONFIG;
 use crate::facts::query::SettingKind;
-use crate::facts::redacted::Redacted;
 use crate::facts::{Answer, Cluster, Fact, Kind, Select, Source, Why, kinds};
 use crate::redact::REDACTED;
 use crate::subject::metadata::OF_APPLICATIONS;
@@ -36,6 +35,8 @@ pub struct Configuration {
     at: Timestamp,
     uid: Option<String>,
     groups: BTreeMap<Fact, Result<Items, Why>>,
+    /// As the source has them. They show that a withheld value has changed, and are never printed.
+    originals: Items,
 }
 
 /// What differs between two configurations.
@@ -66,8 +67,7 @@ pub struct Difference {
 
 impl Configuration {
     pub async fn read(source: &dyn Source, cluster: &Cluster, timeout: Duration) -> Self {
-        // A capture is redacted, so the live cluster must be too.
-        let (source, deadline) = (&Redacted(source), tokio::time::Instant::now() + timeout);
+        let deadline = tokio::time::Instant::now() + timeout;
         let fetch = |fact: Fact| async move {
             let read = tokio::time::timeout_at(deadline, source.fetch(&fact)).await.unwrap_or(Err(Why::Deadline));
             (fact, read.and_then(|it| it.flaws.into_iter().next().map_or(Ok(it.answer), Err)))
@@ -81,9 +81,9 @@ impl Configuration {
                 _ => false,
             });
         let mut groups: BTreeMap<_, _> = absent.into_iter().map(|fact| (fact, Ok(Items::new()))).collect();
-        let mut uid = None;
+        let (mut uid, mut originals) = (None, Items::new());
         for (fact, answer) in join_all(installed.into_iter().map(fetch)).await {
-            let items = answer.and_then(|answer| match (&fact, answer) {
+            let mut items = |answer| match (&fact, answer) {
                 (Fact::List { kind, .. }, Answer::Objects(all)) => {
                     let own =
                         all.iter().find(|it| *kind == kinds::CEPH_CLUSTER && it["metadata"]["name"] == cluster.name);
@@ -92,10 +92,13 @@ impl Configuration {
                 }
                 (Fact::Ceph { command, .. }, Answer::Text(text)) => ceph::items(*command, &text).ok_or_else(unexpected),
                 _ => Err(unexpected()),
-            });
+            };
+            originals.extend(answer.clone().and_then(&mut items).unwrap_or_default());
+            // A capture is redacted, so the live cluster must be too.
+            let items = answer.map(|it| Withheld::redacted(&fact, it)).and_then(items);
             groups.insert(fact, items);
         }
-        Self { at: source.now(), uid, groups }
+        Self { at: source.now(), uid, groups, originals }
     }
 
     pub(crate) fn is_of_same_cluster(&self, other: &Self) -> bool {
@@ -110,13 +113,14 @@ impl Configuration {
             match (self.groups.get(fact).unwrap_or(&Err(Why::NotCaptured)), after) {
                 (Ok(before), Ok(after)) => {
                     let subjects: BTreeSet<&Subject> = before.keys().chain(after.keys()).collect();
-                    let deltas = subjects
-                        .into_iter()
-                        .filter_map(|it| Some((it.clone(), delta(it, before.get(it), after.get(it))?)));
-                    comparison.deltas.extend(deltas);
-                    comparison
-                        .withheld
-                        .extend(after.iter().filter_map(|(it, after)| withheld(it, before.get(it)?, after)));
+                    for subject in subjects {
+                        let mut found = delta(subject, before.get(subject), after.get(subject));
+                        if let Some((before, after)) = self.originals.get(subject).zip(new.originals.get(subject)) {
+                            found = with_withheld_changes(found, delta(subject, Some(before), Some(after)));
+                            comparison.withheld.extend(withheld(subject, before, after));
+                        }
+                        comparison.deltas.extend(found.map(|it| (subject.clone(), it)));
+                    }
                 }
                 (Err(why), _) | (_, Err(why)) => comparison.not_compared.push(sentence(format!("{fact}: {why}"))),
             }
@@ -173,6 +177,23 @@ fn object(kind: Kind, object: &Value) -> Option<(Subject, Value)> {
     let mut content = object.as_object().filter(|_| kind != kinds::CONFIG_MAP || CONFIG_MAPS.contains(&name))?.clone();
     content.retain(|key, _| !["apiVersion", "kind", "metadata", "status"].contains(&key.as_str()));
     Some((Subject::Object(ObjectRef::new(kind, ns, name)), content.into()))
+}
+
+/// Adds the fields whose original values are both known, and differ.
+fn with_withheld_changes(redacted: Option<Delta>, original: Option<Delta>) -> Option<Delta> {
+    let (mut fields, changed) = match (redacted, original) {
+        (None, Some(Delta::Fields(changed))) => (Vec::new(), changed),
+        (Some(Delta::Fields(fields)), Some(Delta::Fields(changed))) => (fields, changed),
+        (redacted, _) => return redacted,
+    };
+    for Field { values, .. } in changed {
+        let (path, old, new) = (values.path, values.old, values.new);
+        let is_shown = fields.iter().any(|it| it.values.path == path);
+        if !is_shown && !format!("{old}{new}").contains(REDACTED) {
+            fields.push(Field::of(&path, Some(&REDACTED.into()), &REDACTED.into()));
+        }
+    }
+    (!fields.is_empty()).then_some(Delta::Fields(fields))
 }
 
 /// Of two values of which one is withheld. No version withholds a flag or a number, unless its name is that of a password.

@@ -39,6 +39,7 @@ pub mod select;
 mod store;
 pub mod tables;
 mod tree;
+mod withheld;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

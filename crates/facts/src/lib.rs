@@ -7,9 +7,9 @@
 //! - `clean`: sanitizes the cluster's text before it reaches a terminal or a file.
 //! - `decode`, `yaml`, `json_text`: text as people and tools write it.
 //! - [`redact`]: removes secrets from everything written to a bundle.
-//! - [`withhold`]: lets only the values leave that are known to be harmless.
 //! - [`objects`]: views of what is read, only the fields that checks use.
 //! - `products`: what other programs are called and say, by component and version.
+//! - [`withhold`]: lets only the values leave that are known to be harmless.
 //! - [`facts`]: what can be known. `bundle` is the offline source; `rows` is the table of reads; `read` parses;
 //!   `archive` opens what people send, `layout` arranges what other tools recorded, `pieces` what someone pasted, and
 //!   `recordings` chooses among several.

@@ -16,9 +16,6 @@ use serde_json::{Map, Value};
 use self::harmless::{List, is_harmless, is_listed, is_plain};
 pub use self::owner::{Owner, owner};
 pub use self::scrubber::Scrubber;
-use crate::facts::inspect::Inspection;
-use crate::facts::query::HISTORY;
-use crate::facts::{Answer, CephCommand, Fact};
 use crate::redact::REDACTED;
 
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -41,30 +38,9 @@ impl Withheld {
         self.publish(object);
     }
 
-    pub fn answer(&mut self, fact: &Fact, answer: &mut Answer) {
-        match (fact, answer) {
-            (Fact::List { kind, .. } | Fact::Object { kind, .. } | Fact::Whole { kind, .. }, Answer::Objects(all)) => {
-                all.iter_mut().for_each(|object| self.object(&kind.resource(), object));
-            }
-            (_, Answer::Text(text)) => *text = self.output(fact, std::mem::take(text)),
-            _ => {}
-        }
-    }
-
-    /// The output of a command.
-    pub fn output(&mut self, fact: &Fact, text: Vec<u8>) -> Vec<u8> {
-        let (name, values): (_, &[_]) = match fact {
-            Fact::Ceph { command: CephCommand::ConfigDump, .. } => ("name", &["value"]),
-            Fact::Socket { command: HISTORY, .. } => ("field", &["old", "new", "default"]),
-            _ => {
-                self.learn(fact, &text);
-                return text;
-            }
-        };
-        if text.trim_ascii().is_empty() {
-            return text;
-        }
-        let Ok(mut entries) = serde_json::from_slice::<Vec<Map<String, Value>>>(&text) else { return REDACTED.into() };
+    /// A list of entries in JSON, each with an option's name under the key `name` and its values under the keys `values`.
+    pub(crate) fn options(&mut self, text: &[u8], name: &str, values: &[&str]) -> Vec<u8> {
+        let Ok(mut entries) = serde_json::from_slice::<Vec<Map<String, Value>>>(text) else { return REDACTED.into() };
         // Once both values are withheld, nobody could tell that an entry has changed nothing.
         entries.retain(|it| it.get("kind").is_none_or(|kind| kind != "config") || it.get("old") != it.get("new"));
         for entry in entries.iter_mut().filter(|it| it.get("kind").is_none_or(|kind| kind == "config")) {
@@ -89,19 +65,6 @@ impl Withheld {
             if ![List::Options, List::Variables, List::Annotations].iter().any(|list| is_listed(*list, name)) {
                 self.remember(name, value);
             }
-        }
-    }
-
-    /// Pools, buckets and disks have names that no object shows.
-    fn learn(&mut self, fact: &Fact, text: &[u8]) {
-        match fact {
-            Fact::Log { .. } => String::from_utf8_lossy(text).lines().for_each(|line| self.log_line(line)),
-            Fact::Ceph { command: CephCommand::PgDumpBrief | CephCommand::CrashLs, .. } => {}
-            Fact::Ceph { .. } | Fact::Socket { .. } => self.publish(&serde_json::from_slice(text).unwrap_or_default()),
-            Fact::Inspect { inspection: Inspection::Disks | Inspection::Links, .. } => {
-                self.public.extend(scrubber::words(&String::from_utf8_lossy(text)).map(str::to_owned));
-            }
-            _ => {}
         }
     }
 
@@ -292,7 +255,7 @@ impl Withheld {
         }
     }
 
-    fn publish(&mut self, value: &Value) {
+    pub(crate) fn publish(&mut self, value: &Value) {
         match value {
             Value::Object(fields) => {
                 let fields =

@@ -228,7 +228,9 @@ fn diff_knows_that_a_withheld_value_is_no_flag_and_nothing_else() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(Configuration::read(&bundle, &cluster, Duration::from_secs(60)))
     };
-    let [flag, one, other] = ["false", "one", "another"].map(configuration);
+    let [flag, one, other] = ["false", "<redacted>", "another"].map(configuration);
+    let changed = other.compare(&configuration("one")).differences();
+    assert_eq!(Vec::from_iter(changed.into_iter().flat_map(|it| [it.old, it.new]).flatten()), ["<redacted>"; 2]);
     let [known, unknown] = [flag, other].map(|it| it.compare(&one));
     assert_eq!(Vec::from_iter(known.differences().into_iter().filter_map(|it| it.new)), ["<redacted>"]);
     assert!(known.withheld().is_empty(), "{:?}", known.withheld());

@@ -26,7 +26,7 @@ pub(crate) struct Field {
 }
 
 impl Field {
-    pub(super) fn of(path: &Path, old: Option<&Value>, new: &Value) -> Self {
+    pub(crate) fn of(path: &Path, old: Option<&Value>, new: &Value) -> Self {
         let shown = |value: &Value, other: Option<&Value>| {
             let redacted = |value: &Value| redacted(&path.withheld(value));
             let text = own_part(&redacted(value), &other.map(redacted).unwrap_or_default());

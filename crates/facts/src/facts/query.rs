@@ -25,7 +25,7 @@ use super::{Fact, Facts, Gap, inspect};
 pub const SECONDS: u32 = 8;
 
 pub(super) const CSI_USERS: &str = "csi-users";
-pub(crate) const HISTORY: &str = "history";
+pub(super) const HISTORY: &str = "history";
 pub(super) const IMAGE: &str = "image";
 pub(super) const OSD_LATENCIES: &str = "osd-latencies";
 pub(super) const OLDEST_OSDMAP: &str = "oldest-osdmap";

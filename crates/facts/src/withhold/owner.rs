@@ -2,7 +2,6 @@
 
 use serde_json::Value;
 
-use crate::facts::kinds;
 use crate::products::ceph_csi::{FAMILIES, family};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,6 +15,18 @@ pub enum Owner {
 }
 
 const STORAGE_GROUPS: [&str; 3] = ["ceph.rook.io", "csi.ceph.io", "csiaddons.openshift.io"];
+const READ_WHOLE: [&str; 10] = [
+    "objectbucketclaims.objectbucket.io",
+    "objectbuckets.objectbucket.io",
+    "volumesnapshots.snapshot.storage.k8s.io",
+    "network-attachment-definitions.k8s.cni.cncf.io",
+    "ippools.whereabouts.cni.cncf.io",
+    "overlappingrangeipreservations.whereabouts.cni.cncf.io",
+    "localvolumediscoveryresults.local.storage.openshift.io",
+    "subnets.kubeovn.io",
+    "vpcs.kubeovn.io",
+    "provider-networks.kubeovn.io",
+];
 /// Labels that only Rook sets.
 const ROOK_LABELS: [&str; 3] = ["rook_cluster", "rook-version", "rook.io/operator-namespace"];
 /// Labels whose value names a program. Tools set `part-of` and `managed-by` on all that they deploy together.
@@ -47,11 +58,6 @@ const STORAGE_CONFIG_MAPS: [&str; 9] = [
 pub fn owner(resource: &str, object: &Value) -> Owner {
     let text = |path: &str| object.pointer(path).and_then(Value::as_str).unwrap_or_default();
     let group = resource.split_once('.').map_or("", |(_, group)| group);
-    let is_read_whole = || {
-        kinds::ALL
-            .iter()
-            .any(|it| it.is_custom() && *it != kinds::CILIUM_NODE && it.group == group && it.resource() == resource)
-    };
     let is_owned = items(&object["metadata"]["ownerReferences"])
         .filter_map(|it| it["apiVersion"].as_str()?.split('/').next())
         .any(|group| STORAGE_GROUPS.contains(&group));
@@ -63,7 +69,7 @@ pub fn owner(resource: &str, object: &Value) -> Owner {
     let is_one_of = |list: &str| apps().any(|app| list.split(' ').any(|it| it == app));
 
     if STORAGE_GROUPS.contains(&group)
-        || is_read_whole()
+        || READ_WHOLE.contains(&resource)
         || is_owned
         || drivers.into_iter().any(|it| family(it).is_some() || it.ends_with("ceph.rook.io/bucket"))
         || labels().any(|(key, _)| ROOK_LABELS.contains(&key.as_str()))

@@ -136,8 +136,7 @@ fn webhooks_and_removed_entries_are_scrubbed_and_names_that_only_ceph_has_are_no
     withheld.object("persistentvolumes", &mut json!({"spec": {"mountOptions": ["user=bob%Bq81xxkTw0"]}}));
     withheld.log_line("2026-01-01T00:00:00Z -\u{a0}\t\"example.com/hook\": \"Cq81xxkTw0\",");
     withheld.object("pods", &mut pod("a", &json!({"args": ["pgbackups", "--device=/dev/nvme13n1"]})));
-    let pools = Fact::Ceph { ns: "a".into(), command: CephCommand::OsdPoolLsDetail };
-    withheld.output(&pools, br#"[{"pool_name": "pgbackups"}]"#.into());
+    withheld.publish(&json!([{"pool_name": "pgbackups"}]));
 
     let mut log = "Aq81xxkTw0 Bq81xxkTw0 Cq81xxkTw0 pgbackups /dev/nvme13n1".to_owned();
     withheld.scrubber().string(&mut log);
