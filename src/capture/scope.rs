@@ -51,6 +51,8 @@ pub fn resource((group, version, plural, namespaced): Builtin) -> Resource {
     Resource { group: group.to_owned(), version: version.to_owned(), plural: plural.to_owned(), namespaced }
 }
 
+/// Their namespaces are read only as far as a diagnosis asks, and the roles allow no more.
+const POD_NETWORK: [&str; 6] = ["flannel", "cilium", "cilium-operator", "calico-node", "kube-dns", "kube-proxy"];
 /// Groups whose objects lie beside what runs for them.
 const OUR_GROUPS: [&str; 3] = ["ceph.rook.io", "csi.ceph.io", "csiaddons.openshift.io"];
 
@@ -79,7 +81,9 @@ pub fn namespaces(tree: &Tree, scope: &Scope) -> Vec<String> {
 }
 
 pub(super) fn is_system_workload(object: &Value) -> bool {
+    let mut labels = object["spec"]["template"]["metadata"]["labels"].as_object().into_iter().flatten();
     owner("deployments.apps", object) != Owner::Application
+        && !labels.any(|(_, it)| POD_NETWORK.iter().any(|app| it == app))
 }
 
 /// The monitors that run: pod and daemon.
