@@ -113,8 +113,11 @@ struct Verdict(May);
 
 impl action::State for Verdict {
     fn holds(&self, precondition: &Precondition) -> Option<bool> {
-        use Precondition::{IsVersionAllowed, OperatorCanStart, PreflightAllows};
-        let is_judged = matches!(precondition, PreflightAllows | IsVersionAllowed(_) | OperatorCanStart);
+        use Precondition::{IsPlainInstall, IsVersionAllowed, MountsSurvive, OperatorCanStart, PreflightAllows};
+        let is_judged = matches!(
+            precondition,
+            PreflightAllows | IsVersionAllowed(_) | OperatorCanStart | IsPlainInstall(_) | MountsSurvive(_)
+        );
         (is_judged && self.0 == May::Yes).then_some(true)
     }
 

@@ -162,6 +162,9 @@ pub struct Report {
     /// The input is of a Ceph cluster on plain hosts.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) without_kubernetes: bool,
+    /// For the id of each finding, the purposes of its steps.
+    #[serde(skip)]
+    pub(crate) purposes: std::collections::BTreeMap<String, Vec<Option<crate::shell::Purpose>>>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]

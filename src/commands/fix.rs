@@ -35,7 +35,7 @@ use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose_since};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Permission;
 use crate::facts::{Cluster, Source};
-use crate::fix::apply::{dry_run, permissions, refusals};
+use crate::fix::apply::{dry_run, permissions, refusals, rejection};
 use crate::fix::hazard::Accept;
 use crate::fix::journal::{ClusterId, Journal, What};
 use crate::fix::plans;
@@ -376,7 +376,7 @@ async fn one(
     let mut accepted = accepted(&answers)?;
     let rollback =
         or_interrupt(async { Ok(rollback::plan(session, flags, diagnosis, placed, &answers).await) }).await?;
-    let (is_rollback, mut needs) = (rollback.is_some(), None);
+    let mut needs = None;
     let mut proposal = match rollback {
         Some(plan) => Proposal::Plan(plan),
         None => or_interrupt(session.propose(diagnosis, placed)).await?,
@@ -419,10 +419,13 @@ async fn one(
         session.screen.write(&session.aim.aimed(&script(&placed.id, &plan, cluster)))?;
         return Ok(Went::Fixed);
     }
-    if is_rollback && is_interactive(session, flags) {
-        // The diff shows these, so one confirmation is enough.
-        accepted.extend(plan.hazards.iter().map(|it| it.accept).filter(|it| !it.is_harm()));
+    if is_interactive(session, flags) {
+        // The plan shows these, so one confirmation is enough.
+        let is_typed = |accept: &Accept| plan.hazards.iter().any(|it| it.accept == *accept && it.is_typed);
+        accepted.extend(plan.hazards.iter().map(|it| it.accept).filter(|it| !is_typed(it)));
     }
+    // Nothing runs before the user has read and committed the edit.
+    accepted.extend((flags.repo.is_some() && placed.check.code == "NODE009").then_some(Accept::Unattended));
     let retry = retry::command(session, flags, placed, &answers, &plan);
     let unaccepted: BTreeSet<Accept> =
         plan.hazards.iter().map(|it| it.accept).filter(|it| !accepted.contains(it)).collect();
@@ -506,6 +509,9 @@ async fn shown(
             for (at, answer) in dry_run(live, plan).await {
                 steps[at].dry_run = Some(answer.err().unwrap_or_else(|| preview::ACCEPTED.to_owned()));
             }
+        }
+        if flags.dry_run.is_none() && refusals.is_empty() && (flags.yes || is_interactive(session, flags)) {
+            refusals.extend(rejection(live, plan).await.map(|why| say!("the dry run of step 1 has failed: {}", why)));
         }
     }
     let rule =

@@ -1,13 +1,14 @@
 //! Carries a plan out: the only place that changes anything.
 //!
 //! Before each step, its guards are rechecked with fresh facts; then the step is journaled and executed, and its outcome is
-//! journaled. Finally, the check that found the fault runs again. Interrupts take effect between steps. However a plan stops,
+//! journaled. Finally, the check that found the fault runs again, and what worked before must still work. Interrupts take effect between steps. However a plan stops,
 //! it ends its pauses.
 
 mod change;
 mod guards;
 mod lease;
 mod restore;
+mod working;
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,7 +20,8 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use self::change::{Change, change};
-use self::guards::{harmful_reconcile, refused};
+use self::guards::{harm, refused};
+use self::working::Working;
 use super::journal::{Begun, Ended, Journal, Outcome, Trail, What};
 use super::object::Object;
 use super::{Act, Condition, Step, pause};
@@ -35,6 +37,7 @@ use crate::products::kubernetes::exec_verbs;
 
 pub use guards::{refusals, unseen};
 pub use lease::{HELD_FOR, Lease, Unrenewed};
+pub(crate) use working::is_worse;
 
 /// Timeout for one query: well below the Lease duration.
 const QUESTION: Duration = Duration::from_secs(45);
@@ -137,6 +140,12 @@ pub async fn dry_run(live: &Live, plan: &super::Plan) -> Vec<(usize, Result<(), 
     answers
 }
 
+/// Why the API server would refuse the plan's first change. Later ones may depend on it.
+pub(crate) async fn rejection(live: &Live, plan: &super::Plan) -> Option<String> {
+    let first = plan.steps.first().filter(|it| matches!(it.act, Act::Patch { .. } | Act::Create { .. }))?;
+    change(live, &first.act, true).await.err()
+}
+
 impl Applying<'_> {
     /// Keeps other processes of this user away, and other fixes of this cluster, and carries the plan out.
     pub async fn run(&self, journal: &Journal) -> std::io::Result<Ended> {
@@ -163,6 +172,13 @@ impl Applying<'_> {
         let paused_again =
             pause::around(steps, self.from).into_iter().filter(|it| it.end > self.from).map(|it| it.start);
         let mut ended = None;
+        let before = match self.begun.undoes {
+            Some(_) => Working::default(),
+            None => self.asked(|facts| Working::read(facts, &self.begun.plan)).await.unwrap_or_else(|gap| {
+                (self.tell)(News::Note(&format!("whether something else fails is not tested: {}", unseen(&gap))));
+                Working::default()
+            }),
+        };
         for step in paused_again.chain(self.from..steps.len()) {
             let taken = self.take(step, lease).await;
             if !matches!(taken, Ok(None)) {
@@ -172,10 +188,11 @@ impl Applying<'_> {
             }
         }
         let ended = match ended {
+            Some(Ended::NotVerified { left }) => Ended::NotVerified { left: [self.lost(&before).await, left].concat() },
             Some(how) => how,
             // A rollback also brings the finding back.
             None if self.begun.undoes.is_some() => Ended::Verified,
-            None => self.verify(lease).await,
+            None => self.verify(&before, lease).await,
         };
         self.end(ended).await
     }
@@ -220,7 +237,7 @@ impl Applying<'_> {
         if let Some(why) = self.guarded(&guards, at > self.from).await {
             return Ok(Some(Ended::Refused { step: at, why }));
         }
-        if let Some(harm) = harmful_reconcile(&self.live.fresh(), self.cluster, &step.act).await {
+        if let Some(harm) = harm(&self.live.fresh(), self.cluster, &step.act).await {
             return Ok(Some(Ended::Refused { step: at, why: harm.english() }));
         }
         if self.stopped() {
@@ -331,14 +348,29 @@ impl Applying<'_> {
         }
     }
 
-    /// Asks the check and those of the consequences until none of the findings is left.
-    async fn verify(&self, lease: &mut Lease) -> Ended {
+    async fn asked<T>(&self, question: impl Fn(&Facts<'_>) -> Result<T, Gap>) -> Result<T, Gap> {
+        ask(&self.live.fresh(), self.cluster, QUESTION, question).await
+    }
+
+    async fn lost(&self, before: &Working) -> Vec<String> {
+        self.asked(|facts| before.lost(facts, &self.begun.plan)).await.unwrap_or_else(|gap| vec![unseen(&gap)])
+    }
+
+    /// Asks the check and those of the consequences until none of the findings is left, and nothing else has failed.
+    async fn verify(&self, before: &Working, lease: &mut Lease) -> Ended {
+        /// A pod may crash once while what it needs restarts.
+        const POLLS_OF_FAILURE: u32 = 15;
         (self.tell)(News::Verifying);
-        let end = Instant::now() + self.pace.verify;
+        let (end, mut failures) = (Instant::now() + self.pace.verify, 0);
         loop {
-            let left = self.left().await;
+            let (lost, found) = futures::join!(self.lost(before), self.left());
+            let left = [lost, found].concat();
             if left.is_empty() {
                 return Ended::Verified;
+            }
+            failures = if is_worse(&left) { failures + 1 } else { 0 };
+            if failures >= POLLS_OF_FAILURE {
+                return Ended::NotVerified { left };
             }
             if self.stopped() {
                 return Ended::Interrupted { step: self.begun.plan.steps.len() };

@@ -1,4 +1,4 @@
-//! The applications' pods and PVCs that a fault affects. A fix is verified only when they work.
+//! The state that a fix is meant to bring about, such as a Bound PVC or a new OSD. It is verified only when that is seen.
 
 use std::collections::BTreeSet;
 
@@ -9,10 +9,12 @@ use super::condition::Held;
 use crate::check::{Area, Finding, Text};
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::csi::support::pending_pvcs::unprovisioned;
+use crate::checks::opr::do_not_reconcile_left::{self, image_of};
 use crate::diagnosis::Placed;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, kinds, optional};
-use crate::objects::kube::{Claim, Pod, StorageClass};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
+use crate::objects::kube::{Claim, Deployment, Pod, StorageClass};
 use crate::say;
+use crate::state::State;
 use crate::status::{Phase, status};
 use crate::subject::Subject;
 use crate::watch::stage::all;
@@ -31,6 +33,32 @@ pub enum Consumer {
         name: String,
         selector: String,
     },
+    /// A VolumeSnapshot, an ObjectBucketClaim or an application's Deployment.
+    #[non_exhaustive]
+    Object {
+        of_kind: String,
+        ns: String,
+        name: String,
+    },
+    /// An OSD on this node, other than those that were there.
+    #[non_exhaustive]
+    NewOsd {
+        node: String,
+        known: Vec<String>,
+    },
+    /// A daemon that the operator gives the cluster's image again.
+    #[non_exhaustive]
+    Image {
+        ns: String,
+        deployment: String,
+        image: String,
+    },
+    /// A pod that runs once.
+    #[non_exhaustive]
+    Finished {
+        ns: String,
+        name: String,
+    },
 }
 
 impl Consumer {
@@ -38,6 +66,10 @@ impl Consumer {
         match self {
             Self::Pvc { ns, name } => say!("PVC {}/{} is Bound", ns, name),
             Self::Pod { ns, name, .. } => say!("pod {}/{} or its successor is Ready", ns, name),
+            Self::Object { of_kind, ns, name } => say!("{} {}/{} is ready", of_kind, ns, name),
+            Self::Image { deployment, image, .. } => say!("{} is Ready with the image {}", deployment, image),
+            Self::NewOsd { node, .. } => say!("a new OSD on {} is up", node),
+            Self::Finished { ns, name } => say!("pod {}/{} has succeeded", ns, name),
         }
     }
 
@@ -54,6 +86,26 @@ impl Consumer {
                 Some(pvc) if pvc.metadata.deletion_timestamp.is_none() => failure(kinds::CLAIM, ns, name),
                 _ => Ok(None),
             },
+            Self::Object { of_kind, ns, name } => {
+                let Some(subject) = Subject::named(of_kind, ns, name) else { return Ok(None) };
+                let own = status(facts, &subject)?;
+                Ok(matches!(own.phase, Phase::InProgress | Phase::Failed)
+                    .then(|| say!("{}/{}: {}", ns, name, own.state)))
+            }
+            Self::NewOsd { node, known } => {
+                let (ids, dump) = both(osds_on(facts, node), facts.osd_dump())?;
+                let is_new = |id: String| ids.contains(&id) && !known.contains(&id);
+                let is_up = dump.osds.iter().any(|it| it.up == 1 && is_new(it.osd.to_string()));
+                Ok((!is_up).then(|| say!("{} has no new OSD that is up", node)))
+            }
+            Self::Image { ns, deployment, image } => match facts.object::<Deployment>(ns, deployment)?.map(image_of) {
+                Some(used) if used != image => Ok(Some(say!("{}/{}: {}", ns, deployment, used))),
+                _ => failure(kinds::DEPLOYMENT, ns, deployment),
+            },
+            Self::Finished { ns, name } => {
+                let phase = facts.object::<Pod>(ns, name)?.map_or("NotFound", |it| &it.status.phase);
+                Ok((phase != "Succeeded").then(|| say!("{}/{}: {}", ns, name, phase)))
+            }
             Self::Pod { ns, name, selector } => match facts.object::<Pod>(ns, name)? {
                 Some(pod) if pod.metadata.deletion_timestamp.is_none() => failure(kinds::POD, ns, name),
                 _ if selector.is_empty() => Ok(None),
@@ -67,6 +119,11 @@ impl Consumer {
             },
         }
     }
+}
+
+fn osds_on(facts: &Facts<'_>, node: &str) -> Result<Vec<String>, Gap> {
+    let here = facts.osd_pods()?.iter().filter(|row| row.node == node);
+    Ok(here.filter_map(|row| row.daemon_id("rook-ceph-osd-")).map(str::to_owned).collect())
 }
 
 pub(super) fn work(facts: &Facts<'_>, consumers: &[Consumer]) -> Result<Held, Gap> {
@@ -90,6 +147,25 @@ pub(crate) fn of(facts: &Facts<'_>, findings: &[&Placed]) -> Result<Vec<Consumer
         all.extend(
             pending_pvcs(facts, &placed.finding)?.iter().map(|(it, _)| pvc(&it.metadata.namespace, &it.metadata.name)),
         );
+    }
+    let others = [kinds::VOLUME_SNAPSHOT.kind, kinds::BUCKET_CLAIM.kind, kinds::DEPLOYMENT.kind];
+    all.extend(objects.clone().filter(|it| others.contains(&&*it.kind)).map(|it| Consumer::Object {
+        of_kind: it.kind.to_string(),
+        ns: it.namespace.clone(),
+        name: it.name.clone(),
+    }));
+    let released = findings.first().filter(|it| it.check == &do_not_reconcile_left::CHECK);
+    if let Some(it) = released.and_then(|it| it.finding.objects.first()).filter(|it| it.kind == kinds::DEPLOYMENT.kind)
+    {
+        let (cluster, deployment) = both(facts.ceph_cluster(), facts.object::<Deployment>(&it.namespace, &it.name))?;
+        let image = cluster.spec.ceph_version.image.clone();
+        if deployment.is_some_and(|it| image_of(it) != image) {
+            all.insert(Consumer::Image { ns: it.namespace.clone(), deployment: it.name.clone(), image });
+        }
+    }
+    let selection = findings.first().filter(|it| it.check.state == State::Selection);
+    if let Some(node) = selection.and_then(|it| it.finding.objects.first()).filter(|it| it.kind == kinds::NODE.kind) {
+        all.insert(Consumer::NewOsd { node: node.name.clone(), known: osds_on(facts, &node.name)? });
     }
     let pods = objects.filter(|it| it.kind == kinds::POD.kind).take(OPEN_AT_MOST);
     let pods = facts.each(pods, |facts, it| optional(facts.object::<Pod>(&it.namespace, &it.name)))?;

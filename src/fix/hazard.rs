@@ -32,6 +32,7 @@ pub enum Accept {
     NewOsds,
     Irreversible,
     LoggedValue,
+    Unattended,
 }
 
 impl Accept {
@@ -41,7 +42,7 @@ impl Accept {
 
     /// Whether a printed command is commented out for it. The others only keep `--yes` from making a person's decision.
     pub(crate) fn is_harm(self) -> bool {
-        !matches!(self, Self::UnconfirmedCause | Self::OverrideSetting | Self::LoggedValue)
+        !matches!(self, Self::UnconfirmedCause | Self::OverrideSetting | Self::LoggedValue | Self::Unattended)
     }
 
     fn of(harm: Harm) -> Self {
@@ -57,7 +58,7 @@ impl Accept {
 
     fn risk(self) -> Risk {
         match self {
-            Self::UnconfirmedCause | Self::LoggedValue => Risk::Safe,
+            Self::UnconfirmedCause | Self::LoggedValue | Self::Unattended => Risk::Safe,
             Self::OverrideSetting | Self::LowerRedundancy | Self::LoosenSecurity | Self::Unfence => Risk::Disruptive,
             Self::NewOsds | Self::Irreversible => Risk::Irreversible,
         }
@@ -65,17 +66,33 @@ impl Accept {
 }
 
 /// An effect of a plan that the user must accept by name.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct Hazard {
     pub accept: Accept,
     pub effect: Text,
+    /// Whether a person must type its name. No name says that I/O may stop.
+    #[serde(skip)]
+    pub(crate) is_typed: bool,
+}
+
+impl PartialEq for Hazard {
+    fn eq(&self, other: &Self) -> bool {
+        (self.accept, &self.effect) == (other.accept, &other.effect)
+    }
 }
 
 impl Plan {
     pub(super) fn add_hazard(&mut self, accept: Accept, effect: Text) {
-        let hazard = Hazard { accept, effect };
-        self.risk = self.risk.max(accept.risk());
+        self.add(Hazard { accept, effect, is_typed: accept.is_harm() });
+    }
+
+    pub(super) fn add_harm(&mut self, harm: Harm, effect: Text) {
+        self.add(Hazard { accept: Accept::of(harm), effect, is_typed: true });
+    }
+
+    fn add(&mut self, hazard: Hazard) {
+        self.risk = self.risk.max(hazard.accept.risk());
         if !self.hazards.contains(&hazard) {
             self.hazards.push(hazard);
         }
@@ -86,10 +103,11 @@ impl Plan {
     }
 }
 
-/// Adds the risk and the hazards of each step. An error names a write that is no action.
-pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, origin: Origin) -> Result<(), Text> {
+/// Adds the risk and the hazards of each step. `writes` are those that it was made from. An error names a step that is no action.
+pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, (writes, origin): (&[&Mutation], Origin)) -> Result<(), Text> {
     let (steps, is_rollback) = (plan.steps.clone(), matches!(origin, Origin::Rollback(_)));
     let is_action = |write| action::terms(&write, is_rollback).is_some();
+    let has = |is: &dyn Fn(&Mutation) -> bool| writes.iter().any(|it| is(it) && is_action((*it).clone()));
     for (at, step) in steps.iter().enumerate() {
         let end = pause::end(&steps, at).map(|end| &steps[end].act);
         if end.is_some() {
@@ -112,6 +130,16 @@ pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, origin: Origin) -> Resu
                 if let Some(role) = whole["roleRef"]["name"].as_str() {
                     plan.add_hazard(Accept::LoosenSecurity, say!("{} grants the role {}", object, role));
                 }
+            }
+            (Act::Create { object, .. }, _)
+                if object.kind == kinds::POD.kind && has(&|it| matches!(it, Mutation::RemoveShim { .. })) =>
+            {
+                plan.disrupts()
+            }
+            (Act::Ceph { words, .. }, _)
+                if has(&|it| matches!(it, Mutation::CephTask(task) if task.words() == *words)) =>
+            {
+                plan.disrupts()
             }
             (Act::Ceph { words, inverse }, _) => {
                 let change = CephChange::parse(words).filter(|it| is_action(Mutation::Ceph(it.clone())));
@@ -161,7 +189,7 @@ fn patch(
             _ => fields::hazard(&kind, &object.name, &field.path, Some(&old), field.after),
         };
         match (harm, class) {
-            (Some(harm), _) => plan.add_hazard(Accept::of(harm), with_interruption(effect, Some(harm))),
+            (Some(harm), _) => plan.add_harm(harm, with_interruption(effect, Some(harm))),
             (None, Class::Routine) => {}
             (None, Class::Rollout | Class::Marker) => plan.disrupts(),
             (None, _) if field.before.is_null() => plan.disrupts(),
@@ -203,9 +231,10 @@ fn ceph(plan: &mut Plan, change: &CephChange, inverse: Option<&CephChange>) {
     };
     let harm = of_ceph(change, current.map(Value::from).as_ref());
     let effect = with_interruption(effect, harm);
-    match (harm.map(Accept::of).or(current.map(|_| Accept::OverrideSetting)), change) {
-        (Some(accept), _) => plan.add_hazard(accept, effect),
-        (None, Flag { .. } | Application { .. } | Joinable(_)) => {}
-        (None, _) => plan.disrupts(),
+    match (harm, current, change) {
+        (Some(harm), ..) => plan.add_harm(harm, effect),
+        (_, Some(_), _) => plan.add_hazard(Accept::OverrideSetting, effect),
+        (.., Flag { .. } | Application { .. } | Joinable(_)) => {}
+        _ => plan.disrupts(),
     }
 }

@@ -16,7 +16,7 @@ pub(super) enum Pause {
         flag: String,
         of: Vec<String>,
     },
-    /// A StorageClass is deleted, to be created with other parameters.
+    /// A StorageClass or a PVC is deleted, to be created with other values.
     Deleted(String),
 }
 
@@ -30,7 +30,9 @@ impl Pause {
                 let pause = if object.kind == kinds::NODE.kind { Self::Cordon } else { Self::Stopped };
                 (was != is).then(|| (pause(object.name.clone()), is))
             }
-            Act::Delete { object, .. } | Act::Create { object, .. } if object.kind == kinds::STORAGE_CLASS.kind => {
+            Act::Delete { object, .. } | Act::Create { object, .. }
+                if [kinds::STORAGE_CLASS.kind, kinds::CLAIM.kind].contains(&&*object.kind) =>
+            {
                 Some((Self::Deleted(object.name.clone()), matches!(act, Act::Delete { .. })))
             }
             Act::Ceph { words, .. } => match CephChange::parse(words)? {

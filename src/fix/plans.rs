@@ -14,6 +14,7 @@ mod of_restart;
 pub mod raise_memory_limit;
 pub mod reconcile_again;
 pub mod release_addresses;
+mod remove_shim;
 pub mod restart_kube_ovn;
 pub mod restart_multus;
 pub mod restart_node_plugin;

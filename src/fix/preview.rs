@@ -2,7 +2,7 @@
 
 use schemars::JsonSchema;
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 use similar::TextDiff;
 
 use super::hazard::Hazard;
@@ -11,7 +11,7 @@ use crate::check::Text;
 use crate::checks::common::commands::ceph_command;
 use crate::clean::{self, clean};
 use crate::diagnosis::owners::is_set_by_hand;
-use crate::facts::Cluster;
+use crate::facts::{Cluster, kinds};
 use crate::lang::Lang;
 use crate::objects::kube::Meta;
 use crate::operation::fields::changes;
@@ -129,6 +129,16 @@ pub fn commands(act: &Act, cluster: &Cluster) -> Vec<String> {
             let operations = serde_json::to_string(&json_patch::diff(before, after)).unwrap_or_default();
             let target = format!("kubectl {}patch {}", object.in_namespace(), object.kubectl_name());
             vec![format!("{target} --type=json -p {}", quoted(&operations))]
+        }
+        // Only the version that was Pending may be deleted.
+        Act::Delete { object, saved: Some(pvc) } if object.kind == kinds::CLAIM.kind => {
+            let options =
+                json!({"preconditions": {"uid": object.uid, "resourceVersion": pvc["metadata"]["resourceVersion"]}});
+            let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{}", object.namespace, object.name);
+            vec![
+                format!("echo {} | kubectl delete --raw {path} -f -", quoted(&options.to_string())),
+                format!("kubectl {}wait {} --for=delete --timeout=30s", object.in_namespace(), object.kubectl_name()),
+            ]
         }
         Act::Delete { object, .. } => {
             vec![format!("kubectl {}delete {}", object.in_namespace(), object.kubectl_name())]

@@ -1,6 +1,6 @@
 //! From a finding to the proposal of its fix, and to what the journal says of it.
 
-use crate::check::{Confidence, FixKind};
+use crate::check::{Confidence, FixKind, Severity};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -9,12 +9,13 @@ use super::journal::{Begun, ClusterId, History};
 use super::plans::{self, known_cure, of_operations};
 use super::restart::READY_WITHIN;
 use super::review::review;
-use super::{Case, Condition, Fix, Plan, Proposal, Step, consumers, preview, trust};
+use super::{Act, Case, Condition, Fix, Plan, Proposal, Step, consumers, preview, trust};
 use crate::checks::net::attachment_missing;
-use crate::diagnosis::{Diagnosis, Placed, ask};
+use crate::diagnosis::{Diagnosis, Placed, Scope, ask};
 use crate::facts::{Facts, Gap, Source, both};
 use crate::lang::Text;
 use crate::operation::RemedyStep;
+use crate::preflight::manifests::caused_by;
 use crate::say;
 use crate::shell::Recorded;
 
@@ -93,8 +94,9 @@ pub(crate) async fn propose_operations(
     (steps, origin): (&[RemedyStep], Origin),
     at_most: Duration,
 ) -> Proposal {
-    reviewed(source, diagnosis, placed, (steps, origin), at_most, |facts| {
-        of_operations::plan(facts, &placed.finding, steps)
+    reviewed(source, diagnosis, placed, (steps, origin), at_most, |facts| match origin {
+        Origin::Rollback(_) => of_operations::plan(facts, &placed.finding, steps),
+        _ => of_operations::of_remedy(facts, placed.check, &placed.finding, steps),
     })
     .await
 }
@@ -114,7 +116,7 @@ async fn reviewed(
         ask(source, cluster, at_most, |facts| match both(draft(facts), consumers_work(facts, diagnosis, placed))? {
             (Proposal::Plan(plan), work) => {
                 let wait = work.map(|until| Step::wait(say!("wait until {}", until.text()), until, READY_WITHIN));
-                review(facts, &placed.finding, plan.steps(wait), origin)
+                review(facts, &placed.finding, plan.steps(wait), (steps, origin))
             }
             (other, _) => Ok(other),
         });
@@ -131,6 +133,24 @@ async fn reviewed(
             return Proposal::Guided(trust::refusal());
         }
         Err(gap) => return unread(gap),
+    }
+    let scope = Scope {
+        namespace: Some(cluster.ns.clone()),
+        operator_namespace: Some(cluster.operator_ns.clone()),
+        cluster_name: Some(cluster.name.clone()),
+        timeout: at_most,
+        ..Scope::default()
+    };
+    let patched = plan.steps.iter().filter_map(|step| match &step.act {
+        Act::Patch { object, after, .. } => Some((object.known()?, after)),
+        _ => None,
+    });
+    for (check, finding) in caused_by(source, &scope, patched.collect()).await {
+        let why = say!("this change would cause {}: {}", check.code, finding.summary);
+        if finding.severity == Severity::Critical {
+            return Proposal::Guided(why);
+        }
+        plan.warnings.push(why);
     }
     let owners = preview::owners(&plan);
     plan.warnings.extend(owners);

@@ -1,8 +1,8 @@
 //! The rules that every plan passes before it is shown, whichever check or fact it comes from.
 
-use rookdoctor_engine::actions::operator_can_start;
+use rookdoctor_engine::actions::{holds, operator_can_start};
 use rookdoctor_engine::hazards::takes_blank_disks;
-use rookdoctor_knowledge::action::Precondition;
+use rookdoctor_knowledge::action::{self, Precondition};
 
 use super::hazard::{self, Accept};
 use super::pause::{Pause, in_effect};
@@ -11,16 +11,21 @@ use super::restart::reconcile_warnings;
 use super::{Act, Condition, Plan, Proposal, Step};
 use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};
 use crate::checks::common::operator::OPERATOR;
-use crate::facts::{Facts, Gap, kinds, optional};
+use crate::facts::{Cluster, Facts, Gap, kinds, optional};
 use crate::lang::listed;
-use crate::operation::CephChange;
+use crate::operation::{CephChange, RemedyStep};
 use crate::overview::devices;
 use crate::redact::REDACTED;
 use crate::say;
 use crate::shell::Recorded;
 
 /// The plan with its risk, hazards and warnings, or why it must not be applied.
-pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan, origin: Origin) -> Result<Proposal, Gap> {
+pub(super) fn review(
+    facts: &Facts<'_>,
+    finding: &Finding,
+    mut plan: Plan,
+    (steps, origin): (&[RemedyStep], Origin),
+) -> Result<Proposal, Gap> {
     if matches!(origin, Origin::Rollback(_)) {
         // It shows how many mons a lower count would remove.
         optional(facts.ceph_status())?;
@@ -28,8 +33,14 @@ pub(super) fn review(facts: &Facts<'_>, finding: &Finding, mut plan: Plan, origi
     if plan.steps.iter().any(|step| writes_withheld_value(&step.act)) {
         return Ok(Proposal::Guided(say!("it would write a value that was withheld: run fix on the cluster itself")));
     }
-    if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(facts, &mut plan, origin)) {
+    let writes = Vec::from_iter(steps.iter().flat_map(|it| it.command.writes()));
+    if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(facts, &mut plan, (&writes, origin))) {
         return Ok(Proposal::Guided(why));
+    }
+    for keeps in plan.steps.iter().filter_map(|step| keeps_volumes(&step.act, facts.cluster().ok()?)) {
+        if holds(facts, &keeps)? != Some(true) {
+            return Ok(Proposal::Guided(say!("it cannot be ruled out that {}", keeps.harm())));
+        }
     }
     if let Origin::Rollback(recorded) = origin {
         plan.does = say!("roll back that change");
@@ -141,6 +152,14 @@ pub(super) fn is_reconciled(act: &Act) -> bool {
         }
         Act::Create { .. } | Act::Ceph { .. } | Act::Wait { .. } => false,
     }
+}
+
+/// The precondition of deleting a pod of an application.
+pub(super) fn keeps_volumes(act: &Act, cluster: &Cluster) -> Option<Precondition> {
+    let (Act::Delete { object, .. } | Act::Evict { object }) = act else { return None };
+    let is_of_system = [cluster.ns.as_str(), &cluster.operator_ns, "kube-system"].contains(&object.namespace.as_str());
+    (object.kind == kinds::POD.kind && !is_of_system)
+        .then(|| Precondition::KeepsVolumes(action::Object::pod(&object.namespace, &object.name)))
 }
 
 fn stops_operator(act: &Act) -> bool {

@@ -13,7 +13,7 @@ use crate::operation::Resource;
 use crate::page::{Ink, Page};
 use crate::report::{ApiVersion, Declaration, Location, Step};
 use crate::say;
-use crate::shell::{Aim, Command, Effect};
+use crate::shell::{Aim, Command, Effect, as_pasted};
 
 /// A remedy as steps for a person.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -77,7 +77,7 @@ impl Instruction {
 
 /// The runbook of a finding, from its remedy. Without a cluster there is nothing to look at in it first.
 pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_hand: Option<Text>) -> Runbook {
-    let steps = finding.remedy.current_steps();
+    let steps = as_pasted(&finding.remedy.current_steps());
     let changed = cluster.filter(|_| !steps.iter().all(Command::only_reads));
     let code = id.split('/').next().unwrap_or_default();
     let mut before = vec![say!("read the documentation: kubectl rookdoctor explain {}", code)];
@@ -173,10 +173,8 @@ pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
     said(&mut page, "", &runbook.remedy, lang);
     section(&mut page, &say!("First"), &runbook.before, lang);
     for (at, step) in runbook.steps.iter().enumerate() {
-        // A change keeps the `#` that its line has.
-        let is_comment = step.command != step.bare_command
-            && step.command.starts_with('#')
-            && step.declaration.effect != Effect::Reads;
+        let Declaration { effect, runs_on, precondition, .. } = &step.declaration;
+        let is_comment = *effect != Effect::Reads && (precondition.is_some() || *runs_on != Location::Workstation);
         instruction(&mut page, at + 1, step, if is_comment { "# " } else { "" }, lang);
     }
     section(&mut page, &say!("Stop when"), &runbook.stop_when, lang);

@@ -39,7 +39,7 @@ pub(super) async fn is_independent(
         .filter_map(|it| placed.finding.remedy.steps.get(it.number - 1));
     let is_same = |found: &Finding| {
         id(placed.check, found) == placed.id
-            && own.clone().all(|step| found.remedy.steps.iter().any(|it| it.operations() == step.operations()))
+            && own.clone().all(|step| found.remedy.steps.iter().any(|it| it.writes() == step.writes()))
     };
     ask(&source, cluster, at_most, |facts| {
         Ok(matches!((placed.check.run)(facts)?, Answered::Judged { findings, .. } if findings.iter().any(is_same)))

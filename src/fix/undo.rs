@@ -1,7 +1,8 @@
 //! The plan that takes a fix back.
 
 use super::journal::{Run, Stand};
-use super::{Act, Plan, Risk, Step, pause};
+use super::{Act, Object, Plan, Risk, Step, pause};
+use crate::facts::kinds;
 use crate::say;
 
 /// Rolls back a fix's changes in reverse order. Has no steps if there is nothing to undo.
@@ -10,10 +11,16 @@ pub fn plan(run: &Run) -> Plan {
     // Someone working on the cluster now may want to undo it.
     plan.guards.clear();
     let steps = &run.begun.plan.steps;
+    let is_kept = |object: &Object| [kinds::CLAIM.kind, kinds::POD.kind].contains(&&*object.kind);
     for (at, step) in steps.iter().enumerate().rev() {
         let may_be_done = matches!(run.steps[at], Stand::Done | Stand::Begun);
         // Recreating an object changes it. Any other pause that has ended leaves nothing to undo.
         let is_in_effect = match pause::end(steps, at) {
+            // The new PVC may hold data, and the pod that removed a file has done its work.
+            _ if matches!(&step.act, Act::Create { object, .. } if is_kept(object)) => false,
+            Some(end) if matches!(&step.act, Act::Delete { object, .. } if is_kept(object)) => {
+                may_be_done && !matches!(run.steps[end], Stand::Done | Stand::Already)
+            }
             _ if matches!(step.act, Act::Delete { .. } | Act::Create { .. }) => may_be_done,
             Some(end) => run.steps[at] != Stand::Open && !matches!(run.steps[end], Stand::Done | Stand::Already),
             None => may_be_done && pause::around(steps, at).iter().all(|pause| pause.end != at),

@@ -8,7 +8,7 @@ use super::past::{Fate, fate, undoing};
 use super::watch::{Guard, new_id};
 use crate::facts::live::Live;
 use crate::facts::{Answer, Cluster, Fact, Source};
-use crate::fix::apply::{Applying, Lease, refusals};
+use crate::fix::apply::{Applying, Lease, is_worse, refusals};
 use crate::fix::journal::{Begun, Ended, Outcome, Run, Stand, Trail, What};
 use crate::fix::{Act, Condition, Plan, undo};
 
@@ -106,6 +106,7 @@ impl<'w> Work<'w> {
                 return Ok((Word::Waits, format!("fix {id} was interrupted; the next start goes on with it")));
             }
             Ended::Refused { why, .. } if untouched => return Ok((Word::Waits, why.clone())),
+            Ended::NotVerified { left } if is_worse(left) => left.join(", "),
             Ended::NotVerified { left } => {
                 // To roll back would bring the fault back, and help none of what is left.
                 if let Ok(run) = history.find(id)

@@ -7,7 +7,7 @@ use crate::check::{Check, Confidence, Finding, FixKind};
 use crate::diagnosis::Placed;
 use crate::shell::{Command, Recorded};
 
-/// Checks whose own plan refuses for safety. Their commands are not applied behind its back, unless a more specific cause has
+/// Checks whose own plan refuses for safety. `--yes` alone does not apply their commands, unless a more specific cause has
 /// replaced them.
 pub(crate) const OWN_GUARDS: &[&str] = &[
     "ACC006", "NODE009", "NET002", "NET003", "NET004", "NET007", "NET008", "NET015", "NET016", "OVN002", "OVN003",
@@ -55,7 +55,9 @@ pub(crate) enum Resolved {
 
 /// The procedure of a finding's remedy. All steps are manual if the cause is not established.
 pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
-    procedure_of(finding, |it| may_apply(check, finding, it))
+    // Only their own plans restart the pods of a network in order, and test that these get free addresses.
+    let needs_own_plan = ["NET007", "NET008", "NET016"].contains(&check.code);
+    procedure_of(finding, |it| may_apply(check, finding, it) || (it.may_be_planned() && !needs_own_plan))
 }
 
 /// The same for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
@@ -86,21 +88,23 @@ pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyS
     steps.iter().all(|it| !it.is_manual).then_some((recorded, steps))
 }
 
-fn may_apply(check: &Check, finding: &Finding, command: &Command) -> bool {
-    command.operations().iter().all(|operation| match operation {
-        // An application's pod is restarted only if its volume is unusable.
-        Operation::Restart(pod) if check.code == "CSI024" && pod.resource == Resource::Pod => {
-            finding.objects.iter().any(|it| it.namespace == pod.ns && it.name == pod.name)
-        }
-        _ if !command.may_be_applied() => false,
-        // No plan of a check guards a StorageClass.
-        Operation::Recreate(..) => true,
-        // The plan of NODE009 is for a container that was killed, and it restarts mgrs too.
-        Operation::Edit(target, _) if check.code == "NODE009" && finding.detail.as_deref() == Some("mgr") => {
-            target.resource == Resource::CephCluster && finding.objects.iter().all(|it| it.kind != "Pod")
-        }
-        _ => !OWN_GUARDS.contains(&check.code) || finding.has_reason,
-    })
+/// Whether `--yes` alone may apply a command.
+pub(crate) fn may_apply(check: &Check, finding: &Finding, command: &Command) -> bool {
+    !command.operations().is_empty()
+        && command.operations().iter().all(|operation| match operation {
+            // An application's pod is restarted only if its volume is unusable.
+            Operation::Restart(pod) if check.code == "CSI024" && pod.resource == Resource::Pod => {
+                finding.objects.iter().any(|it| it.namespace == pod.ns && it.name == pod.name)
+            }
+            _ if !command.may_be_applied() => false,
+            // No plan of a check guards a StorageClass.
+            Operation::Recreate(..) => true,
+            // The plan of NODE009 is for a container that was killed, and it restarts mgrs too.
+            Operation::Edit(target, _) if check.code == "NODE009" && finding.detail.as_deref() == Some("mgr") => {
+                target.resource == Resource::CephCluster && finding.objects.iter().all(|it| it.kind != "Pod")
+            }
+            _ => !OWN_GUARDS.contains(&check.code) || finding.has_reason,
+        })
 }
 
 /// Whether `fix` can apply a remedy, given answers to its questions.
@@ -161,7 +165,12 @@ pub(crate) fn resolve(procedure: &Procedure, answers: &Answers) -> Option<Resolv
 
 /// The question about a placeholder that has no answer, or one that is not allowed.
 fn unanswered(command: &Command, answered: &Command, answers: &Answers) -> Option<Resolved> {
-    let refused = || command.placeholders().pop().filter(|_| !answered.may_be_applied());
+    let refused = || {
+        command
+            .placeholders()
+            .pop()
+            .filter(|_| !answered.may_be_applied() && (command.may_be_applied() || !answered.may_be_planned()))
+    };
     let name = answered.placeholders().into_iter().next().or_else(refused)?;
     let resolved = if answers.contains_key(&name) { Resolved::Invalid } else { Resolved::Ask };
     Some(resolved(Question::Value { name, command: command.text.clone() }))

@@ -28,6 +28,8 @@ pub(super) struct Installation<'f> {
     pub drivers: Vec<&'f str>,
     /// `spec.monitoring.enabled`
     pub has_monitoring: bool,
+    /// Whether stock manifests drop nothing that the user or another CephCluster needs.
+    pub is_plain: bool,
 }
 
 /// A tool that would revert a kubectl change.
@@ -88,7 +90,13 @@ impl Installation<'_> {
                 );
                 [operator].into_iter().chain(self.drivers_chart(target)).collect()
             }
-            Manager::Nobody => vec![Step::new(what, self.manifests(target))],
+            Manager::Nobody if self.is_plain => vec![Step::new(what, self.manifests(target))],
+            Manager::Nobody => {
+                let mut steps = self.manifests(target).into_iter();
+                let condition = "if the stock common.yaml drops nothing of yours: labels of the namespace, imagePullSecrets, or the bindings of another CephCluster";
+                let first = steps.next().map(|it| it.when(condition));
+                vec![Step::new(what, first.into_iter().chain(steps.map(Command::after_that)))]
+            }
         };
         if let Manager::Helm { release, ns } = manager(&self.object.metadata) {
             steps.push(Step::new(

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::files::{Files, Manifest};
 use super::holes::{Hole, filled, unjudged};
@@ -16,7 +16,7 @@ use crate::checks::common::operator::OPERATOR;
 use crate::checks::{csi, img, mon, net, node, opr, osd};
 use crate::diagnosis::{Diagnosis, Outcome, Scope, Status, diagnose, id};
 use crate::facts::overlay::{Kept, Nowhere, Overlay};
-use crate::facts::{Fact, Source, kinds};
+use crate::facts::{Fact, Kind, Source, kinds};
 use crate::say;
 
 /// Checks that judge what is written, whether it runs yet or not.
@@ -105,6 +105,24 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     answer.blind.extend(unjudged(files, &holes, with.iter().filter_map(|diagnosis| diagnosis.object.as_ref())));
     sight(files, &with, source.is_some(), &mut answer);
     answer.sorted()
+}
+
+/// The warnings and critical findings that a cluster would get from these objects, and has not got now.
+pub(crate) async fn caused_by(
+    source: &dyn Source,
+    scope: &Scope,
+    objects: Vec<(Kind, &Value)>,
+) -> Vec<(&'static Check, Finding)> {
+    if objects.is_empty() {
+        return Vec::new();
+    }
+    let (kept, scope) = (Kept::new(source), &Scope { apart: true, as_written: true, ..scope.clone() });
+    let checks: Vec<&'static Check> = WRITTEN.iter().chain(planned::ALL).copied().collect();
+    let before = diagnose(&kept, &checks, scope, &|_, _| {}).await;
+    let with = diagnose(&Overlay::new(&kept, objects), &checks, scope, &|_, _| {}).await;
+    let known: BTreeMap<String, Severity> = findings(&before).map(|(id, it)| (id, it.1.severity)).collect();
+    let is_new = |(id, (_, it)): &(String, CheckFinding<'_>)| it.severity > *known.get(id).unwrap_or(&Severity::Info);
+    findings(&with).filter(is_new).map(|(_, (check, finding))| (check, finding.clone())).collect()
 }
 
 type CheckFinding<'d> = (&'static Check, &'d Finding);

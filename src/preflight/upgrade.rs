@@ -1,7 +1,7 @@
 //! The way between two releases of Rook and Ceph: its steps, what moves, and what blocks.
 
-use rookdoctor_engine::actions::operator_can_start;
-use rookdoctor_knowledge::action::Precondition;
+use rookdoctor_engine::actions::{self, operator_can_start};
+use rookdoctor_knowledge::action::{self, Precondition};
 use serde_json::{Value, json};
 
 use super::aim::Aim;
@@ -154,8 +154,15 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     };
     let daemon_sets = if aim.rook.is_some() { asking.ask(facts.daemon_sets()) } else { Ok(&[][..]) };
     let classes = if aim.rook.is_some() { asking.ask(ceph_classes(facts)).ok() } else { None };
+    let mut holds = |it: Precondition| matches!(asking.ask(actions::holds(facts, &it)), Ok(Some(true)));
+    let keeps_mounts = aim.rook.is_none() || holds(Precondition::MountsSurvive(action::Scope::AllNodes));
+    let is_plain = aim.rook.clone().is_none_or(|it| holds(Precondition::IsPlainInstall(it)));
     asking.end()?;
-    answer.notes.extend(classes.and_then(|classes| mounted_in_plugin(classes.into_values())));
+    answer.notes.extend(classes.and_then(|classes| mounted_in_plugin(classes.into_values())).or_else(|| {
+        (!keeps_mounts).then(|| {
+            say!("the upgrade replaces the CSI node plugins, and mounted volumes may hang: restart the pods that use them afterwards")
+        })
+    }));
     let (Ok(object), Ok(Some(operator))) = read else {
         answer.blind.push(say!("the operator was not seen, so the Rook version is unknown"));
         return Ok(answer);
@@ -173,6 +180,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         object,
         operator,
         toolbox: toolbox.unwrap_or_default(),
+        is_plain,
         drivers: drivers.unwrap_or_default().iter().map(|driver| driver.metadata.name.as_str()).collect(),
         has_monitoring: whole.unwrap_or_default().is_some_and(|it| it["spec"]["monitoring"]["enabled"] == true),
     };

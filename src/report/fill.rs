@@ -27,7 +27,7 @@ use crate::overview;
 use crate::pages;
 use crate::reading::{self, pasted::clues};
 use crate::say;
-use crate::shell::Aim;
+use crate::shell::{Aim, Command, as_pasted, lines_in};
 use crate::suppress::Entry;
 use crate::timeline::Story;
 use crate::vitals::Vitals;
@@ -85,6 +85,9 @@ impl Report {
             lang,
             again: String::new(),
             without_kubernetes: diagnosis.is_without_kubernetes(),
+            purposes: (0..diagnosis.findings.len())
+                .map(|at| (ids[at].clone(), steps(diagnosis, at, lang).map(|(_, step)| step.purpose()).collect()))
+                .collect(),
         }
     }
 
@@ -197,7 +200,7 @@ fn finding(diagnosis: &Diagnosis, at: usize, decided: &mut Decided, lang: Lang) 
         consequences: consequences.iter().map(|&at| id_at(at)).collect(),
         unexplained: check.is_symptom && diagnosis.is_root(at) && !finding.has_reason,
         not_ruled_out: not_ruled_out.iter().map(|code| (*code).to_owned()).collect(),
-        remedy: remedy(&diagnosis.findings[at], diagnosis.is_unexplained(at), lang),
+        remedy: remedy(diagnosis, at, lang),
         suppressed: decided.suppressed.remove(&at),
         expired_suppression: decided.expired.remove(&at),
     }
@@ -212,17 +215,25 @@ pub(super) fn evidence(evidence: &check::Evidence) -> Evidence {
     }
 }
 
-fn remedy(placed: &Placed, is_unexplained: bool, lang: Lang) -> Remedy {
-    let remedy = &placed.finding.remedy;
-    let mut steps = remedy.current_steps().into_owned();
+/// The steps of a finding that are shown, each with its line.
+fn steps(diagnosis: &Diagnosis, at: usize, lang: Lang) -> impl Iterator<Item = (String, Command)> {
+    let mut steps = diagnosis.findings[at].finding.remedy.current_steps().into_owned();
     // Without a cause, a change is a guess. `fix` still has these steps, and asks first.
-    if is_unexplained && let Some(change) = steps.iter().position(|it| !it.only_reads()) {
+    if diagnosis.is_unexplained(at)
+        && let Some(change) = steps.iter().position(|it| !it.only_reads())
+    {
         let rest = steps.split_off(change);
         steps.extend(rest.into_iter().filter(|it| it.only_reads() && it.precondition.is_none()));
     }
-    let lines = crate::shell::lines_in(&steps, lang);
-    let whole = lines.iter().zip(steps.iter()).filter(|(line, _)| line.chars().count() <= clean::COMMAND);
-    let (commands, steps) = whole.map(|(line, step)| (clean(line, clean::COMMAND), Step::from(step))).unzip();
+    let lines = lines_in(&steps, lang);
+    lines.into_iter().zip(as_pasted(&steps)).filter(|(line, _)| line.chars().count() <= clean::COMMAND)
+}
+
+fn remedy(diagnosis: &Diagnosis, at: usize, lang: Lang) -> Remedy {
+    let placed = &diagnosis.findings[at];
+    let remedy = &placed.finding.remedy;
+    let shown = steps(diagnosis, at, lang);
+    let (commands, steps) = shown.map(|(line, step)| (clean(&line, clean::COMMAND), Step::from(&step))).unzip();
     Remedy {
         summary: sentence(remedy.summary.told(lang)),
         commands,

@@ -7,7 +7,7 @@ use crate::check::{Check, Confidence, FixKind, Severity};
 use crate::checks::ALL;
 
 use crate::lang::{Text, listed};
-use crate::shell::{Effect, quoted};
+use crate::shell::{Effect, Purpose, quoted};
 use crate::state::State;
 use crate::vitals::{Vitals, Witness};
 use crate::{plural, say};
@@ -110,12 +110,21 @@ fn next(report: &Report, finding: &Finding) -> String {
     let (remedy, is_known) = (&finding.remedy, finding.confidence > Confidence::Low);
     let is_in_progress =
         remedy.commands.is_empty() && report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
-    match deciding_check(remedy) {
-        _ if is_live && finding.area != "ACC" && finding.confidence < Confidence::High && needs_probe(finding) => {
+    match deciding_check(report, finding) {
+        _ if is_live
+            && finding.area != "ACC"
+            && finding.confidence < Confidence::High
+            && needs_probe(report, finding) =>
+        {
             PROBE.to_owned()
         }
-        _ if finding.area == "ACC" || (is_known && remedy.can_apply) => fix_command(report, finding),
-        _ if is_live && needs_probe(finding) => PROBE.to_owned(),
+        _ if finding.area == "ACC"
+            || (is_known && remedy.can_apply)
+            || (!report.without_kubernetes && has_host_step(finding)) =>
+        {
+            fix_command(report, finding)
+        }
+        _ if is_live && needs_probe(report, finding) => PROBE.to_owned(),
         Some(check) => check.to_owned(),
         None if !shows_commands(remedy) => "kubectl rookdoctor -v".to_owned(),
         None if !is_known && report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
@@ -124,6 +133,14 @@ fn next(report: &Report, finding: &Finding) -> String {
             .filter(|_| finding.confidence < Confidence::High)
             .unwrap_or_else(|| format!("kubectl rookdoctor explain {}", finding.code)),
     }
+}
+
+/// Whether the cure of a proven cause begins on a host, so that `fix` leads through it.
+fn has_host_step(finding: &Finding) -> bool {
+    let first = finding.remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
+    finding.confidence == Confidence::High
+        && finding.remedy.fix == FixKind::Guided
+        && first.is_some_and(|it| it.host.is_some())
 }
 
 /// The same below a screen that has all details already.
@@ -148,30 +165,27 @@ pub(super) fn is_pasted(report: &Report) -> bool {
     report.recording.as_ref().is_some_and(|recording| !recording.pieces.is_empty())
 }
 
+/// The steps of a finding, each with its purpose.
+pub(super) fn steps<'r>(report: &'r Report, finding: &'r Finding) -> impl Iterator<Item = (&'r Step, Option<Purpose>)> {
+    finding.remedy.steps.iter().zip(report.purposes.get(&finding.id).into_iter().flatten().copied())
+}
+
 /// The first step that only reads, can be pasted here as it is, and is short enough for the last line.
-fn deciding_check(remedy: &Remedy) -> Option<&str> {
-    let is_ready = |step: &&Step| {
-        let Declaration { effect, host, precondition, .. } = &step.declaration;
-        let is_complete = step.command.len() <= NEXT_LENGTH
-            && !step.command.contains('<')
-            && (!step.command.starts_with("kubectl rookdoctor") || step.command.contains(" top "));
-        *effect == Effect::Reads && host.is_none() && precondition.is_none() && is_complete
+fn deciding_check<'r>(report: &'r Report, finding: &'r Finding) -> Option<&'r str> {
+    let is_ready = |(step, purpose): &(&Step, Option<Purpose>)| {
+        let Declaration { host, precondition, .. } = &step.declaration;
+        *purpose == Some(Purpose::Test) && host.is_none() && precondition.is_none() && step.command.len() <= NEXT_LENGTH
     };
     // A read after a change verifies that change.
-    remedy
-        .steps
-        .iter()
-        .take_while(|it| it.declaration.effect == Effect::Reads)
-        .find(is_ready)
-        .map(|it| it.command.as_str())
+    let mut reads = steps(report, finding).take_while(|(it, _)| it.declaration.effect == Effect::Reads);
+    reads.find(is_ready).map(|(it, _)| it.command.as_str())
 }
 
 /// Whether only a network test can reveal more.
-fn needs_probe(finding: &Finding) -> bool {
+fn needs_probe(report: &Report, finding: &Finding) -> bool {
     use State::{Heartbeats, MonHeard, OperatorReachesMons, Requests};
-    let is_probe = |command: &String| command.starts_with("kubectl rookdoctor") && command.ends_with(" probe");
     let is_of_network = |check: &&Check| matches!(check.state, Heartbeats | MonHeard | OperatorReachesMons | Requests);
-    finding.remedy.commands.iter().any(is_probe)
+    steps(report, finding).any(|(step, it)| it == Some(Purpose::Probe) && step.declaration.precondition.is_none())
         || (finding.confidence == Confidence::Low
             && ALL.iter().any(|check| check.code == finding.code && is_of_network(check)))
 }

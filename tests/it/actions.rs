@@ -185,7 +185,20 @@ fn mon_restarts_only_if_the_quorum_survives() {
 #[test]
 fn ovs_restarts_only_if_the_quorum_survives() {
     let restart = Mutation::RestartPods(Pods::new("kube-system", "app", &["ovs"], Some("birch-w1")));
-    assert_decided(&restart, [tree(HEALTHY), healthy(json!([{"mon_down": ["b"]}])), without_quorum()]);
+    assert!(checked(healthy(json!([{"mon_down": ["b"]}])), restart.clone()).starts_with("not now, as Ceph cannot"));
+    assert!(checked(without_quorum(), restart).starts_with("# if the mons keep"));
+}
+
+#[test]
+fn ovs_restarts_only_if_ovn_has_leaders() {
+    const OVN: &str = "kubeovn-after-reboot";
+    let finding = &diagnosis(OVN).findings[diagnosis(OVN).roots[0]].finding;
+    let restart = Mutation::Restart(Object::pod("kube-system", &finding.objects[0].name));
+    let without_leader = edited(tree(OVN), "namespaces/kube-system/core/pods.yaml", "*", |it| {
+        it["metadata"]["labels"]["ovn-sb-leader"] = "false".into();
+    });
+    assert!(checked(tree(OVN), restart.clone()).starts_with("kubectl "));
+    assert!(checked(without_leader, restart).starts_with("not now, as ovn-central has no leader"));
 }
 
 #[test]
@@ -212,7 +225,93 @@ fn pool_size_is_set_only_without_erasure_coding() {
 #[test]
 fn damaged_filesystem_is_not_made_joinable() {
     let damaged = healthy(json!([{"answer": {"to": "fs dump", "set": {"/filesystems/0/mdsmap/damaged": [0]}}}]));
-    assert_decided(&Mutation::Ceph(CephChange::Joinable("shared".into())), [tree(HEALTHY), damaged, without_quorum()]);
+    let joinable = |tree| checked(tree, Mutation::Ceph(CephChange::Joinable("shared".into())));
+    assert!(joinable(damaged).starts_with("not now, as a rank of shared is damaged"));
+    assert!(joinable(without_quorum()).starts_with("# if no rank of shared is damaged"));
+    assert!(joinable(tree(HEALTHY)).starts_with("# if no offline repair of shared is in progress"));
+}
+
+const DEPLOYMENTS: &str = "namespaces/rook-ceph/apps/deployments.yaml";
+
+fn configure(key: &str, value: &str) -> Mutation {
+    Mutation::patch(Object::new("configmap", NS, "rook-ceph-operator-config"), json!({"data": {key: value}}))
+}
+
+#[test]
+fn daemon_in_maintenance_is_not_started() {
+    let in_maintenance = |name: &str| {
+        edited(tree(HEALTHY), DEPLOYMENTS, name, |it| it["metadata"]["name"] = format!("{name}-maintenance").into())
+    };
+    let clusters = [tree(HEALTHY), in_maintenance("rook-ceph-mon-a"), in_maintenance("rook-ceph-mon-b")];
+    assert_decided(&Mutation::scale(NS, "rook-ceph-mon-a", 1), clusters);
+    let start = Mutation::scale(NS, "rook-ceph-osd-0", 1);
+    assert!(checked(in_maintenance("rook-ceph-osd-0"), start.clone()).starts_with("not now, as "));
+    assert!(checked(in_maintenance("rook-ceph-osd-1"), start).starts_with("kubectl "));
+}
+
+#[test]
+fn shared_setting_is_not_changed_unasked_while_others_work_with_it() {
+    let line = checked(tree(HEALTHY), configure("ROOK_CSI_KUBELET_DIR_PATH", "/var/lib/k0s/kubelet"));
+    assert!(line.starts_with("# if the kubelets of all nodes use that directory"), "{line}");
+
+    let watch_all = configure("ROOK_CURRENT_NAMESPACE_ONLY", "false");
+    let second = edited(tree(HEALTHY), DEPLOYMENTS, "rook-ceph-tools", |it| {
+        it["metadata"]["labels"] = json!({"app": "rook-ceph-operator", "operator": "rook", "storage-backend": "ceph"});
+    });
+    assert!(checked(tree(HEALTHY), watch_all.clone()).starts_with("kubectl "));
+    assert!(checked(second, watch_all).starts_with("not now, as two operators"));
+
+    let port = Mutation::patch(Object::new("cephobjectstore", NS, "s3"), json!({"spec": {"gateway": {"port": 8080}}}));
+    let serving = edited(tree(HEALTHY), DEPLOYMENTS, "rook-ceph-tools", |it| {
+        it["metadata"]["name"] = "rook-ceph-rgw-s3-a".into();
+    });
+    assert!(checked(serving, port).starts_with("# if all S3 clients get the new port"));
+}
+
+#[test]
+fn public_image_is_not_set_unasked_in_a_cluster_with_a_mirror() {
+    let mirrored = |it: &mut Value| {
+        let containers = it["spec"]["template"]["spec"]["containers"].as_array_mut().unwrap();
+        containers.iter_mut().for_each(|container| container["image"] = "mirror.example/a:1".into());
+    };
+    let mirror = edited(tree(HEALTHY), "namespaces/rook-ceph/apps/daemonsets.yaml", "*", mirrored);
+    let set = configure("ROOK_CSI_PROVISIONER_IMAGE", "registry.k8s.io/sig-storage/csi-provisioner:v3.6.3");
+    assert!(checked(tree(HEALTHY), set.clone()).starts_with("kubectl "));
+    assert!(checked(edited(mirror, DEPLOYMENTS, "*", mirrored), set).starts_with("# if the nodes reach the public"));
+}
+
+#[test]
+fn chart_is_not_applied_unasked_over_fuse_mounts_or_another_tool() {
+    const RBD: &str = "cluster-scoped-resources/core/persistentvolumes/pvc-2db0ad94-eb0c-4384-a63d-c190a8a5a951.yaml";
+    let version = diagnosis(HEALTHY).operator_version.clone().unwrap();
+    let chart = Upgrade::OperatorChart { release: NS.into(), ns: NS.into(), version: version.clone() };
+    let line = |tree, label: &str, value: &str| {
+        let tree = edited(tree, DEPLOYMENTS, "rook-ceph-operator", |it| it["metadata"]["labels"][label] = value.into());
+        checked(tree, Mutation::Upgrade(chart.clone()))
+    };
+    let with = |key: &str, value: &str| {
+        edited(tree(HEALTHY), RBD, "*", |it| it["spec"]["csi"]["volumeAttributes"][key] = value.into())
+    };
+    assert!(line(with("mounter", "rbd-nbd"), "a", "b").starts_with("not now, as mounted volumes would hang"));
+    let unknown = line(with("tryOtherMounters", "true"), "a", "b");
+    assert!(unknown.starts_with("# if the release rook-ceph is of") && unknown.contains("and if the node plugins"));
+    assert!(line(tree(HEALTHY), "helm.sh/chart", "rook-ceph-v1.99.0").starts_with("# if no GitOps tool"));
+    assert!(line(tree(HEALTHY), "argocd.argoproj.io/instance", "storage").starts_with("# if no GitOps tool"));
+}
+
+#[test]
+fn pod_that_holds_a_terminating_pvc_is_not_deleted_unasked() {
+    let with_volume = |volume: Value| {
+        let pods = "namespaces/apps/core/pods.yaml";
+        let tree = edited(tree(HEALTHY), pods, "*", |it| it["spec"]["volumes"] = json!([volume]));
+        let pvc = json!({"kind": "PersistentVolumeClaim", "metadata": {"name": "old", "namespace": "apps", "deletionTimestamp": "2024-01-01T00:00:00Z"}});
+        let mut tree = tree;
+        tree.write("namespaces/apps/core/persistentvolumeclaims/old.yaml", pvc.to_string().into_bytes());
+        checked(tree, Mutation::Restart(Object::pod("apps", "frontend-jrj725l7zl-ppqh7")))
+    };
+    assert!(with_volume(json!({"name": "a", "emptyDir": {}})).starts_with("kubectl "));
+    assert!(with_volume(json!({"name": "a", "persistentVolumeClaim": {"claimName": "old"}})).starts_with("# if "));
+    assert!(with_volume(json!({"name": "a", "ephemeral": {}})).starts_with("# if "));
 }
 
 #[test]
@@ -343,6 +442,11 @@ fn stopped_operator_does_not_start_unasked_while_a_pool_is_being_deleted() {
     let lines = [stopped(tree(HEALTHY)), deleted(), stopped(deleted())]
         .map(|it| checked(it, Mutation::scale(NS, "rook-ceph-operator", 1)));
     assert_eq!(lines.each_ref().map(|it| it.starts_with("kubectl ")), [true, true, false], "{lines:#?}");
+
+    let mut with_bucket = stopped(tree(HEALTHY));
+    let obc = json!({"kind": "ObjectBucketClaim", "metadata": {"name": "photos", "namespace": "apps", "deletionTimestamp": "2024-01-01T00:00:00Z"}});
+    with_bucket.write("namespaces/apps/objectbucket.io/objectbucketclaims/photos.yaml", obc.to_string().into_bytes());
+    assert!(checked(with_bucket, Mutation::scale(NS, "rook-ceph-operator", 1)).starts_with("# if no CephCluster"));
 }
 
 #[test]
@@ -395,10 +499,15 @@ fn min_size_is_raised_only_if_the_replicas_exist() {
 
 #[test]
 fn diagnosis_applies_only_the_version_that_runs() {
-    let chart = |version: &str| Upgrade::OperatorChart { release: NS.into(), ns: NS.into(), version: version.into() };
+    let manifest = |version: &str| Upgrade::Manifest {
+        file: "common.yaml".into(),
+        version: version.into(),
+        ns: NS.into(),
+        operator_ns: NS.into(),
+    };
     let running = diagnosis(HEALTHY).operator_version.clone().unwrap();
-    assert!(checked(tree(HEALTHY), Mutation::Upgrade(chart(&running))).starts_with("helm "));
-    for write in [Mutation::Upgrade(chart("v1.99.0")), Mutation::Drain("birch-w1".into())] {
+    assert!(checked(tree(HEALTHY), Mutation::Upgrade(manifest(&running))).starts_with("curl "));
+    for write in [Mutation::Upgrade(manifest("v1.99.0")), Mutation::Drain("birch-w1".into())] {
         assert!(checked(tree(HEALTHY), write).starts_with("# if rookdoctor preflight allows it"));
     }
 }

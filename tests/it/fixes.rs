@@ -6,6 +6,7 @@
 mod audit;
 mod core;
 mod csi;
+mod cures;
 pub mod heal;
 mod interrupted;
 pub mod net;

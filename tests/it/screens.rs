@@ -22,7 +22,9 @@ fn a_small_terminal_shows_the_cause_and_a_next_step_that_fits_the_confidence() {
             rows <= 24
         });
         assert!(visible.any(|line| Some(line) == screen.lines().next()), "{screen}");
-        assert!(!next.contains("rookdoctor fix") || root.remedy.can_apply, "{screen}");
+        let is_on_host =
+            root.remedy.steps.iter().any(|it| it.declaration.host.is_some() && it.declaration.effect != Effect::Reads);
+        assert!(!next.contains("rookdoctor fix") || root.remedy.can_apply || is_on_host, "{screen}");
         if root.confidence < Confidence::High {
             assert!(screen.find("WHAT WAS OBSERVED").unwrap() < screen.find("WHAT TO ").unwrap(), "{screen}");
         }

@@ -6,6 +6,7 @@ mod reconcile;
 
 use serde_json::Value;
 
+pub use self::preconditions::holds;
 pub use self::reconcile::operator_can_start;
 use crate::action::{self, CephShell, Precondition, State};
 use crate::check::{FixKind, Remedy};

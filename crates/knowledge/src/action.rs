@@ -41,6 +41,8 @@ use crate::quoting::placeholder;
 struct Action {
     module: &'static str,
     page: &'static str,
+    /// A fault of the lab that it has cured.
+    cured: Option<&'static str>,
     examples: fn() -> Vec<Mutation>,
     /// `None` for a write that is not this action. The flag is set if it restores a recorded value.
     terms: fn(&Mutation, bool) -> Option<Terms>,

@@ -49,7 +49,7 @@ impl Procedure {
             let completes = can_continue && command.follows();
             // A read between two changes is a wait or a test, whose result a person must see.
             let needs_judgment = completes && (order == Order::NextWhen || commands[at - 1].only_reads());
-            let is_typed = !command.operations().is_empty() && command.runs_on == RunsOn::Workstation;
+            let is_typed = !command.writes().is_empty() && command.runs_on == RunsOn::Workstation;
             let is_manual = needs_judgment || !is_typed || command.is_untrusted() || !may_apply(command);
             let step = Step { number: at + 1, command: command.clone(), is_manual, completes };
             match branches.last_mut() {
@@ -75,8 +75,10 @@ impl Procedure {
     /// The manual steps come first, because a plan cannot stop for a person halfway. The others resume all that they pause.
     pub fn select(&self, chosen: &[usize]) -> Vec<Step> {
         let mut steps: Vec<Step> = Vec::new();
+        let mut is_taken = false;
         for branch in &self.branches {
-            let is_taken = !branch[0].is_optional() || branch.iter().any(|step| chosen.contains(&step.number));
+            let completes = is_taken && branch[0].command.order() == Order::Completion;
+            is_taken = completes || !branch[0].is_optional() || branch.iter().any(|step| chosen.contains(&step.number));
             for step in branch {
                 let resumes =
                     steps.iter().any(|pause| step.resumes(pause) && !steps.iter().any(|it| it.resumes(pause)));
@@ -85,7 +87,7 @@ impl Procedure {
                 if is_taken || resumes {
                     steps.push(Step {
                         is_manual: step.is_manual || waits || !is_taken,
-                        completes: step.completes || resumes,
+                        completes: step.completes || resumes || completes,
                         ..step.clone()
                     });
                 }
@@ -127,6 +129,12 @@ mod tests {
     fn a_branch_is_taken_whole() {
         let commands = [label().when("if so"), label().after_that(), label().after_that(), label().when("otherwise")];
         assert_eq!([&[][..], &[1], &[2], &[4]].map(|it| selected(&commands, it)), ["", "1 2 3", "1 2 3", "4"]);
+    }
+
+    #[test]
+    fn completion_follows_its_cure_and_can_be_chosen_alone() {
+        let commands = [Command::destroys("mv a b").on("w1"), label().when_done("when it is moved")];
+        assert_eq!([&[][..], &[1], &[2]].map(|it| selected(&commands, it)), ["", "1m 2", "2"]);
     }
 
     #[test]

@@ -15,6 +15,7 @@ use crate::fix::propose::{Origin, propose_operations};
 use crate::fix::runbook::Needed;
 use crate::fix::{Proposal, trust};
 use crate::operation::{Answers, Procedure, Question, RemedyStep, Resolved, procedure, repo_procedure, resolve};
+use crate::products::ceph_csi::family;
 use crate::say;
 
 pub(super) enum Guided {
@@ -96,9 +97,9 @@ async fn take(
     asks: bool,
 ) -> Result<Guided, Failed> {
     let Walk { session, diagnosis, placed, done, .. } = *walk;
+    let typed = &Vec::from_iter(typed.iter().filter(|step| step.number > done).cloned())[..];
     if !asks && manual.iter().any(|step| step.number > done) {
-        let is_untrusted =
-            manual.iter().any(|step| step.command.is_untrusted() && !step.command.operations().is_empty());
+        let is_untrusted = manual.iter().any(|step| step.command.is_untrusted() && !step.command.writes().is_empty());
         let why = say!("only a message chose these steps or their values: check them against the cluster");
         return Ok(if is_untrusted { Guided::Proposed(Proposal::Guided(why)) } else { Guided::Runbook });
     }
@@ -152,6 +153,10 @@ fn offered(facts: &Facts<'_>, name: &str) -> Result<Vec<String>, Gap> {
             facts.nodes()?.iter().filter(|node| node.is_ready()).map(|node| node.name.as_str()).take(20).collect()
         }
         "class" | "device-class" => facts.osd_tree()?.osds().map(|osd| osd.device_class.as_str()).collect(),
+        "cephfs-class" => {
+            let classes = facts.storage_classes()?.iter().filter(|it| family(&it.provisioner) == Some("cephfs"));
+            classes.map(|it| it.metadata.name.as_str()).collect()
+        }
         "pool" => facts.pools()?.iter().map(|pool| pool.pool_name.as_str()).collect(),
         _ => BTreeSet::new(),
     };

@@ -244,6 +244,16 @@ pub(super) async fn finish(cli: &Cli, screen: &Screen, id: &str, yes: bool) -> R
         session.say(&say!("{} is {}: no steps remain", run.id, run.state()))?;
         return Ok(Exit::Healthy);
     }
+    if let Some(Ended::NotVerified { left }) = &run.ended
+        && crate::fix::apply::is_worse(left)
+    {
+        session.say(&say!(
+            "applied, and the cluster is worse than before: {} ({})",
+            clean(&left.join(", "), clean::SENTENCE),
+            run.id
+        ))?;
+        return Ok(Exit::FixFailed);
+    }
     if !said_yes(&session, yes, &say!("Continue this fix? [y]es / [n]o: "), &run.begun.plan.steps[run.next()..]).await?
     {
         return Ok(Exit::FixNotApplied);

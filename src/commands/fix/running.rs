@@ -15,7 +15,7 @@ use crate::commands::opening::interruption;
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
-use crate::fix::apply::{Applying, News, Pace};
+use crate::fix::apply::{Applying, News, Pace, is_worse};
 use crate::fix::journal::{Begun, Ended, Trail, What};
 use crate::fix::preview::owners;
 use crate::fix::undo;
@@ -152,6 +152,9 @@ fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &End
     let (exit, word, why) = match ended {
         Ended::Verified if begun.undoes.is_some() => (Exit::Healthy, "undone", None),
         Ended::Verified => (Exit::Healthy, "verified", None),
+        Ended::NotVerified { left } if is_worse(left) => {
+            (Exit::FixFailed, "notVerified", Some(say!("{}", left.join(", "))))
+        }
         Ended::NotVerified { left } => {
             (Exit::FixFailed, "notVerified", Some(say!("still found, or unknown: {}", left.join(", "))))
         }
@@ -183,11 +186,11 @@ fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &End
         exit_code: exit.code(),
     };
     let why = why.map(|why| clean(&why.told(session.lang), clean::SENTENCE)).unwrap_or_default();
-    session.print(&document, |it| human(it, begun, exit, &why, session.lang))?;
+    session.print(&document, |it| human(it, begun, (exit, ended), &why, session.lang))?;
     Ok(exit)
 }
 
-fn human(document: &Document<'_>, begun: &Begun, exit: Exit, why: &str, lang: Lang) -> String {
+fn human(document: &Document<'_>, begun: &Begun, (exit, ended): (Exit, &Ended), why: &str, lang: Lang) -> String {
     let Document { id, finding, can_be_undone: stands, .. } = document;
     let undo = stands.then(|| say!("to undo: {}", format!("kubectl rookdoctor fix undo {id}")));
     let finish = say!("to continue: {}", format!("kubectl rookdoctor fix finish {id}"));
@@ -199,6 +202,10 @@ fn human(document: &Document<'_>, begun: &Begun, exit: Exit, why: &str, lang: La
             lines.extend(undo);
         }
         ("undone", _) => lines.push(say!("undone ({})", id)),
+        _ if matches!(ended, Ended::NotVerified { left } if is_worse(left)) => {
+            lines.push(say!("applied, and the cluster is worse than before: {} ({})", why, id));
+            lines.extend(undo);
+        }
         ("notVerified", _) => {
             lines.push(say!("applied, not yet verified: {} ({})", why, id));
             lines.extend(next.chain(undo));

@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use crate::facts::live::{Live, Write, Written};
-use crate::facts::{Answer, Fact, Kind, Source, Why};
-use crate::fix::plans::of_operations::CREATED;
+use crate::facts::{Answer, Fact, Kind, Source, Why, kinds};
+use crate::fix::plans::of_operations::{CREATED, is_unbound};
 use crate::fix::{Act, Object};
 
 /// The result of a change.
@@ -23,10 +23,14 @@ const TRIES: u32 = 3;
 /// After a request without an answer: the server, or the way to it, may be back then.
 const PAUSE: Duration = Duration::from_secs(2);
 
+/// Seconds for a controller to remove its finalizer.
+const FINALIZED_WITHIN: u32 = 30;
+
 /// Makes the change, or with `dry_run` has the server check it only.
 pub(super) async fn change(live: &Live, act: &Act, dry_run: bool) -> Result<Change, String> {
     match act {
         Act::Patch { object, before, after } => patch(live, object, before, after, dry_run).await,
+        Act::Delete { object, .. } if object.kind == kinds::CLAIM.kind => delete_unbound(live, object, dry_run).await,
         Act::Delete { object, saved: Some(_) } if object.uid.is_empty() => delete_created(live, object, dry_run).await,
         Act::Delete { object, .. } => {
             let (kind, Object { namespace: ns, name, uid, .. }) = (known(object)?, object);
@@ -64,6 +68,17 @@ async fn delete_created(live: &Live, object: &Object, dry_run: bool) -> Result<C
     let object = &Object::of(kind, &current);
     let delete = Write::Delete { kind, ns: &object.namespace, name: &object.name, uid: &object.uid, version: "" };
     take_away(live, object, &delete, dry_run).await
+}
+
+/// The server refuses the deletion if the PVC has changed since it was seen to be Pending.
+async fn delete_unbound(live: &Live, object: &Object, dry_run: bool) -> Result<Change, String> {
+    let (kind, Object { namespace: ns, name, uid, .. }) = (known(object)?, object);
+    let Some(current) = read(live, kind, object).await? else { return Ok(Change::Already) };
+    let version = current["metadata"]["resourceVersion"].as_str().unwrap_or_default();
+    if current["metadata"]["uid"] != **uid || !is_unbound(&current) || version.is_empty() {
+        return Err(format!("{object} is no longer the Pending PVC that was read: nothing was changed"));
+    }
+    take_away(live, object, &Write::Delete { kind, ns, name, uid, version }, dry_run).await
 }
 
 /// A request with no response may or may not have been applied; the UID makes it safe to retry.
@@ -148,8 +163,13 @@ fn outermost_list<'p>(path: &'p str, within: &Value) -> Option<&'p str> {
 
 async fn create(live: &Live, object: &Object, whole: &Value, dry_run: bool) -> Result<Change, String> {
     let kind = kind_of(object)?;
-    if read(live, kind, object).await?.is_some() {
-        return Ok(Change::Already);
+    let mut polls = 0..FINALIZED_WITHIN;
+    while let Some(there) = read(live, kind, object).await? {
+        if there["metadata"]["deletionTimestamp"].is_null() {
+            return Ok(Change::Already);
+        }
+        polls.next().ok_or_else(|| format!("{object} is still Terminating"))?;
+        tokio::time::sleep(Duration::from_secs(1)).await;
     }
     let mut fresh = whole.clone();
     if let Some(fields) = fresh.as_object_mut() {

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use rookdoctor_engine::actions::operator_can_start;
+use rookdoctor_engine::actions::{holds, operator_can_start};
 use rookdoctor_knowledge::action::Precondition;
+use serde_json::Value;
 
 use super::QUESTION;
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Fact, Gap, Source, Unknown, Why};
 use crate::fix::condition::Held;
-use crate::fix::review::is_reconciled;
+use crate::fix::review::{is_reconciled, keeps_volumes};
 use crate::fix::{Act, Condition};
 use crate::lang::Text;
 use crate::say;
@@ -54,10 +55,17 @@ pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: 
     refused.collect()
 }
 
-/// The harm of a reconcile that this act would start now. The cluster may have changed since the plan or its fix.
-pub(super) async fn harmful_reconcile(source: &dyn Source, cluster: &Cluster, act: &Act) -> Option<Text> {
-    let is_harmful =
-        is_reconciled(act) && matches!(ask(source, cluster, QUESTION, operator_can_start).await, Ok(Some(false)));
+/// The data that this act would destroy now. The cluster may have changed since the plan was made.
+pub(super) async fn harm(source: &dyn Source, cluster: &Cluster, act: &Act) -> Option<Text> {
+    if let Some(keeps) = keeps_volumes(act, cluster) {
+        let holds = ask(source, cluster, QUESTION, |facts| holds(facts, &keeps)).await;
+        return (holds != Ok(Some(true))).then(|| say!("it cannot be ruled out that {}", keeps.harm()));
+    }
+    let is_account = |named: &Value| named["name"] == "rook-ceph-system";
+    let unblocks_operator = matches!(act, Act::Create { whole, .. } | Act::Patch { after: whole, .. }
+        if is_account(&whole["metadata"]) || whole["subjects"].as_array().is_some_and(|all| all.iter().any(is_account)));
+    let is_harmful = (is_reconciled(act) || unblocks_operator)
+        && matches!(ask(source, cluster, QUESTION, operator_can_start).await, Ok(Some(false)));
     is_harmful.then(|| Precondition::OperatorCanStart.harm())
 }
 

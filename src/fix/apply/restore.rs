@@ -1,11 +1,12 @@
 //! Ends the pauses of a plan that stops early.
 
+use super::guards::harm;
 use super::{Applying, Lease, News};
 use crate::fix::journal::{Ended, Outcome, What};
 use crate::fix::pause;
 
 impl Applying<'_> {
-    /// Takes the steps that end a pause, innermost first. No guard applies: they only restore the state before the plan.
+    /// Takes the steps that end a pause, innermost first. They only restore the state before the plan, so its guards do not apply.
     pub(super) async fn restore(&self, stopped_at: usize, how: Option<&Ended>, lease: &mut Lease) {
         let steps = &self.begun.plan.steps;
         let mut pauses = pause::around(steps, stopped_at.max(self.from));
@@ -16,7 +17,9 @@ impl Applying<'_> {
         for pause in pauses.into_iter().rev() {
             let step = &steps[pause.end];
             (self.tell)(News::Step { at: pause.end, of: steps.len(), step });
-            if let Err(why) = self.end_pause(pause, lease).await {
+            if let Some(harm) = harm(&self.live.fresh(), self.cluster, &step.act).await {
+                (self.tell)(News::Note(&format!("did not {}, as {}", step.does.english(), harm.english())));
+            } else if let Err(why) = self.end_pause(pause, lease).await {
                 (self.tell)(News::Note(&format!(
                     "could not {}: {why}; run `kubectl rookdoctor fix undo {}`",
                     step.does.english(),

@@ -9,7 +9,7 @@ use crate::say;
 pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     match resolve(&procedure(case.check, case.finding), &Answers::new()) {
         Some(Resolved::Ready { manual, typed, .. }) if manual.is_empty() => {
-            of_operations::plan(case.facts, case.finding, &typed)
+            of_operations::of_remedy(case.facts, case.check, case.finding, &typed)
         }
         _ => Ok(Proposal::Guided(say!("this needs human judgment"))),
     }

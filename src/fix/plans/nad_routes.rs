@@ -3,8 +3,7 @@
 //! Only the default routes (or a bridge's `isDefaultGateway`) and a gateway that no other route needs are removed from the
 //! NAD's configuration text; the rest stays as written. A pod keeps the routes it started with, so pods with the interface
 //! are restarted in a safe order. The tool does this only while the cluster is empty, when nothing can be using that route.
-//! It refuses if pods would get addresses already in use (NET012), or if hosts that mount volumes may need a specific route
-//! instead.
+//! A shared host-local (NET012) is replaced with whereabouts in the same patch; where that does not run, it refuses.
 
 use std::collections::BTreeSet;
 
@@ -14,6 +13,7 @@ use super::attachment_missing::{multus_on, not_shared};
 use crate::checks::net::support::default_route::{repair, repaired};
 use crate::checks::net::{StorageNetwork, storage_networks};
 use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::fix::hazard::Accept;
 use crate::fix::reach::Reach;
 use crate::fix::restart::{in_order, take_away, wait_for_successor};
 use crate::fix::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step};
@@ -40,7 +40,11 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     if let Some(why) = repair.why_by_hand() {
         return Ok(Proposal::Guided(why));
     }
-    let config = whole["spec"]["config"].as_str().and_then(|config| repaired(config, &repair.instead));
+    let is_same = network.attachment.is_some_and(|it| whole["spec"]["config"] == *it.spec.config);
+    let config = match repair.replaces_ipam() {
+        true => repair.config.clone().filter(|_| is_same),
+        false => whole["spec"]["config"].as_str().and_then(|config| repaired(config, &repair.instead)),
+    };
     let Some(config) = config else {
         return Ok(Proposal::Guided(say!("{} is being changed: diagnose again", network.object())));
     };
@@ -61,7 +65,8 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         Plan::new(does, Risk::Disruptive)
             .interrupts(say!("each of these pods while it restarts, one at a time; the cluster holds no data yet"))
     };
-    plan = plan.guard(not_shared(&network.object()));
+    plan.guards.extend((!repair.replaces_ipam()).then(|| not_shared(&network.object())));
+    repair.doubts().iter().for_each(|it| plan.add_hazard(Accept::Unattended, it.clone()));
     plan.guards.extend(multus.seen.into_iter().filter_map(|(_, multus)| multus));
     let plan = plan
         .step(Step::new(say!("remove the default route from the configuration of {}", network.object()), patch).guard(Condition::HoldsNothing))

@@ -1,11 +1,14 @@
 //! A change in Ceph as a step. The current value is read first: it confirms the fault, and gives the command that restores it.
 
+use rookdoctor_knowledge::action::CephTask;
 use serde_json::json;
 
 use super::of_operations::{Steps, edited};
 use crate::checks::ceph::support::pool_users::users;
 use crate::diagnosis::owners::in_ceph_config;
 use crate::facts::{Facts, Gap, kinds};
+use crate::fix::hazard::Accept;
+use crate::fix::restart::READY_WITHIN;
 use crate::fix::{Act, Condition, Plan, Step};
 use crate::operation::{CephChange, Edit, Resource, Target};
 use crate::say;
@@ -129,11 +132,32 @@ matches!(&step.act, Act::Patch { object, after, .. }
     if inverse.as_ref() == Some(&command) {
         return Ok(Ok(Vec::new()));
     }
-    Ok(Ok(vec![Step {
-        does: say!("run ceph {}", command.join(" ")),
-        guards,
-        act: Act::Ceph { words: command, inverse },
-    }]))
+    let step =
+        Step { does: say!("run ceph {}", command.join(" ")), guards, act: Act::Ceph { words: command, inverse } };
+    let wait = Step::wait(say!("wait until {}", Condition::MgrActive.text()), Condition::MgrActive, READY_WITHIN);
+    Ok(Ok([step].into_iter().chain((*change == CephChange::FailMgr).then_some(wait)).collect()))
+}
+
+pub(super) fn of_task(facts: &Facts<'_>, task: &CephTask, plan: &mut Plan) -> Steps {
+    let words = task.words();
+    let with_value = |current: f64| [&words[..words.len() - 1], &[format!("{current:.5}")]].concat();
+    let osd = |id: i64| facts.osd_tree().map(|tree| tree.osds().find(|it| it.id == id));
+    let inverse = match task {
+        CephTask::CrushWeight { osd: id, .. } => osd(*id)?.map(|it| with_value(it.crush_weight)),
+        CephTask::ResetWeight(id) => osd(*id)?.map(|it| with_value(it.reweight)),
+        CephTask::DisableModule(name) => Some(["mgr", "module", "enable", name].map(str::to_owned).into()),
+        _ => None,
+    };
+    if let CephTask::DisableModule(name) = task {
+        let modules = facts.ceph_cluster()?.spec.all["mgr"]["modules"].as_array();
+        if modules.into_iter().flatten().any(|it| it["name"] == **name && it["enabled"] == true) {
+            return Ok(Err(say!("first disable {} in spec.mgr.modules: Rook would enable it again", name)));
+        }
+    }
+    if let CephTask::RepairPg(pg) = task {
+        plan.add_hazard(Accept::Irreversible, say!("the repair overwrites the bad replicas of PG {}", pg));
+    }
+    Ok(Ok(vec![Step::new(say!("run ceph {}", words.join(" ")), Act::Ceph { words, inverse })]))
 }
 
 /// The same change in the Rook resource, if that sets the field to another value: Rook would write it back.

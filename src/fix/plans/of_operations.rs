@@ -1,14 +1,16 @@
 //! Any check: the operations of a remedy become a plan, with the guards that their objects need.
 
+use rookdoctor_knowledge::action::{self, Mutation, Precondition};
 use serde_json::{Value, json};
 
-use super::{of_ceph_change, of_restart, roll_back_daemon, roll_back_operator};
-use crate::check::{Finding, Text};
-use crate::checks::common::operator::OPERATOR;
-use crate::facts::{Facts, Gap, kinds};
+use super::{of_ceph_change, of_restart, remove_shim, roll_back_daemon, roll_back_operator};
+use crate::check::{Check, Finding, Text};
+use crate::checks::common::operator::{DO_NOT_RECONCILE, OPERATOR};
+use crate::facts::{Facts, Gap, Kind, kinds};
+use crate::fix::hazard::Accept;
 use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN};
 use crate::fix::{Act, Condition, Object, Plan, Proposal, Risk, Step};
-use crate::operation::{Edit, Operation, RemedyStep, Target, kind};
+use crate::operation::{Edit, Operation, RemedyStep, Target, kind, may_apply};
 use crate::say;
 
 /// Marks an object that a fix has created, so that `fix undo` deletes no other.
@@ -17,26 +19,53 @@ pub(crate) const CREATED: &str = "rookdoctor.dev/created-by-fix";
 /// Steps, or why there are none.
 pub(super) type Steps = Result<Result<Vec<Step>, Text>, Gap>;
 
+/// The plan of a remedy's own steps. Those that `--yes` alone does not apply need a person's consent.
+pub(crate) fn of_remedy(
+    facts: &Facts<'_>,
+    check: &Check,
+    finding: &Finding,
+    steps: &[RemedyStep],
+) -> Result<Proposal, Gap> {
+    let mut proposal = plan(facts, finding, steps)?;
+    if let Proposal::Plan(plan) = &mut proposal {
+        for command in steps.iter().map(|it| &it.command).filter(|it| !may_apply(check, finding, it)) {
+            plan.add_hazard(Accept::Unattended, say!("fix applies these steps only after a person has read them"));
+            command.hazard().into_iter().for_each(|it| plan.add_harm(it, it.text()));
+        }
+    }
+    Ok(proposal)
+}
+
 pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyStep]) -> Result<Proposal, Gap> {
-    let operations: Vec<&Operation> = steps.iter().flat_map(|step| step.command.operations()).collect();
+    let writes: Vec<&Mutation> = steps.iter().flat_map(|step| step.command.writes()).collect();
+    let operations: Vec<Operation> = writes.iter().filter_map(|it| it.operation()).collect();
     // The review of the plan derives its risk.
     let mut plan = Plan::new(finding.remedy.summary.clone(), Risk::Safe);
     if operations.iter().any(|it| it.ends_maintenance() && !operations.iter().any(|pause| it.resumes(pause))) {
         // The user has said that what is scaled down is not in maintenance.
         plan.guards = vec![Condition::NoDeclaredMaintenance];
     }
-    for (at, operation) in operations.iter().enumerate() {
-        let steps = match operation {
-            Operation::Edit(target, edit) if operations[..at].iter().any(|pause| operation.resumes(pause)) => {
+    for (at, write) in writes.iter().enumerate() {
+        let resumes =
+            |it: &Operation| writes[..at].iter().filter_map(|it| it.operation()).any(|pause| it.resumes(&pause));
+        let steps = match (write, write.operation()) {
+            (_, Some(ref it @ Operation::Edit(ref target, ref edit))) if resumes(it) => {
                 resumed(facts, target, edit, &mut plan)?
             }
-            Operation::Edit(target, edit) => edited(facts, target, edit, &mut plan)?,
-            Operation::Restart(target) => of_restart::steps(facts, target, &mut plan)?,
-            Operation::RollBack(target) if target.name == OPERATOR => roll_back_operator::steps(facts, target)?,
-            Operation::RollBack(target) => roll_back_daemon::steps(facts, target)?,
-            Operation::Create(target, object) => created(facts, target, object)?,
-            Operation::Recreate(target, patch) => recreated(facts, target, patch)?,
-            Operation::Ceph(change) => of_ceph_change::steps(facts, change, &mut plan)?,
+            (Mutation::Edit(object, edit), _) => patched(facts, object, edit, &mut plan)?,
+            (Mutation::Recreate(object, patch), _) => recreated(facts, object, patch)?,
+            (Mutation::Delete(object), _) => deleted(facts, object)?,
+            (Mutation::RestartPods(pods), _) => of_restart::by_label(facts, pods, &mut plan)?,
+            (Mutation::RemoveShim { node, file, .. }, _) => remove_shim::steps(facts, finding, node, file)?,
+            (Mutation::CephTask(task), _) => of_ceph_change::of_task(facts, task, &mut plan)?,
+            (_, Some(Operation::Restart(target))) => of_restart::steps(facts, &target, &mut plan)?,
+            (_, Some(Operation::RollBack(target))) if target.name == OPERATOR => {
+                roll_back_operator::steps(facts, &target)?
+            }
+            (_, Some(Operation::RollBack(target))) => roll_back_daemon::steps(facts, &target)?,
+            (_, Some(Operation::Create(target, object))) => created(facts, &target, &object)?,
+            (_, Some(Operation::Ceph(change))) => of_ceph_change::steps(facts, &change, &mut plan)?,
+            _ => Err(say!("this needs human judgment")),
         };
         match steps {
             Ok(steps) => plan.steps.extend(steps),
@@ -64,8 +93,25 @@ fn resumed(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut Plan) -> 
 }
 
 pub(super) fn edited(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut Plan) -> Steps {
-    let Some(read) = facts.whole(kind(target), &target.ns, &target.name)? else { return missing(target) };
-    let object = Object::of(kind(target), read);
+    patched(facts, &action::Object::of(target.resource, &target.ns, &target.name), edit, plan)
+}
+
+/// The object with all its fields, or why it cannot be changed.
+fn read<'s>(facts: &Facts<'s>, object: &action::Object) -> Result<Result<(Kind, &'s Value), Text>, Gap> {
+    let mut all = kinds::ALL.iter().chain(kinds::ON_DEMAND).copied();
+    let Some(kind) = all.find(|it| action::Kind::named(&it.resource()) == object.kind) else {
+        return Ok(Err(say!("this needs human judgment")));
+    };
+    let whole = facts.whole(kind, &object.ns, &object.name)?;
+    Ok(whole.map(|it| (kind, it)).ok_or_else(|| say!("{} {} does not exist", kind.kind, object.name)))
+}
+
+fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut Plan) -> Steps {
+    let (kind, read) = match read(facts, target)? {
+        Ok(read) => read,
+        Err(why) => return Ok(Err(why)),
+    };
+    let object = Object::of(kind, read);
     let earlier = plan.steps.iter().rev().find_map(|step| match &step.act {
         Act::Patch { object: other, after, .. } if *other == object => Some(after),
         _ => None,
@@ -84,18 +130,22 @@ pub(super) fn edited(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut
         Edit::Untaint { key, .. } => say!("remove the taint {} from {}", key, target.name),
         _ => say!("patch {}", object),
     };
-    let mut guards = Vec::from_iter((*edit == Edit::Scale(0)).then(|| may_stop(&target.name)).flatten());
+    // The operator restarts a daemon that it manages again.
+    let is_released = edit.fields().iter().any(|(path, _)| path.last().is_some_and(|it| it == DO_NOT_RECONCILE));
+    let mut guards = Vec::from_iter((*edit == Edit::Scale(0) || is_released).then(|| may_stop(&target.name)).flatten());
+    guards.extend((is_released && target.name.starts_with("rook-ceph-osd-")).then_some(Condition::PgsClean));
+    if kind == kinds::DRIVER {
+        plan.interrupts.push(say!("the ceph-csi-operator replaces the pods of this driver that the field belongs to"));
+    }
     // Only the operator applies a change to its resources.
     let scales_operator =
         plan.steps.iter().any(|step| matches!(&step.act, Act::Patch { object, .. } if object.name == OPERATOR));
-    guards.extend(
-        (kind(target).group == kinds::CEPH_CLUSTER.group && !scales_operator).then_some(Condition::OperatorRuns),
-    );
-    if kind(target) == kinds::CEPH_CLUSTER {
+    guards.extend((kind.group == kinds::CEPH_CLUSTER.group && !scales_operator).then_some(Condition::OperatorRuns));
+    if kind == kinds::CEPH_CLUSTER {
         guards.push(Condition::Quorum { without: Vec::new() });
         plan.interrupts.push(say!("the operator checks every daemon and restarts those that differ from the spec, checking with Ceph before each"));
     }
-    if kind(target) == kinds::CONFIG_MAP && matches!(edit, Edit::Merge(patch) if patch.to_string().contains("CSI_")) {
+    if kind == kinds::CONFIG_MAP && matches!(edit, Edit::Merge(patch) if patch.to_string().contains("CSI_")) {
         plan.interrupts.push(say!("the CSI driver pods are replaced: volumes mounted with ceph-fuse or rbd-nbd hang until their pods are restarted"));
     }
     let stopped = if *edit == Edit::Scale(0) && target.name == OPERATOR {
@@ -156,26 +206,45 @@ fn created(facts: &Facts<'_>, target: &Target, object: &Value) -> Steps {
     Ok(Ok(vec![Step::new(say!("create {}", object), Act::Create { object, whole })]))
 }
 
-fn recreated(facts: &Facts<'_>, target: &Target, patch: &Value) -> Steps {
-    let Some(read) = facts.whole(kind(target), &target.ns, &target.name)? else { return missing(target) };
+fn deleted(facts: &Facts<'_>, target: &action::Object) -> Steps {
+    Ok(read(facts, target)?.map(|(kind, read)| vec![delete(kind, read)]))
+}
+
+fn delete(kind: Kind, read: &Value) -> Step {
+    let object = Object::of(kind, read);
+    Step::new(say!("delete {} {}", kind.kind, object.name), Act::Delete { object, saved: Some(read.clone()) })
+}
+
+fn recreated(facts: &Facts<'_>, target: &action::Object, patch: &Value) -> Steps {
+    let (kind, read) = match read(facts, target)? {
+        Ok(read) => read,
+        Err(why) => return Ok(Err(why)),
+    };
     let mut whole = read.clone();
     json_patch::merge(&mut whole, patch);
     if whole == *read {
         return Ok(Ok(Vec::new()));
+    }
+    if kind == kinds::CLAIM {
+        if !is_unbound(read) {
+            return Ok(Err(Precondition::IsUnbound(target.clone()).harm()));
+        }
+        // Kubernetes has noted the provisioner of the old class there.
+        if let Some(annotations) = whole["metadata"]["annotations"].as_object_mut() {
+            annotations.retain(|key, _| !key.ends_with("kubernetes.io/storage-provisioner"));
+        }
     }
     let metadata = json!({
         "annotations": {CREATED: "true"},
         "uid": null, "resourceVersion": null, "creationTimestamp": null, "managedFields": null,
     });
     json_patch::merge(&mut whole["metadata"], &metadata);
-    let (old, new) = (Object::of(kind(target), read), Object::new(kind(target), &target.ns, &target.name, ""));
-    Ok(Ok(vec![
-        Step::new(
-            say!("delete {} {}", kind(target).kind, target.name),
-            Act::Delete { object: old, saved: Some(read.clone()) },
-        ),
-        Step::new(say!("create {}", new), Act::Create { object: new, whole }),
-    ]))
+    let new = Object::new(kind, &target.ns, &target.name, "");
+    Ok(Ok(vec![delete(kind, read), Step::new(say!("create {}", new), Act::Create { object: new, whole })]))
+}
+
+pub(crate) fn is_unbound(pvc: &Value) -> bool {
+    pvc["status"]["phase"] == "Pending" && pvc["spec"]["volumeName"].as_str().is_none_or(str::is_empty)
 }
 
 #[cfg(test)]

@@ -1,5 +1,7 @@
 //! The restart of a pod or a workload as steps: one pod at a time, and only if its successor has a node.
 
+use rookdoctor_knowledge::action::Pods;
+
 use super::of_operations::{Steps, missing};
 use crate::checks::common::operator::OPERATOR;
 use crate::checks::common::placement::barred;
@@ -16,7 +18,26 @@ pub(super) fn steps(facts: &Facts<'_>, target: &Target, plan: &mut Plan) -> Step
     if target.name.starts_with(OPERATOR) {
         return Ok(Ok(operator_steps(facts, &target.ns, OPERATOR_LABEL)?));
     }
-    let Some(mut pods) = pods(facts, target)? else { return missing(target) };
+    let Some(pods) = pods(facts, target)? else { return missing(target) };
+    of_pods(facts, pods, plan)
+}
+
+pub(super) fn by_label(facts: &Facts<'_>, pods: &Pods, plan: &mut Plan) -> Steps {
+    if pods.apps == [OPERATOR] {
+        return Ok(Ok(operator_steps(facts, &pods.ns, OPERATOR_LABEL)?));
+    }
+    let daemon = pods.daemon.as_ref().map(|(label, id)| format!(",{label}={id}")).unwrap_or_default();
+    let label = format!("{} in ({}){daemon}", pods.label, pods.apps.join(","));
+    let field = pods.node.as_ref().map(|it| format!("spec.nodeName={it}")).unwrap_or_default();
+    let all = facts.list::<Pod>(Some(pods.ns.as_str()).filter(|ns| !ns.is_empty()), Select { label, field })?;
+    let all = Vec::from_iter(all.iter().filter(|it| it.metadata.deletion_timestamp.is_none()));
+    if all.is_empty() {
+        return Ok(Err(say!("{} {} does not exist", "Pod", pods.apps.join(", "))));
+    }
+    of_pods(facts, all, plan)
+}
+
+fn of_pods(facts: &Facts<'_>, mut pods: Vec<&Pod>, plan: &mut Plan) -> Steps {
     pods.retain(|pod| !is_restarted(&plan.steps, &pod.metadata.name));
     let is_recreated = |pod: &Pod| {
         pod.metadata
@@ -26,7 +47,7 @@ pub(super) fn steps(facts: &Facts<'_>, target: &Target, plan: &mut Plan) -> Step
     if let Some(pod) = pods.iter().find(|pod| !is_recreated(pod)) {
         return Ok(Err(say!("nothing would recreate the pod {}", pod.metadata.name)));
     }
-    if target.name.starts_with("rook-ceph-") {
+    if pods.iter().all(|it| it.metadata.name.starts_with("rook-ceph-")) {
         return Ok(Ok(in_order(facts, &pods)?.steps().collect()));
     }
     let mut steps = Vec::new();

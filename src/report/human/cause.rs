@@ -8,8 +8,7 @@ use crate::check::{Confidence, FixKind};
 use crate::lang::Text;
 use crate::page::{Ink, Page};
 use crate::report::words::when;
-use crate::report::{Finding, Report, Step, brief, headline};
-use crate::shell::Effect;
+use crate::report::{Finding, Report, brief, headline};
 use crate::{plural, say};
 
 /// Consequences that are named, of different areas first.
@@ -48,15 +47,12 @@ pub(crate) fn observed(page: &mut Page, report: &Report, root: &Finding, look: L
 
 /// The check that decides, before the remedy that depends on it.
 fn hypothesis(page: &mut Page, report: &Report, root: &Finding) {
-    let is_check = |it: &Step| {
-        it.declaration.effect == Effect::Reads && it.declaration.precondition.is_none() && !it.command.contains('>')
-    };
+    let first = headline::steps(report, root).next();
+    let is_check = first.is_some_and(|(step, purpose)| purpose.is_some() && step.declaration.precondition.is_none());
     let mut rest = root.clone();
     let check = match root.confidence {
         Confidence::Low => None,
-        _ if root.remedy.steps.first().is_some_and(is_check) && headline::shows_commands(&root.remedy) => {
-            Some(rest.remedy.commands.remove(0))
-        }
+        _ if is_check && headline::shows_commands(&root.remedy) => Some(rest.remedy.commands.remove(0)),
         _ => headline::why_command(report, root),
     };
     if let Some(check) = check {

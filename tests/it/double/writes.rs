@@ -392,6 +392,11 @@ fn update(
     }
     if let Some(generation) = old["metadata"]["generation"].as_u64().filter(|_| new["spec"] != old["spec"]) {
         new["metadata"]["generation"] = (generation + 1).into();
+        // Rook reconciles at once.
+        let is_of_rook = old["apiVersion"] == "ceph.rook.io/v1";
+        if is_of_rook && old["status"]["observedGeneration"].is_u64() {
+            new["status"]["observedGeneration"] = (generation + 1).into();
+        }
     }
     let new = changed.put(spot, new);
     let is_free = array(&new["metadata"]["finalizers"]).next().is_none();

@@ -9,7 +9,7 @@ fn replicas(fixture: &Fixture) -> serde_json::Value {
 }
 
 /// The operator is scaled to 0, and runs again once it is scaled up.
-fn stopped_operator() -> Fixture {
+pub(super) fn stopped_operator() -> Fixture {
     let fixture = Fixture::of("OPR001-operator-down");
     let healthy = super::tree("healthy-classic-podnet");
     fixture.double.on("PATCH /apis/apps/v1/namespaces/rook-ceph/deployments/*", move |cluster| {
@@ -131,4 +131,25 @@ fn a_resource_of_rook_is_not_patched_while_the_operator_is_down() {
     let ran = fixture.run("fix NODE009 --yes");
     assert!(ran.code == Some(5) && ran.says("operator"), "{ran:?}");
     assert_eq!(fixture.double.writes(), [""; 0]);
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn pod_is_not_recreated_if_its_pvc_would_go_with_it() {
+    let fixture = Fixture::changed("CSI024-ended-with-the-plugin", |cluster| {
+        let at = cluster.ago(60);
+        let pod = cluster.object("apps", "pods", "media-krcksv6s4-xdpw5").unwrap();
+        for name in pod["spec"]["volumes"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter_map(|it| it["persistentVolumeClaim"]["claimName"].as_str())
+        {
+            cluster.edit("apps", "persistentvolumeclaims", name, |it| {
+                it["metadata"]["deletionTimestamp"] = at.clone().into()
+            });
+        }
+    });
+    let ran = fixture.run("fix CSI024 --yes --set accept=unconfirmed-cause");
+    assert!(ran.says("would be deleted with the pod") && fixture.double.writes().is_empty(), "{ran:?}");
 }

@@ -1,15 +1,20 @@
 //! Decides the preconditions of actions.
 
 use super::mounts::{self, Mounts};
-use super::reconcile::{mons_are_known, operator_can_start};
+use super::reconcile::{clusters, mons_are_known, operator_can_start};
 use crate::action::{Object, Precondition, Scope};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::namespaces::system_namespaces;
+use crate::checks::common::operator::operator;
+use crate::checks::ovn;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, kinds, optional};
+use crate::objects::kube::{Claim, CsiNode, Deployment, Namespace, Pod};
+use crate::products::gitops::{Owner, Tool};
+use crate::products::version::{Version, parse_version};
 
 /// `None` if what was read does not decide it.
-pub(super) fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bool>, Gap> {
+pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bool>, Gap> {
     match precondition {
         Precondition::OsdsCanStop(ids) => match ids.iter().map(|id| id.parse()).collect::<Result<Vec<i64>, _>>() {
             Ok(ids) => osds_can_stop(facts, &ids, ids.len()),
@@ -44,12 +49,113 @@ pub(super) fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Op
             Ok(maps.find(|it| it.fs_name == *name).map(|it| it.damaged.is_empty()))
         }
         Precondition::IsVersionAllowed(version) => {
-            let ns = &facts.cluster()?.operator_ns;
-            let operator = facts.operators()?.iter().find(|it| it.metadata.namespace == *ns);
-            Ok((operator.and_then(|it| it.image_tag()) == Some(version)).then_some(true))
+            Ok((operator(facts)?.and_then(|it| it.image_tag()) == Some(version)).then_some(true))
+        }
+        Precondition::IsPlainInstall(version) => {
+            let Some(operator) = operator(facts)? else { return Ok(None) };
+            let is_own = Owner::of(&operator.metadata).is_none_or(|it| it.tool == Tool::Helm);
+            let is_newer = chart_version(operator) > parse_version(version);
+            let is_changed = || Ok::<_, Gap>(Owner::of(&operator.metadata).is_none() && has_changed_manifests(facts)?);
+            let (clusters, is_changed) = both(clusters(facts), is_changed())?;
+            Ok((is_own && !is_newer && !is_changed && clusters.len() <= 1).then_some(true))
+        }
+        Precondition::PgsAreWhole => {
+            let states = &facts.ceph_status()?.pgmap.pgs_by_state;
+            let is_whole = !states.is_empty() && !states.iter().any(|it| it.has_any(&["undersized"]));
+            Ok((is_whole || facts.pools()?.iter().all(|it| it.min_size >= 2)).then_some(true))
+        }
+        Precondition::IsUnbound(pvc) => {
+            Ok(facts.object::<Claim>(&pvc.ns, &pvc.name)?.filter(|it| !it.spec.volume_name.is_empty()).map(|_| false))
+        }
+        Precondition::KeepsNodePlugins => keeps_node_plugins(facts),
+        Precondition::KeepsVolumes(pod) => keeps_volumes(facts, pod),
+        Precondition::IsNotInMaintenance(name) => is_not_in_maintenance(facts, name),
+        Precondition::OvnHasLeaders => {
+            let central = ovn::central(facts, ovn::namespace(facts)?)?;
+            Ok((!central.is_empty()).then(|| ovn::ovn_central_down::faults(central).is_empty()))
+        }
+        Precondition::NoDriverIsRegistered => {
+            let nodes = facts.each(facts.nodes()?, |facts, node| facts.object::<CsiNode>("", &node.name))?;
+            let mut drivers = nodes.seen.iter().filter_map(|(_, it)| *it).flat_map(|it| &it.spec.drivers);
+            // A node keeps listing a driver whose pod was replaced.
+            Ok((nodes.blind.is_empty() && !drivers.any(|it| is_ceph_driver(&it.name))).then_some(true))
+        }
+        Precondition::UsesPublicImages => {
+            let plugins = plugins(facts)?;
+            let mut containers = plugins.iter().flat_map(|it| &it.template.spec.containers);
+            Ok(containers.any(|it| it.image.starts_with("registry.k8s.io/")).then_some(true))
+        }
+        Precondition::IsOnlyOperator => Ok(Some(facts.operators()?.len() <= 1)),
+        Precondition::NoGatewayServes(store) => {
+            let deployment = format!("rook-ceph-rgw-{}-a", store.name);
+            let gateways = facts.object::<Deployment>(&store.ns, &deployment)?;
+            Ok(gateways.is_none_or(|it| it.status.ready_replicas == 0).then_some(true))
         }
         _ => Ok(None),
     }
+}
+
+/// An apply removes the fields that an earlier apply has set, such as those that let pods be admitted or pull their image.
+fn has_changed_manifests(facts: &Facts<'_>) -> Result<bool, Gap> {
+    const ENFORCE: &str = "pod-security.kubernetes.io/enforce";
+    let cluster = facts.cluster()?;
+    let account = optional(facts.whole(kinds::SERVICE_ACCOUNT, &cluster.operator_ns, "rook-ceph-system"));
+    let (namespace, account) = both(optional(facts.object::<Namespace>("", &cluster.ns)), account)?;
+    let is_applied = |it: &Namespace| {
+        let writer = it.metadata.written_by(&["f:metadata", "f:labels", &format!("f:{ENFORCE}")]);
+        it.metadata.labels.contains_key(ENFORCE) && writer.is_none_or(|it| it.manager != "kubectl-label")
+    };
+    Ok(namespace.flatten().is_some_and(is_applied)
+        || account.flatten().is_some_and(|it| it["imagePullSecrets"].is_array()))
+}
+
+/// Without the ceph-csi-operator, Rook overwrites a node plugin's template when it starts.
+fn keeps_node_plugins(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
+    let is_edited = |it: &Plugin<'_>| {
+        it.is_node_plugin()
+            && !it.is_of_csi_operator()
+            && it
+                .metadata
+                .managed_fields
+                .iter()
+                .any(|it| it.manager.starts_with("kubectl") && it.manager != "kubectl-label")
+    };
+    let is_any_edited = optional(plugins(facts))?.is_some_and(|all| all.iter().any(is_edited));
+    Ok((!is_any_edited || mounts_survive(facts, &Scope::AllNodes)? == Some(true)).then_some(true))
+}
+
+fn chart_version(operator: &Deployment) -> Option<Version> {
+    parse_version(operator.metadata.labels.get("helm.sh/chart")?.strip_prefix("rook-ceph-")?)
+}
+
+/// Rook's plugin gives a daemon a `-maintenance` Deployment. A quorum is restored while the operator is stopped.
+fn is_not_in_maintenance(facts: &Facts<'_>, name: &str) -> Result<Option<bool>, Gap> {
+    let rows = facts.daemon_deployments()?;
+    let replaced = Vec::from_iter(rows.iter().filter_map(|row| row.name.strip_suffix("-maintenance")));
+    let is_mon = |name: &str| name.starts_with("rook-ceph-mon-");
+    Ok(match name {
+        _ if replaced.contains(&name) => Some(false),
+        _ if name.starts_with("rook-ceph-osd-") => Some(true),
+        _ if replaced.iter().any(|it| is_mon(it)) => None,
+        _ if is_mon(name) && operator(facts)?.is_some_and(|it| it.spec.replicas == Some(0)) => None,
+        _ => Some(true),
+    })
+}
+
+/// A pod keeps its PVCs whatever its phase. Those of one that has finished were meant to go, if they are ephemeral.
+fn keeps_volumes(facts: &Facts<'_>, pod: &Object) -> Result<Option<bool>, Gap> {
+    if pod.name.contains('<') || pod.ns.contains('<') {
+        return Ok(None);
+    }
+    let Some(pod) = facts.object::<Pod>(&pod.ns, &pod.name)? else { return Ok(Some(true)) };
+    let has_finished = ["Succeeded", "Failed"].contains(&pod.status.phase.as_str());
+    let volumes = &pod.spec.volumes;
+    let names = volumes.iter().map(|it| &it.persistent_volume_claim.claim_name).filter(|it| !it.is_empty());
+    let pvcs = facts.each(names, |facts, name| facts.object::<Claim>(&pod.metadata.namespace, name))?;
+    let is_deleted = pvcs.seen.iter().any(|(_, pvc)| pvc.is_some_and(|it| it.metadata.deletion_timestamp.is_some()));
+    let has_ephemeral = !has_finished && volumes.iter().any(|it| it.ephemeral.is_some());
+    // A person may want that PVC to go.
+    Ok((pvcs.blind.is_empty() && !is_deleted && !has_ephemeral).then_some(true))
 }
 
 /// Whether no pod of a daemon runs. One that runs and is not Ready may still serve.

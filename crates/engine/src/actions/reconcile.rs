@@ -3,6 +3,7 @@
 use crate::checks::common::operator::operator;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::objects::kube::{ConfigMap, Pod};
+use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore, RadosNamespace, SubvolumeGroup};
 
 /// `None` if what was read does not decide it.
@@ -48,14 +49,16 @@ fn may_delete_data(facts: &Facts<'_>) -> Result<bool, Gap> {
         };
     }
     let kinds = any_deleted!(BlockPool, RadosNamespace, Filesystem, SubvolumeGroup, ObjectStore);
-    let read = facts.each(&kinds, |_, kind| match kind {
+    let buckets = facts.list::<BucketClaim>(None, Select::all());
+    let buckets = buckets.map(|all| all.iter().any(|it| it.metadata.deletion_timestamp.is_some()));
+    let read = facts.each(kinds.iter().chain([&buckets]), |_, kind| match kind {
         Err(Gap::NotInstalled(_)) => Ok(false),
         &read => read.clone(),
     })?;
     Ok(!read.blind.is_empty() || read.seen.iter().any(|(_, is_deleted)| *is_deleted))
 }
 
-fn clusters<'s>(facts: &Facts<'s>) -> Result<&'s [CephCluster], Gap> {
+pub(super) fn clusters<'s>(facts: &Facts<'s>) -> Result<&'s [CephCluster], Gap> {
     optional(facts.list(None, Select::all()))?.map_or_else(|| facts.ceph_clusters(), Ok)
 }
 

@@ -221,7 +221,7 @@ messages:
   cure: See whether the ConfigMap rook-config-override exists; if not, create it with the settings that it had, or empty if it had none. Restart the operator, which rewrites the configuration and starts the job again.
   run:
   - {changes: 'kubectl -n {ns} create configmap rook-config-override --from-literal=config=', if: 'if the ConfigMap is gone and had no settings'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the ConfigMap is there'}
   seen: 'ceph_volume.exceptions.ConfigurationError: Unable to load expected Ceph config at: /etc/ceph/ceph.conf'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/exceptions.py
 - id: ceph-unable-read-configuration-file

@@ -121,7 +121,7 @@ messages:
     loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
     advice: Then create the Job again.
   run:
-  - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd'}
+  - {changes: 'kubectl -n {ns} delete job rook-ceph-purge-osd', if: 'when the file is changed'}
   seen: 'invalid OSD ID: <OSD-IDs>. strconv.Atoi: parsing "<OSD-IDs>": invalid syntax'
   source: https://github.com/rook/rook/blob/v1.20.6/deploy/examples/osd-purge.yaml
 - id: rook-no-blank-device-available-yet-waiting-disk

@@ -9,10 +9,15 @@ use crate::operation::{CephChange, Edit, Operation, Resource};
 
 /// Declares the action of a file. Its function `terms` tells which writes it accepts.
 macro_rules! action {
-    ($(#[doc = $doc:literal])+ examples: [$($example:expr),+ $(,)?],) => {
+    ($(#[doc = $doc:literal])+ cured: $cured:expr, examples: [$($example:expr),+ $(,)?],) => {
         $(#[doc = $doc])+
-        pub(super) const ACTION: Action =
-            Action { module: module_path!(), page: concat!($($doc, "\n"),+), examples: || vec![$($example),+], terms };
+        pub(super) const ACTION: Action = Action {
+            module: module_path!(),
+            page: concat!($($doc, "\n"),+),
+            cured: $cured,
+            examples: || vec![$($example),+],
+            terms,
+        };
     };
 }
 
@@ -26,6 +31,7 @@ mod drain_node;
 mod fail_mgr;
 mod mark_osd_in;
 mod open_editor;
+mod recreate_pvc;
 mod recreate_storage_class;
 mod remove_multus_shim;
 mod remove_taint;
@@ -69,6 +75,7 @@ pub(super) const ALL: &[Action] = &[
     roll_back_workload::ACTION,
     create_object::ACTION,
     recreate_storage_class::ACTION,
+    recreate_pvc::ACTION,
     delete_leftover::ACTION,
     remove_multus_shim::ACTION,
     set_osd_flag::ACTION,
@@ -116,6 +123,10 @@ fn is_recreated(restart: &Restart) -> Option<Precondition> {
     }
 }
 
-fn operator_can_start(write: &Mutation) -> Option<Precondition> {
-    write.starts_operator().then_some(Precondition::OperatorCanStart)
+fn operator_can_start(write: &Mutation) -> impl Iterator<Item = Precondition> {
+    write
+        .starts_operator()
+        .then_some([Precondition::OperatorCanStart, Precondition::KeepsNodePlugins])
+        .into_iter()
+        .flatten()
 }

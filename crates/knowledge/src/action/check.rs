@@ -21,7 +21,7 @@ pub trait State {
 pub(super) enum Verdict {
     #[default]
     Unchecked,
-    Unknown(Precondition),
+    Unknown(Vec<Precondition>),
     False(Precondition),
     Passed(Passed),
 }
@@ -71,10 +71,13 @@ pub fn check(steps: &mut Vec<Command>, state: &dyn State) -> Option<Text> {
 }
 
 fn verdict(step: &Command, preconditions: &[Precondition], holds: impl Fn(&Precondition) -> Option<bool>) -> Verdict {
-    let with = |value| preconditions.iter().find(|it| holds(it) == value).cloned();
-    match (with(Some(false)), with(None)) {
+    let with = |value| Vec::from_iter(preconditions.iter().filter(|it| holds(it) == value).cloned());
+    match (with(Some(false)).into_iter().next(), with(None)) {
         (Some(precondition), _) => Verdict::False(precondition),
-        (_, Some(precondition)) => Verdict::Unknown(precondition),
-        _ => trusted(&step.text),
+        (_, unknown) if unknown.is_empty() => trusted(&step.text),
+        (_, mut unknown) => {
+            unknown.dedup_by_key(|it| it.condition());
+            Verdict::Unknown(unknown)
+        }
     }
 }

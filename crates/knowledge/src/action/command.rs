@@ -66,6 +66,8 @@ pub(crate) enum Order {
     Next,
     /// It follows the command before it, on a condition that a person must judge.
     NextWhen,
+    /// It may be chosen alone, and is also taken after the command before it.
+    Completion,
 }
 
 /// What a command consists of.
@@ -86,6 +88,27 @@ pub enum Platform {
     Any,
     Kubernetes,
     Rook,
+}
+
+/// The use of a read, decided when the command is built.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Purpose {
+    /// It can be pasted as it is, and shows more than a diagnosis.
+    Test,
+    /// This tool's `probe`.
+    Probe,
+}
+
+impl Purpose {
+    fn of(effect: Effect, text: &str) -> Option<Self> {
+        match text.strip_prefix("kubectl rookdoctor") {
+            _ if effect != Effect::Reads || text.contains(['<', '>']) => None,
+            Some(" probe") => Some(Self::Probe),
+            Some(arguments) if !arguments.starts_with(" top ") => None,
+            _ => Some(Self::Test),
+        }
+    }
 }
 
 /// A command and its declaration.
@@ -125,6 +148,7 @@ pub struct Command {
     added_hazard: Option<Hazard>,
     restores: Option<Recorded>,
     verdict: Verdict,
+    purpose: Option<Purpose>,
 }
 
 impl From<Mutation> for Command {
@@ -136,8 +160,10 @@ impl From<Mutation> for Command {
 impl Command {
     /// A read or advice for the workstation, without a precondition. Advice is always printed as a comment.
     pub fn new(effect: Effect, text: impl Into<String>) -> Self {
+        let text = text.into();
         Self {
-            text: text.into(),
+            purpose: Purpose::of(effect, &text),
+            text,
             effect,
             runs_on: RunsOn::Workstation,
             precondition: None,
@@ -187,7 +213,9 @@ impl Command {
             }
         };
         let verdict = if self.is_from_own_fact { action::trusted(&text) } else { Verdict::Unchecked };
-        Self { text, operations: operations.unwrap_or_default(), body, verdict, ..self }.compared_with(&|_| None)
+        let purpose = Purpose::of(self.effect, &text);
+        Self { text, operations: operations.unwrap_or_default(), body, verdict, purpose, ..self }
+            .compared_with(&|_| None)
     }
 
     /// Runs Ceph's tools there.
@@ -295,6 +323,11 @@ impl Command {
         self.ordered(Order::NextWhen, precondition)
     }
 
+    /// Sets a precondition that the command before it fulfils: `when it is moved`.
+    pub fn when_done(self, precondition: impl Into<String>) -> Self {
+        self.ordered(Order::Completion, precondition)
+    }
+
     pub(crate) fn ordered(self, order: Order, precondition: impl Into<String>) -> Self {
         Self { precondition: Some(precondition.into()), order, ..self }
     }
@@ -383,10 +416,25 @@ impl Command {
         matches!(&self.verdict, Verdict::Passed(passed) if passed.is_for(&self.text))
     }
 
-    /// Whether `fix` may plan it for any remedy: all its writes are such actions, and the plan tests what is still open.
+    /// Whether `fix --yes` may apply it for any remedy: all its writes are such actions, and the plan tests what is still open.
     pub fn may_be_applied(&self) -> bool {
-        let is_open = matches!(&self.verdict, Verdict::Unknown(it) | Verdict::False(it) if !it.is_guarded());
-        !is_open && action::terms_of(self).is_some_and(|all| all.iter().all(|terms| terms.is_applied))
+        self.terms().is_some_and(|all| all.iter().all(|terms| terms.is_applied))
+    }
+
+    /// Whether `fix` may apply it after a person has seen its plan.
+    pub fn may_be_planned(&self) -> bool {
+        let is_left = matches!(self.hazard(), Some(Hazard::LoseData | Hazard::Downgrade | Hazard::Unlisted));
+        !is_left && self.terms().is_some() && self.writes().iter().all(Mutation::can_be_planned)
+    }
+
+    /// `None` if no plan may have it.
+    fn terms(&self) -> Option<Vec<action::Terms>> {
+        let is_open = match &self.verdict {
+            Verdict::Unknown(all) => all.iter().any(|it| !it.is_guarded()),
+            Verdict::False(it) => !it.is_guarded(),
+            Verdict::Unchecked | Verdict::Passed(_) => false,
+        };
+        action::terms_of(self).filter(|_| !is_open && self.added_hazard != Some(Hazard::Downgrade))
     }
 
     /// Whether it may be shown without a `#` to a person who has agreed to its precondition.
@@ -397,7 +445,9 @@ impl Command {
     /// What keeps an action from being runnable, other than a hazard.
     pub fn doubt(&self) -> Option<Text> {
         match &self.verdict {
-            Verdict::Unknown(precondition) => Some(precondition.condition()),
+            Verdict::Unknown(all) => {
+                all.iter().map(|it| it.condition()).reduce(|one, next| say!("{}, and {}", one, next))
+            }
             Verdict::False(precondition) => Some(say!("not now, as {}", precondition.harm())),
             _ if !self.acts_now() || self.runs_on != RunsOn::Workstation || self.hazard().is_some() => None,
             _ if self.is_runnable() => None,
@@ -452,6 +502,10 @@ impl Command {
     /// Whether only a person may run it, because nothing but a message supports it.
     pub fn is_untrusted(&self) -> bool {
         self.is_from_untrusted_text
+    }
+
+    pub fn purpose(&self) -> Option<Purpose> {
+        self.purpose
     }
 
     pub fn only_reads(&self) -> bool {
@@ -522,22 +576,27 @@ pub fn lines(commands: &[Command]) -> Vec<String> {
 
 /// The same, with the conditions and notes in this language where the catalogue has them.
 pub fn lines_in(commands: &[Command], lang: Lang) -> Vec<String> {
+    as_pasted(commands).iter().map(|it| it.line_in(lang)).collect()
+}
+
+/// The commands with the preconditions that they get from the others.
+pub fn as_pasted(commands: &[Command]) -> Vec<Command> {
     let is_held_back = |command: &Command| command.acts_now() && command.is_unsafe_to_paste();
     let has_hazard = commands.iter().any(|it| it.acts_now() && (it.hazard().is_some() || it.doubt().is_some()));
     let mut is_waiting = false;
-    let line = |command: &Command| {
+    let pasted = |command: &Command| {
         let would_run = command.acts_now() && !is_held_back(command);
         if would_run && is_waiting {
-            return command.clone().after_that().line_in(lang);
+            return command.clone().after_that();
         }
         if would_run && has_hazard && command.operations.iter().any(Operation::pauses) {
             is_waiting = true;
-            return command.clone().when("only together with the next steps").line_in(lang);
+            return command.clone().when("only together with the next steps");
         }
         is_waiting |= is_held_back(command);
-        command.line_in(lang)
+        command.clone()
     };
-    commands.iter().map(line).collect()
+    commands.iter().map(pasted).collect()
 }
 
 #[cfg(test)]

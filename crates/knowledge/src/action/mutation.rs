@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::command::Effect;
-use super::role::OPERATOR;
+use super::role::{self, OPERATOR, Role};
 use super::upgrade::Upgrade;
 use super::{Kind, Object, fields};
 use crate::operation::{CephChange, Edit, Operation, Resource, fill_json};
@@ -20,7 +20,7 @@ pub enum Mutation {
     /// Gives a workload the pod template of this revision, or of the previous one.
     RollBack(Object, Option<u64>),
     Create(Object, Value),
-    /// Deletes a StorageClass, whose parameters are immutable, and creates it again with this merge patch.
+    /// Deletes a StorageClass or a PVC, whose fields are immutable, and creates it again with this merge patch.
     Recreate(Object, Value),
     Delete(Object),
     Drain(String),
@@ -28,6 +28,8 @@ pub enum Mutation {
     RemoveShim {
         node: String,
         file: String,
+        /// One that has `rm`.
+        image: String,
     },
     Ceph(CephChange),
     CephTask(CephTask),
@@ -56,7 +58,7 @@ impl Pods {
     }
 }
 
-/// The commands of Ceph that only a person runs.
+/// The commands of Ceph that `fix` runs only after a person has seen them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum CephTask {
@@ -118,6 +120,18 @@ impl Mutation {
         })
     }
 
+    /// Whether the API server or Ceph can do it. An editor, a drain and an upgrade need a person.
+    pub(crate) fn can_be_planned(&self) -> bool {
+        match self {
+            Self::OpenEditor(_) | Self::Drain(_) | Self::Upgrade(_) => false,
+            Self::Edit(object, _) => !matches!(object.kind, Kind::StatefulSet | Kind::VolumeSnapshotContent),
+            // Only the templates of Rook's own Deployments are read.
+            Self::RollBack(object, _) => object.is(Resource::Deployment) && object.name.starts_with("rook-ceph-"),
+            // Their own plans have the guards that these need.
+            _ => role::restart(self).is_none_or(|it| !matches!(it.role, Role::Ovs | Role::NodePlugin)),
+        }
+    }
+
     pub(crate) fn effect(&self) -> Effect {
         let disrupts = match self {
             Self::Edit(_, Edit::Scale(replicas)) => *replicas == 0,
@@ -173,7 +187,7 @@ impl Mutation {
                 (None, [ns].into_iter().chain(apps).chain(daemon.as_mut().map(|(_, id)| id)).chain(node).collect())
             }
             Self::Drain(node) => (None, vec![node]),
-            Self::RemoveShim { node, file } => (None, vec![node, file]),
+            Self::RemoveShim { node, file, image } => (None, vec![node, file, image]),
             Self::Ceph(change) => (None, change.arguments()),
             Self::CephTask(task) => (None, task.arguments()),
             Self::Upgrade(upgrade) => (None, upgrade.arguments()),
@@ -194,6 +208,26 @@ impl Mutation {
 }
 
 impl CephTask {
+    /// The arguments after `ceph`.
+    pub fn words(&self) -> Vec<String> {
+        let owned = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect();
+        match self {
+            Self::RepairPg(pg) => owned(&["pg", "repair", pg]),
+            Self::DeepScrubPg(pg) => owned(&["pg", "deep-scrub", pg]),
+            Self::RepeerPg(pg) => owned(&["pg", "repeer", pg]),
+            Self::CrushWeight { osd, weight } => owned(&["osd", "crush", "reweight", &format!("osd.{osd}"), weight]),
+            Self::ResetWeight(osd) => owned(&["osd", "reweight", &format!("osd.{osd}"), "1"]),
+            Self::TagPool { pool, role, filesystem } => {
+                owned(&["osd", "pool", "application", "set", pool, "cephfs", role, filesystem])
+            }
+            Self::StandbysWanted { filesystem, count } => {
+                owned(&["fs", "set", filesystem, "standby_count_wanted", &count.to_string()])
+            }
+            Self::DisableModule(module) => owned(&["mgr", "module", "disable", module]),
+            Self::Unmute(code) => owned(&["health", "unmute", code]),
+        }
+    }
+
     fn arguments(&mut self) -> Vec<&mut String> {
         match self {
             Self::RepairPg(only) | Self::DeepScrubPg(only) | Self::RepeerPg(only) => vec![only],

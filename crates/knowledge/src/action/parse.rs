@@ -83,9 +83,9 @@ fn writes(line: &str) -> Option<(Body, CephShell)> {
                 writes.push(Mutation::CephTask(CephTask::StandbysWanted { filesystem, count }));
             }
             ["ceph", rest @ ..] => writes.push(Mutation::Ceph(CephChange::parse(rest)?)),
-            ["kubectl", "debug", node, "-it", "--profile=sysadmin", "--image=busybox", "--", "rm", file] => {
+            ["kubectl", "debug", node, "-it", "--profile=sysadmin", image, "--", "rm", file] => {
                 let (node, file) = (node.strip_prefix("node/")?.into(), file.strip_prefix("/host")?.into());
-                writes.push(Mutation::RemoveShim { node, file });
+                writes.push(Mutation::RemoveShim { node, file, image: image.strip_prefix("--image=")?.into() });
             }
             ["kubectl", "-n", ns, "delete", "pod", pods @ ..] if !pods.iter().any(|it| it.starts_with('-')) => {
                 writes.extend(pods.iter().map(|pod| Mutation::Restart(Object::pod(ns, pod))));

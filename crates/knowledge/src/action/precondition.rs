@@ -35,6 +35,31 @@ pub enum Precondition {
     PreflightAllows,
     /// Rook runs this version already, or `preflight` has judged the upgrade to it.
     IsVersionAllowed(String),
+    /// Stock manifests or charts of this version replace nothing that another tool, cluster or version has set.
+    IsPlainInstall(String),
+    /// Ceph does not show an offline repair of a filesystem, so this is never known.
+    IsNotBeingRepaired(String),
+    /// Nobody works on the store of this Deployment's daemon, or restores the quorum.
+    IsNotInMaintenance(String),
+    /// ovn-central has its leaders, so that a new ovs-ovn gets its flows.
+    OvnHasLeaders,
+    /// No kubelet finds a Ceph driver in the present directory.
+    NoDriverIsRegistered,
+    /// CSI pulls its sidecars from their public registry.
+    UsesPublicImages,
+    IsOnlyOperator,
+    /// The operator has no edit of a CSI node plugin to revert, or mounted volumes survive that.
+    KeepsNodePlugins,
+    /// The PVC has no volume at the moment of its deletion, which only `fix` can ensure.
+    IsUnbound(Object),
+    /// Every pool has a `min_size` of 2 already, or no PG is undersized.
+    PgsAreWhole,
+    /// No PVC is deleted with this pod: none is ephemeral, or Terminating.
+    KeepsVolumes(Object),
+    /// An umbrella chart leaves the same marks as Rook's own, so this is never known of a Helm release.
+    IsStockChart(String),
+    /// No gateway of this CephObjectStore is Ready.
+    NoGatewayServes(Object),
 }
 
 /// Some pods of a DaemonSet.
@@ -58,7 +83,7 @@ impl Precondition {
             }
             Self::OperatorCanStart => {
                 say!(
-                    "if no CephCluster, pool, filesystem or object store is being deleted, and the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints exist"
+                    "if no CephCluster, pool, filesystem, object store or bucket is being deleted, and the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints exist"
                 )
             }
             Self::MonsAreKnown => {
@@ -68,9 +93,28 @@ impl Precondition {
             Self::IsReplaceable(_) | Self::IsRecreated(_) => {
                 say!("if a controller recreates the pod, and it may be interrupted")
             }
+            Self::KeepsVolumes(_) => say!("if the pod has no ephemeral or Terminating PVC, which is deleted with it"),
+            Self::IsStockChart(release) => {
+                say!("if the release {} is of that chart itself, not of one that includes it", release)
+            }
             Self::IsReplicatedPool(pool) => say!("if {} is a replicated pool", pool),
             Self::IsUndamaged(filesystem) => say!("if no rank of {} is damaged", filesystem),
             Self::PreflightAllows | Self::IsVersionAllowed(_) => say!("if rookdoctor preflight allows it"),
+            Self::IsPlainInstall(_) => {
+                say!(
+                    "if no GitOps tool or OLM manages Rook, its manifests or chart are unchanged and not newer, and it has one CephCluster"
+                )
+            }
+            Self::IsNotBeingRepaired(filesystem) => say!("if no offline repair of {} is in progress", filesystem),
+            Self::IsNotInMaintenance(_) => say!("if no maintenance or quorum restore is in progress"),
+            Self::OvnHasLeaders => say!("if ovn-central has its leaders"),
+            Self::NoDriverIsRegistered => say!("if the kubelets of all nodes use that directory"),
+            Self::UsesPublicImages => say!("if the nodes reach the public registries"),
+            Self::PgsAreWhole => say!("if every PG of that pool has 2 replicas"),
+            Self::IsUnbound(_) => say!("if the PVC is still Pending, as a bound one loses its data"),
+            Self::KeepsNodePlugins => say!("if mounts survive when Rook reverts any edit of the CSI node plugins"),
+            Self::IsOnlyOperator => say!("if there is no other Rook operator"),
+            Self::NoGatewayServes(_) => say!("if all S3 clients get the new port, as the Service changes too"),
         }
     }
 
@@ -82,13 +126,13 @@ impl Precondition {
             }
             Self::MonCanStop(_) => say!("the mons would lose their quorum"),
             Self::NetworkCanStop(_) => say!("Ceph cannot spare the daemons of that node"),
-            Self::MountsSurvive(_) => {
+            Self::MountsSurvive(_) | Self::KeepsNodePlugins => {
                 say!(
                     "mounted volumes would hang when the CSI node plugin restarts, so stop the pods that use them first"
                 )
             }
             Self::OperatorCanStart => say!(
-                "the operator would destroy a CephCluster, pool, filesystem or object store that is being deleted, or create a new cluster because rook-ceph-mon or rook-ceph-mon-endpoints is missing or empty"
+                "the operator would destroy a CephCluster, pool, filesystem, object store or bucket that is being deleted, or create a new cluster because rook-ceph-mon or rook-ceph-mon-endpoints is missing or empty"
             ),
             Self::MonsAreKnown => {
                 say!("the operator would create a new cluster, because rook-ceph-mon-endpoints lists no mon")
@@ -98,15 +142,35 @@ impl Precondition {
             Self::IsReplicatedPool(pool) => say!("{} is erasure coded, and its profile decides what is safe", pool),
             Self::IsUndamaged(filesystem) => say!("a rank of {} is damaged", filesystem),
             Self::PreflightAllows | Self::IsVersionAllowed(_) => say!("rookdoctor preflight does not allow it"),
+            Self::IsPlainInstall(_) => say!("it would overwrite how Rook was installed"),
+            Self::IsNotBeingRepaired(filesystem) => say!("{} is being repaired", filesystem),
+            Self::IsNotInMaintenance(_) => say!("someone is working on that daemon"),
+            Self::OvnHasLeaders => say!("ovn-central has no leader, and the node would lose its flows"),
+            Self::NoDriverIsRegistered => say!("the other nodes would lose the driver"),
+            Self::UsesPublicImages => say!("the nodes cannot pull that image"),
+            Self::KeepsVolumes(pod) => say!("a PVC and its data would be deleted with the pod {}", pod.name),
+            Self::IsStockChart(_) => say!("Helm would delete the other objects of that release"),
+            Self::PgsAreWhole => say!("PGs with one replica would become inactive"),
+            Self::IsUnbound(pvc) => say!("the PVC {} has a volume, whose data would be lost", pvc.name),
+            Self::IsOnlyOperator => say!("two operators would manage the same cluster"),
+            Self::NoGatewayServes(_) => say!("the clients of the other gateways would be cut off"),
         }
     }
 
-    /// Whether a plan of `fix` tests it again before the step.
+    /// Whether a plan of `fix` tests it again before the step, or asks whether maintenance is in progress.
     pub(crate) fn is_guarded(&self) -> bool {
         use Precondition::*;
         matches!(
             self,
-            OsdsCanStop(_) | MonCanStop(_) | IsReplaceable(_) | IsRecreated(_) | IsReplicatedPool(_) | IsUndamaged(_)
+            OsdsCanStop(_)
+                | MonCanStop(_)
+                | IsReplaceable(_)
+                | IsRecreated(_)
+                | IsReplicatedPool(_)
+                | IsUndamaged(_)
+                | IsNotBeingRepaired(_)
+                | IsNotInMaintenance(_)
+                | IsUnbound(_)
         )
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{CephTask, Kind, Mutation, Object, Pods};
+use super::{Kind, Mutation, Object, Pods};
 use crate::operation::{CephChange, Edit, Resource, unquoted_placeholders};
 use crate::quoting::{placeholder, quoted};
 
@@ -87,9 +87,10 @@ fn command(write: &Mutation, names: &str, shell: &CephShell) -> String {
         ),
         Mutation::Delete(_) => format!("{kubectl} delete {kind} {names}"),
         Mutation::Drain(node) => format!("kubectl drain {} --ignore-daemonsets --delete-emptydir-data", word(node)),
-        Mutation::RemoveShim { node, file } => format!(
-            "kubectl debug node/{} -it --profile=sysadmin --image=busybox -- rm {}",
+        Mutation::RemoveShim { node, file, image } => format!(
+            "kubectl debug node/{} -it --profile=sysadmin --image={} -- rm {}",
             word(node),
+            word(image),
             word(&format!("/host{file}"))
         ),
         // Caps have spaces, also those that a person fills in.
@@ -99,7 +100,7 @@ fn command(write: &Mutation, names: &str, shell: &CephShell) -> String {
             Vec::from_iter(caps.iter().map(|it| quoted(it))).join(" ")
         )),
         Mutation::Ceph(change) => shell.line(&format!("ceph {}", words(&change.words()))),
-        Mutation::CephTask(task) => shell.line(&format!("ceph {}", of_task(task))),
+        Mutation::CephTask(task) => shell.line(&format!("ceph {}", words(&task.words()))),
         Mutation::Upgrade(upgrade) => upgrade.command(),
     }
 }
@@ -172,24 +173,6 @@ fn created(kubectl: &str, object: &Object, whole: &Value) -> String {
             text(&account["name"])
         ),
         _ => format!("echo {} | {kubectl} create -f -", json(whole)),
-    }
-}
-
-fn of_task(task: &CephTask) -> String {
-    match task {
-        CephTask::RepairPg(pg) => format!("pg repair {}", word(pg)),
-        CephTask::DeepScrubPg(pg) => format!("pg deep-scrub {}", word(pg)),
-        CephTask::RepeerPg(pg) => format!("pg repeer {}", word(pg)),
-        CephTask::CrushWeight { osd, weight } => format!("osd crush reweight osd.{osd} {}", word(weight)),
-        CephTask::ResetWeight(osd) => format!("osd reweight osd.{osd} 1"),
-        CephTask::TagPool { pool, role, filesystem } => {
-            format!("osd pool application set {} cephfs {}", word(pool), words([role, filesystem]))
-        }
-        CephTask::StandbysWanted { filesystem, count } => {
-            format!("fs set {} standby_count_wanted {count}", word(filesystem))
-        }
-        CephTask::DisableModule(module) => format!("mgr module disable {}", word(module)),
-        CephTask::Unmute(code) => format!("health unmute {}", word(code)),
     }
 }
 

@@ -72,5 +72,7 @@ pub fn is_allowed_in_ceph(change: &CephChange) -> bool {
 }
 
 pub fn is_listed_option(name: &str) -> bool {
-    OPTIONS.iter().any(|prefix| name.starts_with(prefix)) && !name.starts_with("osd_scrub_auto_repair")
+    OPTIONS.iter().any(|prefix| name.starts_with(prefix))
+        && !name.starts_with("osd_scrub_auto_repair")
+        && !name.starts_with("mgr/volumes/pause_")
 }

@@ -43,10 +43,14 @@ pub(super) fn of(cluster: &Cluster, change: &SettingChange, all: &[SettingChange
 
 /// People lift these limits to let I/O continue, and the old one may stop it again.
 fn has_lifted_limit(change: &SettingChange) -> bool {
-    let [old, new] = [&change.old, &change.new].map(|it| it.as_deref()?.parse::<f64>().ok());
+    let [old, new] = [&change.old, &change.new].map(|it| it.as_deref()?.split(' ').next()?.parse::<f64>().ok());
     match (change.kind, change.field.as_str()) {
         (SettingKind::Pool, "min_size") => new < old,
         (SettingKind::Map, "full_ratio" | "backfillfull_ratio") => new > old,
+        (_, "mds_heartbeat_grace" | "mds_beacon_grace") => new > old.or(Some(15.0)),
+        (_, "osd_heartbeat_grace") => new > old.or(Some(20.0)),
+        (_, "osd_max_pg_per_osd_hard_ratio") => new > old.or(Some(3.0)),
+        (_, "mon_max_pg_per_osd") => new > old.or(Some(250.0)),
         // A quota of 0 is none.
         (SettingKind::Pool, "quota_max_bytes" | "quota_max_objects") => {
             old > Some(0.0) && (new > old || new == Some(0.0))

@@ -4,7 +4,7 @@ use super::support::errors::{Cause, restart_plugin};
 use super::support::events::{is_of, pvcs_named};
 use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
 use super::support::{
-    class_missing, copied, old_provisioner, pool_tags, prebound, provisioner_unknown, rejected_key, way,
+    class_missing, copied, old_provisioner, pool_tags, prebound, provisioner_unknown, rejected_key, unfit_pvc, way,
 };
 use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::recovering;
@@ -118,6 +118,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 ("clone-source", &|it| match clone {
                     Some(Waiting { claim: pvc, class, .. }) => copied::explain(facts, pvc, class, it),
                     None => Ok(it),
+                }),
+                ("unfit-pvc", &|it| match &group[..] {
+                    [only] if cause.is_some() => {
+                        unfit_pvc::explain(facts, (only.claim, only.class), has("modifies the mode of the source"), it)
+                    }
+                    _ => Ok(it),
                 }),
                 ("pool-tags", &|it| if is_denied("ret=-1,") { pool_tags::explain(facts, group, it) } else { Ok(it) }),
                 ("key-rejected", &|it| match is_denied("connecting failed: rados: ret=-13") {

@@ -35,6 +35,7 @@ pub(crate) mod refused_pods;
 pub(crate) mod rejected_key;
 pub(crate) mod settings;
 pub(crate) mod snapshots_unserved;
+pub(crate) mod unfit_pvc;
 pub(crate) mod used_twice;
 pub(crate) mod volume_fault;
 pub(crate) mod way;

@@ -7,10 +7,13 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::operator::{self, DO_NOT_RECONCILE};
+use crate::checks::opr::do_not_reconcile_left::is_downgrade;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
+use crate::hazard::Hazard;
 use crate::objects::kube::{Deployment, ManagedFields};
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -56,7 +59,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let edited = each.seen.iter().filter_map(|(other, deployment)| {
         let deployment = (*deployment)?;
         let is_skipped = deployment.metadata.labels.contains_key(DO_NOT_RECONCILE);
-        let remedy = remedy(cluster, other.deployment, &object.spec.ceph_version.image, is_skipped);
+        let remedy = remedy(cluster, other, &object.spec.ceph_version.image, is_skipped);
         Some(finding(object, other, editor(deployment, other.kind)?, remedy))
     });
     let dropped = dropped(object).map(|fields| pruned(object, &fields));
@@ -99,8 +102,10 @@ fn finding(cluster: &CephCluster, other: &Other<'_>, by: &ManagedFields, remedy:
 }
 
 /// The operator does not watch the image of a Deployment: it restores it when it reconciles the cluster.
-fn remedy(cluster: &Cluster, deployment: &str, wanted: &str, is_skipped: bool) -> Remedy {
-    let restart = operator::restart(&cluster.operator_ns);
+fn remedy(cluster: &Cluster, other: &Other<'_>, wanted: &str, is_skipped: bool) -> Remedy {
+    let warned =
+        |step: Command| if is_downgrade(other.image, wanted) { step.with_hazard(Hazard::Downgrade) } else { step };
+    let restart = warned(operator::restart(&cluster.operator_ns));
     if !is_skipped {
         return Remedy::proved(say!(
             "find out what it was for and whether {} includes that; then restart the operator, which restores the cluster's image",
@@ -112,7 +117,7 @@ fn remedy(cluster: &Cluster, deployment: &str, wanted: &str, is_skipped: bool) -
         "find out what it was for and whether {} includes that; then remove the label: the operator restores the cluster's image",
         wanted
     ))
-    .step(Mutation::patch(Object::deployment(&cluster.ns, deployment), json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}})).into())
+    .step(warned(Mutation::patch(Object::deployment(&cluster.ns, other.deployment), json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}})).into()))
     .step(restart)
 }
 

@@ -122,7 +122,7 @@ fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence, 
             Command::destroys(format!("mv -T {} {}", quoted(path), quoted(&format!("{path}.old")))).on(&mon.pod.node);
         remedy
             .step(aside.when("only if the earlier cluster is not needed"))
-            .step(Command::from(Mutation::Restart(Object::pod(ns, &mon.pod.name))).when("when it is moved"))
+            .step(Command::from(Mutation::Restart(Object::pod(ns, &mon.pod.name))).when_done("when it is moved"))
     });
 
     Finding::new(severity_of_one(cluster), deployment(ns, mon.id), summary, remedy)

@@ -31,7 +31,8 @@ check! {
     /// `kubectl -n kube-system logs <multus pod> -c install-multus-binary --previous`.
     ///
     /// # Fix
-    /// For `Text file busy`: remove the file on the host and delete the Multus pod there. For a permanent fix, move the
+    /// For `Text file busy`, `kubectl rookdoctor fix NET002` removes the file on the host and deletes the Multus pod there.
+    /// For a permanent fix, move the
     /// DaemonSet to Multus v4.2.3 or later, whose init container writes a temporary file and renames it. If the image,
     /// the arguments or the directory are wrong, change the DaemonSet with maxUnavailable 1: its pods are replaced node
     /// by node, and the rollout stops at the first that is not Ready. For any other reason, `kubectl rookdoctor fix
@@ -96,8 +97,18 @@ fn remedy(pod: &Pod, text: &str) -> Remedy {
     let words =
         [("object_ns", ns.as_str()), ("object", &pod.metadata.name), ("node", node), ("file", file), ("owner", owner)];
     let words = words.map(|(name, word)| (name.into(), word.into())).into();
-    let remedy =
+    let mut remedy =
         Remedy { summary: say!("{}: {}", known.why(), known.cure()), is_proved: true, ..remedy_of(known, &words) };
+    // Without a pod network the node may be unable to pull another image.
+    let image = init_crash(pod).and_then(|it| pod.spec.init_containers.iter().find(|init| init.name == it.name));
+    remedy.edit_steps(|steps| {
+        for step in steps {
+            if let ([Mutation::RemoveShim { node, file, .. }], Some(init)) = (step.writes(), image) {
+                *step =
+                    Mutation::RemoveShim { node: node.clone(), file: file.clone(), image: init.image.clone() }.into();
+            }
+        }
+    });
     if known.name == "daemon-set" { edit(remedy) } else { remedy }
 }
 

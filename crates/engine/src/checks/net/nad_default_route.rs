@@ -10,6 +10,7 @@ use crate::facts::{Cluster, Each, Facts, Gap, Settled, Why, both};
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NETWORK_STATUS, Route, default_routes};
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -128,12 +129,21 @@ pub(crate) fn remedy(
     repair: &Repair,
     rows: &[&PodRow],
 ) -> Remedy {
-    let remedy = network.changed(Remedy::proved(summary), repair.config.as_deref());
-    let must_wait = nad_host_local_shared::is_shared(network, rows);
+    let mut remedy = network.changed(Remedy::proved(summary), repair.config.as_deref());
+    let must_wait = !repair.replaces_ipam() && nad_host_local_shared::is_shared(network, rows);
     let being_made = !rows.iter().any(|row| row.name.starts_with("rook-ceph-osd-"));
     let rows: Vec<&PodRow> = rows.iter().copied().filter(|row| network.carries(row)).collect();
     let restarts = by_hand(cluster, &rows, being_made).into_iter();
-    let remedy = remedy.steps(restarts.map(|step| if must_wait { step.or_when("when NET012 is fixed") } else { step }));
+    if repair.may_be_used {
+        let unless_used =
+            |it: Command| if it.only_reads() { it } else { it.when("if no host or client uses that route") };
+        remedy.edit_steps(|steps| *steps = steps.drain(..).map(unless_used).collect());
+    }
+    let remedy = remedy.steps(restarts.map(|step| match () {
+        () if must_wait => step.or_when("when NET012 is fixed"),
+        () if repair.may_be_used && step.precondition.is_none() => step.after_that(),
+        () => step,
+    }));
     if repair.why_by_hand().is_none() { remedy.auto() } else { remedy }
 }
 
@@ -145,7 +155,10 @@ pub(crate) fn before_restarts(network: &StorageNetwork<'_>, repair: &Repair, row
             list(&repair.instead)
         )
     });
-    let first = nad_host_local_shared::is_shared(network, rows).then(|| say!("; fix NET012 on it before any restart"));
+    let first = nad_host_local_shared::is_shared(network, rows).then(|| match repair.replaces_ipam() {
+        true => say!("; replace host-local with whereabouts"),
+        false => say!("; fix NET012 on it before any restart"),
+    });
     routes.into_iter().chain(first).fold(say!("{}", ""), |before, more| say!("{}{}", before, more))
 }
 

@@ -13,6 +13,7 @@ pub(crate) mod path_faults;
 pub(crate) mod path_remedies;
 pub(crate) mod policies;
 pub(crate) mod recreate;
+pub(crate) mod shared_ipam;
 pub(crate) mod short_probe;
 pub(crate) mod suspects;
 pub(crate) mod traffic;

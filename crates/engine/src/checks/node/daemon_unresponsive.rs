@@ -9,6 +9,7 @@ use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known, optional};
 use crate::say;
+use crate::shell::Command;
 use crate::state::State;
 
 check! {
@@ -114,11 +115,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {
     let name = format!("{kind}.{id}");
+    let restart = Command::from(Mutation::Restart(Object::pod(&row.ns, &row.name)));
     let remedy = Remedy::proved(say!(
         "delete its pod; if the pod does not exit, look for a hung disk in the kernel log of {}",
         row.node
     ))
-    .step(Mutation::Restart(Object::pod(&row.ns, &row.name)).into());
+    .step(if kind == "mds" { restart.when("if it hangs, and does not replay its journal") } else { restart });
     let summary = say!("{} on {} is frozen: its pod is Ready, but its admin socket does not answer", name, row.node);
     Finding::critical(ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-{kind}-{id}")), summary, remedy)
         .at([Place::daemon(kind, id), Place::node(&row.node)])

@@ -133,9 +133,10 @@ fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Optio
     let mut remedy = Remedy::proved(fix).steps(relief);
     let namespaces: BTreeSet<&str> = evicted.iter().map(|row| row.ns.as_str()).collect();
     for ns in namespaces {
-        remedy = remedy.step(Command::changes(format!(
+        let delete = Command::changes(format!(
             "kubectl -n {ns} delete pods --field-selector status.phase=Failed,spec.nodeName={name}"
-        )));
+        ));
+        remedy = remedy.step(if pressures.is_empty() { delete } else { delete.when("when the node has room again") });
     }
     let conditions = pressures.iter().map(|it| {
         let excerpt = format!("{}: {}", it.reason, it.message);

@@ -4,11 +4,12 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
-use crate::checks::common::operator::DO_NOT_RECONCILE;
+use crate::checks::common::operator::{DO_NOT_RECONCILE, restart};
 use crate::facts::{Facts, Gap, Settled};
+use crate::hazard::Hazard;
 use crate::objects::kube::{Deployment, ManagedFields, Meta};
 use crate::objects::rook::CephCluster;
-use crate::products::version::parse_version;
+use crate::products::version::{image_version, parse_version};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -99,8 +100,13 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
             "remove the label, one daemon at a time with clean PGs in between; the operator then updates it to the CephCluster's image"
         )
     };
-    let remedy = Remedy::proved(remedy).step(remove_label("deployment", meta));
-    let may = !differs && !image.is_empty() && runs_newer(deployment, cluster).is_none();
+    let is_newer = runs_newer(deployment, cluster).is_some() || is_downgrade(used, image);
+    let step = remove_label("deployment", meta);
+    let remedy = Remedy::proved(remedy).step(if is_newer { step.with_hazard(Hazard::Downgrade) } else { step });
+    // The operator does not watch the image of a Deployment.
+    let home = facts.cluster().ok().filter(|_| differs).map(|it| &it.operator_ns);
+    let remedy = remedy.steps(home.map(|ns| restart(ns)));
+    let may = !differs && !image.is_empty() && !is_newer;
     let remedy = if may { remedy.auto() } else { remedy };
     let kind = meta.labels.get("ceph_daemon_type").zip(meta.labels.get("ceph_daemon_id"));
     let image = differs.then(|| Evidence::field(&object, "spec.template.spec.containers[0].image", used));
@@ -120,6 +126,10 @@ pub fn image_of(deployment: &Deployment) -> &str {
 pub fn runs_newer<'d>(deployment: &'d Deployment, cluster: &CephCluster) -> Option<&'d str> {
     let runs = deployment.metadata.labels.get("ceph-version")?;
     (parse_version(runs)? > parse_version(&cluster.status.version.version)?).then_some(runs)
+}
+
+pub(crate) fn is_downgrade(from: &str, to: &str) -> bool {
+    image_version(from).zip(image_version(to)).is_some_and(|(from, to)| from > to)
 }
 
 /// Other changes the operator will apply once it reconciles again; `None` if nothing is pending.
@@ -156,9 +166,15 @@ fn on_cluster(facts: &Facts<'_>, cluster: &CephCluster) -> Option<Finding> {
         DO_NOT_RECONCILE,
         set_by(facts, meta)
     );
-    let remedy =
-        Remedy::proved(say!("find out why it was set, then remove the label")).step(remove_label("cephcluster", meta));
-    let remedy = if waits(cluster).is_none() { remedy.auto() } else { remedy };
+    let (remedy, step) =
+        (Remedy::proved(say!("find out why it was set, then remove the label")), remove_label("cephcluster", meta));
+    let remedy = match waits(cluster) {
+        None => remedy.step(step).auto(),
+        Some(_) if is_downgrade(&cluster.status.version.image, &cluster.spec.ceph_version.image) => {
+            remedy.step(step.with_hazard(Hazard::Downgrade))
+        }
+        Some(_) => remedy.step(step.when("if the pending changes of its spec are wanted")),
+    };
     let since = writer(meta).and_then(|writer| writer.time);
     Some(
         Finding::new(severity(facts, meta), object.clone(), summary, remedy)

@@ -195,7 +195,7 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
     let remedy = if is_rejected { Remedy::guided(remedy) } else { Remedy::proved(remedy) };
     let remedy = remedy
         .step(Command::reads(format!("lsblk -f {}", paths.join(" "))).on(&pod.node))
-        .step(operator::restart(&cluster.operator_ns));
+        .step(operator::restart(&cluster.operator_ns).when("when the device is wiped, or its fault is fixed"));
     let context = (!unlisted.is_empty())
         .then(|| Evidence::field(&ObjectRef::pod_row(pod, &pod.ns, ""), "not asked for", unlisted.join(", ")));
     let summary = say!("devices on {} are not used: {}", pod.node, reasons);

@@ -112,7 +112,7 @@ fn finding(
         say!("job {} failed on {}: {}", job.name, on, cause(&why))
     };
     let state = format!("{} {}", job.status, job.completions);
-    Finding::new(severity, object.clone(), summary, once_more(remedy, cluster, &job.name))
+    Finding::new(severity, object.clone(), summary, once_more(remedy, cluster, &job.name, line.is_some()))
         .at([Place::node(on)])
         .evidence([Evidence::field(&object, "status", state.trim())])
         .evidence(pod.map(|pod| Evidence::pod_row(pod, &cluster.ns)))

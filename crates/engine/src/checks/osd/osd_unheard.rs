@@ -120,6 +120,7 @@ fn odd_kernel(facts: &Facts<'_>, node: &str, with_osds: &BTreeSet<&str>) -> Resu
 
 fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&Odd>) -> Remedy {
     let restart = |remedy: Remedy| match osds {
+        [osd] if odd.is_none() => remedy.step(restart_osds(cluster, [*osd]).when("if the network is healthy")),
         [osd] => remedy.step(restart_osds(cluster, [*osd])),
         _ => remedy,
     };

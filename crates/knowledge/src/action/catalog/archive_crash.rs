@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Ceph no longer warns of it. `ceph crash info` still shows it.
     ///
     /// **Undo.** None.
+    cured: None,
     examples: [ceph("crash archive 2025-06-30T10:00:00Z_1")],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** No pod is stopped. New pods are, or are no longer, kept off the node.
     ///
     /// **Undo.** The opposite command.
+    cured: Some("drain"),
     examples: [Mutation::uncordon("worker-1")],
 }
 

@@ -1,12 +1,13 @@
 use super::*;
 
 action! {
-    /// Creates a ServiceAccount, one of Rook's Services, or a binding of one of Rook's roles to its accounts. An object
+    /// Creates a ServiceAccount, one of Rook's Services, or a binding of a role of Rook or ceph-csi to their accounts. An object
     /// that exists is not changed.
     ///
     /// **Reach.** A binding grants the permissions of its role.
     ///
     /// **Undo.** Delete the object.
+    cured: Some("service-account-deleted"),
     examples: [
         Mutation::Create(Object::new("serviceaccount", NS, "rook-ceph-osd"), json!({"kind": "ServiceAccount"})),
         Mutation::Create(Object::new("serviceaccount", NS, OPERATOR_ACCOUNT), json!({"kind": "ServiceAccount"})),
@@ -18,12 +19,14 @@ const OPERATOR_ACCOUNT: &str = "rook-ceph-system";
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let Mutation::Create(object, whole) = write else { return None };
     let is_of_rook = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("rook-"));
+    let is_of_csi = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("ceph-csi-"));
     let terms = match object.target()?.resource {
         Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),
         Resource::Service => object.name.starts_with("rook-").then(|| Terms::applied(true)),
-        Resource::RoleBinding | Resource::ClusterRoleBinding => (is_of_rook(&whole["roleRef"])
-            && whole["subjects"].as_array()?.iter().all(is_of_rook))
-        .then(|| Terms::applied(true)),
+        Resource::RoleBinding | Resource::ClusterRoleBinding => {
+            let mut named = whole["subjects"].as_array()?.iter().chain([&whole["roleRef"]]);
+            named.clone().all(|it| is_of_rook(it) || is_of_csi(it)).then(|| Terms::applied(named.all(is_of_rook)))
+        }
         _ => None,
     }?;
     let mut accounts = whole["subjects"].as_array().into_iter().flatten().filter_map(|it| it["name"].as_str());

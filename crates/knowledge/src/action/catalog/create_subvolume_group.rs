@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Nothing is interrupted.
     ///
     /// **Undo.** None: it holds volumes as soon as it exists.
+    cured: Some("csi-subvolume-group-missing"),
     examples: [ceph("fs subvolumegroup create shared csi")],
 }
 

@@ -7,6 +7,7 @@ action! {
     /// **Reach.** Requests no longer pass the webhook. The address can be assigned again. Rook creates the Job again.
     ///
     /// **Undo.** Create the object again; `fix` keeps it in its journal.
+    cured: Some("dead-webhook"),
     examples: [Mutation::Delete(Object::new("job", NS, "rook-ceph-detect-version"))],
 }
 

@@ -7,6 +7,7 @@ action! {
     /// `spec.mgr.modules` has it.
     ///
     /// **Undo.** `ceph mgr module enable rook`.
+    cured: None,
     examples: [Mutation::CephTask(CephTask::DisableModule("rook".into()))],
 }
 

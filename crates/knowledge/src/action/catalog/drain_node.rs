@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Its pods are evicted, and lose their `emptyDir` volumes.
     ///
     /// **Undo.** Uncordon the node. Pods do not move back.
+    cured: None,
     examples: [Mutation::Drain("worker-1".into())],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Metrics, the dashboard and the provisioning of CephFS volumes pause for some seconds. I/O continues.
     ///
     /// **Undo.** None is needed.
+    cured: None,
     examples: [ceph("mgr fail")],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Data moves to it.
     ///
     /// **Undo.** `ceph osd out`.
+    cured: Some("osd-marked-out"),
     examples: [ceph("osd in 1")],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** That of the edit.
     ///
     /// **Undo.** Edit it again.
+    cured: None,
     examples: [Mutation::OpenEditor(Object::new("cephcluster", NS, NS))],
 }
 

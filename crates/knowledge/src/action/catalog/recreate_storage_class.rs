@@ -7,6 +7,7 @@ action! {
     /// **Reach.** Volumes that exist keep their parameters. No PVC of the class is provisioned for a moment.
     ///
     /// **Undo.** Recreate it with the old parameters.
+    cured: Some("csi-wrong-secret"),
     examples: [Mutation::Recreate(Object::new("storageclass", "", "block"), json!({"parameters": {"imageFeatures": "layering"}}))],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Any pod can be scheduled on the node.
     ///
     /// **Undo.** Set the taint again.
+    cured: Some("taint-mon"),
     examples: [Mutation::Edit(Object::node("worker-1"), Edit::Untaint { key: "dedicated".into(), effect: "NoSchedule".into() })],
 }
 

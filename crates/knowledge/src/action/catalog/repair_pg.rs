@@ -6,6 +6,7 @@ action! {
     /// **Reach.** The PG is slower while it is read. A repair overwrites the bad replica.
     ///
     /// **Undo.** None.
+    cured: None,
     examples: [Mutation::CephTask(CephTask::RepairPg("2.15".into()))],
 }
 

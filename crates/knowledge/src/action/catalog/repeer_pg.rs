@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Its I/O pauses for some seconds.
     ///
     /// **Undo.** None is needed.
+    cured: None,
     examples: [Mutation::CephTask(CephTask::RepeerPg("2.15".into()))],
 }
 

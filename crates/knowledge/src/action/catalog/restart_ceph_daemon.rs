@@ -7,6 +7,7 @@ action! {
     /// **Reach.** The clients of the daemon wait until it is back or has failed over, usually for less than a minute.
     ///
     /// **Undo.** None is needed.
+    cured: Some("node-mtu"),
     examples: [Mutation::Restart(Object::deployment(NS, "rook-ceph-osd-1")), Mutation::Restart(Object::deployment(NS, "rook-ceph-mon-a"))],
 }
 

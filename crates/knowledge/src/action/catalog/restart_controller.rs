@@ -7,6 +7,7 @@ action! {
     /// cluster when it starts. Secrets are not read: a deleted `rook-ceph-mon` is noticed only once a pod waits for it.
     ///
     /// **Undo.** None is needed.
+    cured: Some("mgr-own-image"),
     examples: [Mutation::Restart(Object::deployment(NS, OPERATOR))],
 }
 

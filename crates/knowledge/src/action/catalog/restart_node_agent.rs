@@ -7,6 +7,7 @@ action! {
     /// **Reach.** No new pod gets a network on the node until it is back. Pods that run keep theirs.
     ///
     /// **Undo.** None is needed.
+    cured: Some("multus-socket-gone"),
     examples: [Mutation::Restart(Object::pod("kube-system", "kube-multus-ds-x7k2p"))],
 }
 

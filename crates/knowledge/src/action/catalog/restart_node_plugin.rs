@@ -7,6 +7,7 @@ action! {
     /// serve hang, and so do all if the plugin is not on the host network.
     ///
     /// **Undo.** None is needed.
+    cured: Some("csi-rbd-unregistered"),
     examples: [Mutation::Restart(Object::pod(NS, "csi-rbdplugin-x7k2p"))],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Data moves, and clients are slower meanwhile.
     ///
     /// **Undo.** Set the old weight.
+    cured: None,
     examples: [Mutation::CephTask(CephTask::CrushWeight { osd: 1, weight: "1.81940".into() })],
 }
 

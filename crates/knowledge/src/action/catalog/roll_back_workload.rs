@@ -8,6 +8,7 @@ action! {
     /// **Reach.** Its pods are replaced, those of a CNI agent node by node.
     ///
     /// **Undo.** Roll it back to the newer revision.
+    cured: Some("operator-image-typo"),
     examples: [Mutation::RollBack(Object::new("daemonset", "kube-system", "kube-multus-ds"), None)],
 }
 

@@ -7,6 +7,7 @@ action! {
     /// **Reach.** A stopped operator reconciles nothing, and fails no mon over. A stopped daemon lowers redundancy.
     ///
     /// **Undo.** Scale it back.
+    cured: Some("operator-scaled-0"),
     examples: [Mutation::scale(NS, OPERATOR, 1), Mutation::scale(NS, "rook-ceph-osd-1", 0)],
 }
 
@@ -18,7 +19,13 @@ fn terms(write: &Mutation, _: bool) -> Option<Terms> {
         (role, replicas) => role == Role::Controller && (*replicas == 1 || object.name != OPERATOR),
     };
     let stops = role::restart(&Mutation::Restart(object.clone())).filter(|_| *replicas == 0).and_then(can_stop);
+    let has_store = matches!(role::of(&object.name), Role::Mon | Role::Osd);
+    let starts = (*replicas > 0 && (has_store || object.name == OPERATOR))
+        .then(|| Precondition::IsNotInMaintenance(object.name.clone()));
     (is_allowed && object.is(Resource::Deployment)).then(|| {
-        Terms::applied(role::is_restarted_by_fix(object)).requiring(stops).requiring(operator_can_start(write))
+        Terms::applied(role::is_restarted_by_fix(object))
+            .requiring(stops)
+            .requiring(operator_can_start(write))
+            .requiring(starts)
     })
 }

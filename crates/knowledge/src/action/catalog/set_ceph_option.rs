@@ -7,6 +7,7 @@ action! {
     /// **Reach.** The daemons apply it without a restart.
     ///
     /// **Undo.** Set the old value.
+    cured: Some("pg-limit-low"),
     examples: [ceph("config rm osd osd_max_backfills")],
 }
 

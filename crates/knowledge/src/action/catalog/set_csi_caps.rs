@@ -6,6 +6,7 @@ action! {
     /// **Reach.** A client keeps its old caps until it connects again.
     ///
     /// **Undo.** Set the old caps.
+    cured: Some("csi-provisioner-caps"),
     examples: [Mutation::Ceph(CephChange::Caps { entity: "client.csi-rbd-node".into(), caps: ["mon", "profile rbd", "osd", "profile rbd"].map(Into::into).into() })],
 }
 

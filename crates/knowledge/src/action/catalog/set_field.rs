@@ -11,9 +11,13 @@ action! {
     /// **Reach.** That of the field.
     ///
     /// **Undo.** Set the old value, which `fix` keeps in its journal. A PVC cannot shrink again.
+    cured: Some("pool-size-4"),
     examples: [
         Mutation::patch(Object::new("cephcluster", NS, NS), json!({"spec": {"resources": {"mgr": {"limits": {"memory": "1Gi"}}}}})),
-        Mutation::patch(Object::new("configmap", NS, OPERATOR_CONFIG), json!({"data": {"CSIADDONS_RBD_PORT": "9071"}})),
+        Mutation::patch(Object::new("configmap", NS, OPERATOR_CONFIG), json!({"data": {"ROOK_CSI_KUBELET_DIR_PATH": "/var/lib/k0s/kubelet"}})),
+        Mutation::patch(Object::new("configmap", NS, OPERATOR_CONFIG), json!({"data": {"ROOK_CSI_PROVISIONER_IMAGE": null}})),
+        Mutation::patch(Object::new("configmap", NS, OPERATOR_CONFIG), json!({"data": {"ROOK_CURRENT_NAMESPACE_ONLY": "false"}})),
+        Mutation::patch(Object::new("cephobjectstore", NS, "s3"), json!({"spec": {"gateway": {"port": 8080}}})),
     ],
 }
 
@@ -41,13 +45,37 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
         is_applied &= may_apply(object, path, is_rollback)?;
     }
     let restarts_plugins = fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
+    // Ceph raises `min_size` with the size, which someone may have lowered to let I/O continue.
+    let restores_size =
+        is_rollback && fields.iter().any(|(path, _)| path.ends_with(&["replicated".into(), "size".into()]));
     let stops_cleanup = fields.iter().all(|(path, _)| path.starts_with(&["spec".into(), "cleanupPolicy".into()]));
     let can_reconcile = if stops_cleanup { Precondition::MonsAreKnown } else { Precondition::OperatorCanStart };
     Some(
         Terms::applied(is_applied)
             .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes)))
-            .requiring(write.starts_reconcile().then_some(can_reconcile)),
+            .requiring((write.starts_operator() && !restarts_plugins).then_some(Precondition::KeepsNodePlugins))
+            .requiring(restores_size.then_some(Precondition::PgsAreWhole))
+            .requiring(write.starts_reconcile().then_some(can_reconcile))
+            .requiring(
+                fields
+                    .iter()
+                    .filter(|_| !is_rollback)
+                    .filter_map(|(path, after)| of_shared_setting(object, path, after)),
+            ),
     )
+}
+
+/// A setting that several nodes, gateways or clusters share may be right for the others.
+fn of_shared_setting(object: &Object, path: &[String], after: &Value) -> Option<Precondition> {
+    match Vec::from_iter(path.iter().map(String::as_str))[..] {
+        ["data", "ROOK_CSI_KUBELET_DIR_PATH"] | ["spec", "nodePlugin", "kubeletDirPath"] => {
+            Some(Precondition::NoDriverIsRegistered)
+        }
+        ["data", "ROOK_CURRENT_NAMESPACE_ONLY"] if after != "true" => Some(Precondition::IsOnlyOperator),
+        ["data", key] if key.ends_with("_IMAGE") => Some(Precondition::UsesPublicImages),
+        ["spec", "gateway", "port" | "securePort"] => Some(Precondition::NoGatewayServes(object.clone())),
+        _ => None,
+    }
 }
 
 /// Whether `fix` sets this field for any remedy. `None` if the object's field is not changed at all.
@@ -58,6 +86,7 @@ fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool
         Kind::Common(Resource::Node) if key(2).starts_with("topology.") || key(2).contains("failure-domain") => None,
         // Cordons and taints have actions of their own.
         Kind::Common(Resource::Node) => (key(0) == "metadata" || is_rollback).then_some(true),
+        Kind::PersistentVolumeClaim => (key(1) == "resources").then_some(false),
         Kind::Common(Resource::StorageClass) => (key(0) != "parameters").then_some(false),
         Kind::Common(Resource::Deployment | Resource::DaemonSet) | Kind::StatefulSet if key(0) != "metadata" => {
             let is_of_rook = object.name.starts_with("rook-");

@@ -7,6 +7,7 @@ action! {
     /// metadata.
     ///
     /// **Undo.** Set the old value.
+    cured: Some("full-ratio-low"),
     examples: [ceph("osd set-full-ratio 0.95")],
 }
 

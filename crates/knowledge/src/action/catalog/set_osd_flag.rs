@@ -8,6 +8,7 @@ action! {
     /// scrubs while they are set.
     ///
     /// **Undo.** The opposite command.
+    cured: Some("noout-left"),
     examples: [ceph("osd unset noout")],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** A pool above its quota refuses writes.
     ///
     /// **Undo.** Set the old value.
+    cured: Some("pool-quota-full"),
     examples: [ceph("osd pool set-quota replicapool max_bytes 0")],
 }
 

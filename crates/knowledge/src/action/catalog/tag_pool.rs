@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Clients whose caps name that tag can use the pool.
     ///
     /// **Undo.** `osd pool application disable`, or `rm`.
+    cured: Some("pool-no-application"),
     examples: [ceph("osd pool application enable replicapool rbd")],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Old mounts there can write again, which can damage a volume that another node has taken over.
     ///
     /// **Undo.** Add the entry again. That does not undo the writes.
+    cured: Some("node-range-blocklisted"),
     examples: [ceph("osd blocklist rm 192.0.2.1:0/1")],
 }
 

@@ -6,6 +6,7 @@ action! {
     /// **Reach.** Ceph's health shows it again. Rook does not upgrade a cluster in `HEALTH_ERR`.
     ///
     /// **Undo.** `ceph health mute`.
+    cured: None,
     examples: [Mutation::CephTask(CephTask::Unmute("POOL_NO_REDUNDANCY".into()))],
 }
 

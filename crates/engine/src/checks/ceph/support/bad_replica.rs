@@ -38,6 +38,12 @@ pub(crate) fn bad_copy(facts: &Facts<'_>, details: &[&str]) -> Result<Option<Bad
             return Ok(None);
         }
         let told: Vec<(i64, &str, &LogLine)> = log.lines.iter().filter_map(|line| said(group, line)).collect();
+        // Nor for an object whose errors name no shard.
+        let soid = format!(" {group} soid ");
+        let mut objects = log.lines.iter().filter_map(|line| line.text.split_once(&soid)?.1.split(' ').next());
+        if objects.any(|object| !told.iter().any(|(.., line)| line.text.contains(object))) {
+            return Ok(None);
+        }
         osds.extend(told.iter().map(|(osd, ..)| *osd));
         if let Some((_, words, line)) = told.last() {
             (*words).clone_into(&mut why);

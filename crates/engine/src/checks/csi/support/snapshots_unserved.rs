@@ -68,6 +68,7 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
         Evidence::field(&object, "status.readyToUse", "false").at(snapshot.metadata.creation_timestamp)
     });
     let finding = Finding::warning(object.clone(), summary, remedy)
+        .also(waiting.iter().take(NAMED).map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)))
         .detail("snapshots")
         .at(waiting.iter().take(NAMED).map(|snapshot| source(snapshot)))
         .since(waiting.iter().filter_map(|snapshot| snapshot.metadata.creation_timestamp).min());

@@ -170,11 +170,13 @@ impl Use<'_> {
         let (ns, name) = (&self.claim.metadata.namespace, &self.claim.metadata.name);
         let (asked, has) = self.sizes();
         if self.is_to_grow() {
+            let delete = delete_pods(&self.pod.metadata.namespace, [self.pod.metadata.name.as_str()]);
             return (
                 say!("its volume is full: it has {}, and has not yet been expanded to the requested {}", has, asked),
-                self.remounted(say!(
+                Remedy::proved(say!(
                     "Fix what keeps the PVC from expanding. If only the filesystem resize is pending, that happens when a new pod mounts the volume: delete the pod"
-                )),
+                ))
+                .step(delete.when("when only the filesystem resize is pending")),
             );
         }
         let remedy = Remedy::proved(fix);

@@ -7,13 +7,14 @@ use std::ops::Range;
 use ipnet::IpNet;
 use serde_json::json;
 
+use super::shared_ipam;
 use crate::check::Text;
 use crate::checks::ceph::support::held::held;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::findings::list;
 use crate::checks::common::networks::StorageNetwork;
 use crate::checks::net::{daemon_rows, nad_host_local_shared};
-use crate::facts::{Facts, Gap, Settled, Unknown, both};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, optional};
 use crate::json_text::{Part, replaced};
 use crate::lang::clauses;
 use crate::objects::multus::{NetworkAttachment, NetworkAttachmentSpec, Plugin, Route, default_routes, has_way_out};
@@ -27,24 +28,47 @@ pub struct Repair {
     pub instead: Vec<IpNet>,
     /// Why a person must do it.
     reasons: Vec<Text>,
+    /// What a person must agree to.
+    doubts: Vec<Text>,
+    replaces_ipam: bool,
+    /// Whether hosts or clients may depend on the route.
+    pub(crate) may_be_used: bool,
 }
 
 impl Repair {
     pub fn why_by_hand(&self) -> Option<Text> {
-        (!self.reasons.is_empty()).then(|| say!("{}", clauses(&self.reasons)))
+        (!self.reasons.is_empty()).then(|| say!("{}", clauses(self.reasons.iter().chain(&self.doubts))))
+    }
+
+    pub fn doubts(&self) -> &[Text] {
+        &self.doubts
+    }
+
+    /// Whether the configuration also has whereabouts in the place of host-local.
+    pub fn replaces_ipam(&self) -> bool {
+        self.replaces_ipam
     }
 }
 
 pub fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Repair, Gap> {
     let Some(nad) = network.attachment else {
-        return Ok(Repair { config: None, instead: Vec::new(), reasons: vec![say!("there is no such NAD")] });
+        let reasons = vec![say!("there is no such NAD")];
+        return Ok(Repair {
+            config: None,
+            instead: Vec::new(),
+            reasons,
+            doubts: Vec::new(),
+            replaces_ipam: false,
+            may_be_used: true,
+        });
     };
     let others = both(outside(facts, network).settled(), daemon_rows(facts).settled());
     let (held, (outside, rows)) = both(held(facts).settled(), others)?;
-    let mut reasons = Vec::new();
+    let (mut reasons, mut doubts) = (Vec::new(), Vec::new());
     let unseen = |unknown: &Unknown| {
         say!("whether this is safe cannot be determined ({}: {})", unknown.fact.text(), unknown.why.text())
     };
+    let may_be_used = !matches!(held, Ok(None));
     match held {
         Ok(None) => {}
         Ok(Some(seen)) => reasons.push(say!(
@@ -53,14 +77,10 @@ pub fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Repair,
         )),
         Err(unknown) => reasons.push(unseen(&unknown)),
     }
-    match rows {
-        Ok(rows) if nad_host_local_shared::is_shared(network, &rows) => reasons.push(say!(
-            "fix NET012 on {} before any restart: each restarted pod takes its node's next address, and two pods get the same one",
-            network.name()
-        )),
-        Ok(_) => {}
-        Err(unknown) => reasons.push(unseen(&unknown)),
-    }
+    let is_shared = rows.map(|rows| nad_host_local_shared::is_shared(network, &rows)).unwrap_or_else(|unknown| {
+        reasons.push(unseen(&unknown));
+        false
+    });
     let instead = outside.unwrap_or_else(|unknown| {
         reasons.push(unseen(&unknown));
         Vec::new()
@@ -68,7 +88,7 @@ pub fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Repair,
     if !instead.is_empty() {
         let within = subnets(network);
         let within = if within.is_empty() { say!("it") } else { say!("{}", list(&within)) };
-        reasons.push(say!(
+        doubts.push(say!(
             "hosts outside the network ({}) may reach its daemons over that route: the commands replace it with routes to them, which are not needed if every host that mounts volumes has an address in {}",
             list(&instead),
             within
@@ -78,7 +98,26 @@ pub fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Repair,
     if config.is_none() {
         reasons.push(say!("the configuration cannot be changed with a command"));
     }
-    Ok(Repair { config, instead, reasons })
+    let converted = match config.as_deref().filter(|_| is_shared) {
+        Some(config) => optional(shared_ipam::converted(facts, network, config))?.flatten(),
+        None => None,
+    };
+    match converted {
+        Some(_) => doubts.push(say!("whereabouts replaces host-local, which gives two pods the same address")),
+        None if is_shared => reasons.push(say!(
+            "fix NET012 on {} before any restart: each restarted pod takes its node's next address, and two pods get the same one",
+            network.name()
+        )),
+        None => {}
+    }
+    Ok(Repair {
+        replaces_ipam: converted.is_some(),
+        config: converted.or(config),
+        instead,
+        reasons,
+        doubts,
+        may_be_used,
+    })
 }
 
 fn subnets(network: &StorageNetwork<'_>) -> Vec<IpNet> {

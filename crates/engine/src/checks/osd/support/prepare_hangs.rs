@@ -54,7 +54,7 @@ fn finding(facts: &Facts<'_>, cluster: &Cluster, command: &str, group: &[(&PodRo
         ),
     });
     let summary = say!("device discovery is stuck on {}: {}", pod.node, what);
-    let finding = Finding::warning(job_of(pod), summary, once_more(remedy, cluster, &job_of(pod).name))
+    let finding = Finding::warning(job_of(pod), summary, once_more(remedy, cluster, &job_of(pod).name, true))
         .also(group.iter().skip(1).map(|(pod, _)| job_of(pod)))
         .at(group.iter().map(|(pod, _)| Place::node(&pod.node)));
     Some(finding.since(line.at).evidence(group.iter().take(3).map(|(pod, line)| quote(pod, line))))

@@ -84,9 +84,10 @@ pub(crate) fn job_of(pod: &PodRow) -> ObjectRef {
 }
 
 /// Adds the commands that have a job recreated.
-pub(crate) fn once_more(remedy: Remedy, cluster: &Cluster, job: &str) -> Remedy {
+pub(crate) fn once_more(remedy: Remedy, cluster: &Cluster, job: &str, needs_repair: bool) -> Remedy {
+    let delete = Command::changes(format!("kubectl -n {} delete job {job}", cluster.ns));
     remedy
-        .step(Command::changes(format!("kubectl -n {} delete job {job}", cluster.ns)))
+        .step(if needs_repair { delete.when("when that is repaired") } else { delete })
         .step(operator::restart(&cluster.operator_ns).after_that())
 }
 

@@ -124,7 +124,8 @@ fn unreached(
             .on(*node);
         remedy.step(open.when("if the node runs firewalld"))
     });
-    Ok(Finding { summary, remedy: remedy.step(restart), ..finding }.inferred().evidence(evidence))
+    let remedy = remedy.step(restart.when("when the storage network works"));
+    Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence))
 }
 
 /// The first OSD's own message about being unreachable.

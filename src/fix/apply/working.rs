@@ -1,0 +1,113 @@
+//! What worked before a plan must still work after it, also once the operator has reconciled.
+
+use std::collections::BTreeSet;
+
+use rookdoctor_engine::status::{Phase, status};
+use rookdoctor_engine::subject::Subject;
+
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
+use crate::fix::{Act, Plan};
+use crate::objects::kube::DaemonSet;
+
+/// Begins an entry of `Ended::NotVerified` about something that worked before the fix. Journals store it.
+pub(crate) const BROKEN: &str = "worked before, and has failed: ";
+
+pub(crate) fn is_worse(left: &[String]) -> bool {
+    left.iter().any(|it| it.starts_with(BROKEN))
+}
+
+/// The workloads in a plan's reach that have all their replicas, and what Ceph has up.
+#[derive(Default)]
+pub(super) struct Working {
+    ready: BTreeSet<Subject>,
+    not_ready: BTreeSet<Subject>,
+    ceph: Option<Ceph>,
+}
+
+#[derive(Clone, Copy)]
+struct Ceph {
+    mons: usize,
+    osds: u64,
+    are_pgs_active: bool,
+}
+
+impl Working {
+    /// What cannot be read is not compared.
+    pub fn read(facts: &Facts<'_>, plan: &Plan) -> Result<Self, Gap> {
+        let cluster = facts.cluster()?;
+        let patched = plan.steps.iter().filter_map(|step| match &step.act {
+            Act::Patch { object, .. } if object.kind == kinds::DEPLOYMENT.kind => Some(&object.namespace),
+            _ => None,
+        });
+        let namespaces = BTreeSet::from_iter(patched.chain([&cluster.ns, &cluster.operator_ns]));
+        let deployments = facts.each(namespaces, |facts, ns| facts.deployments_of(ns));
+        let (deployments, (sets, ceph)) =
+            both(deployments, both(optional(facts.daemon_sets()), optional(facts.ceph_status())))?;
+        let deployments = deployments.seen.into_iter().flat_map(|(ns, rows)| {
+            rows.iter()
+                .map(move |it| (Subject::object(kinds::DEPLOYMENT, ns, &it.name), it.ready.0 >= it.ready.1.max(1)))
+        });
+        let is_written = |name: &str| {
+            plan.steps.iter().any(|step| {
+                matches!(&step.act, Act::Patch { object, .. } | Act::Delete { object, .. } if object.name.starts_with(name))
+            })
+        };
+        let is_in_reach = |it: &&DaemonSet| {
+            [&cluster.ns, &cluster.operator_ns].contains(&&it.metadata.namespace) || is_written(&it.metadata.name)
+        };
+        let sets = sets.unwrap_or_default().iter().filter(is_in_reach).map(|it| {
+            let subject = Subject::object(kinds::DAEMON_SET, &it.metadata.namespace, &it.metadata.name);
+            (subject, it.status.number_ready >= it.status.desired_number_scheduled.max(1))
+        });
+        let mut working = Self::default();
+        for (subject, is_ready) in deployments.chain(sets) {
+            if is_ready { &mut working.ready } else { &mut working.not_ready }.insert(subject);
+        }
+        working.ceph = ceph.map(|it| Ceph {
+            mons: it.quorum_names.len(),
+            osds: it.osdmap.num_up_osds as u64,
+            are_pgs_active: !it.pgmap.pgs_by_state.iter().any(|it| it.is_inactive()),
+        });
+        Ok(working)
+    }
+
+    /// What has failed since, or is not back yet.
+    pub fn lost(&self, facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
+        let (now, mut lost) = both(Self::read(facts, plan), unreconciled(facts, plan))?;
+        let mut suspects = Vec::from_iter(self.ready.intersection(&now.not_ready).take(OPEN_AT_MOST).cloned());
+        match (self.ceph, now.ceph) {
+            (Some(before), Some(now)) => {
+                suspects.extend((now.mons < before.mons).then(|| Subject::daemons("mon")));
+                suspects.extend((now.osds < before.osds).then(|| Subject::daemons("osd")));
+                suspects.extend((before.are_pgs_active && !now.are_pgs_active).then_some(Subject::Pgs));
+            }
+            (Some(_), None) => lost.push(format!("{BROKEN}Ceph (it does not answer)")),
+            (None, _) => {}
+        }
+        let statuses = facts.each(suspects, status)?;
+        lost.extend(statuses.blind.iter().map(|it| format!("{} (cannot look: {})", it.fact, it.why)));
+        lost.extend(statuses.seen.into_iter().filter_map(|(subject, it)| match it.phase {
+            Phase::Failed => Some(format!("{BROKEN}{subject} ({})", it.state.english())),
+            Phase::InProgress => Some(format!("{subject} ({})", it.state.english())),
+            Phase::Current | Phase::NotFound => None,
+        }));
+        Ok(lost)
+    }
+}
+
+/// The resources of Rook whose patch the operator has not yet applied.
+fn unreconciled(facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
+    let patched = plan.steps.iter().filter_map(|step| match &step.act {
+        Act::Patch { object, .. } => Some((object, object.known()?)),
+        _ => None,
+    });
+    let of_rook = patched.filter(|(_, kind)| kind.group == kinds::CEPH_CLUSTER.group);
+    let read = facts.each(of_rook, |facts, (object, kind)| facts.whole(*kind, &object.namespace, &object.name))?;
+    let is_behind = |it: &serde_json::Value| {
+        it["status"]["observedGeneration"]
+            .as_u64()
+            .is_some_and(|seen| Some(seen) < it["metadata"]["generation"].as_u64())
+    };
+    let behind = read.seen.into_iter().filter(|(_, whole)| whole.is_some_and(is_behind));
+    Ok(behind.map(|((object, _), _)| format!("{object} (the operator has not reconciled it yet)")).collect())
+}

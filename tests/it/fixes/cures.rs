@@ -1,0 +1,145 @@
+//! From the cause to a working cluster: `fix` applies what it prints, and "verified" rests on the state that was wanted.
+
+use serde_json::{Value, json};
+
+use super::{Fixture, capture, heal, tree};
+
+const PVCS: &str = "persistentvolumeclaims";
+const CREATE_PVC: &str = "POST /api/v1/namespaces/default/persistentvolumeclaims*";
+const CONSENT: &str = "--yes --set accept=unattended,override-setting,unconfirmed-cause";
+
+fn small_pvc(edit: impl FnOnce(&mut Value)) -> Fixture {
+    let fixture = Fixture::serve(capture("restore-too-small"));
+    fixture.double.change(|cluster| {
+        cluster.edit("default", PVCS, "restored", |it| {
+            it["metadata"]["finalizers"] = json!([]);
+            edit(it);
+        })
+    });
+    fixture
+}
+
+fn acts(fixture: &Fixture, arguments: &str) -> Vec<String> {
+    let plan = fixture.proposals(arguments).remove(0);
+    assert_eq!(plan["kind"], "Plan", "{plan:#}");
+    let act =
+        |it: &Value| format!("{} {}", it["act"].as_str().unwrap(), it["object"]["kind"].as_str().unwrap_or_default());
+    plan["steps"].as_array().unwrap().iter().map(|it| act(it).trim().to_owned()).collect()
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn pvc_that_was_never_bound_is_recreated_after_one_confirmation_and_not_undone() {
+    let fixture = small_pvc(|_| {});
+    fixture.double.on(CREATE_PVC, |cluster| {
+        cluster.edit("default", PVCS, "restored", |it| it["status"]["phase"] = "Bound".into());
+    });
+    let unattended = fixture.run("fix CSI010 --yes");
+    assert!(unattended.code == Some(5) && fixture.double.writes().is_empty(), "{unattended:?}");
+
+    let ran = fixture.typed("fix CSI010 --timeout 30s", "y\n");
+    assert!(ran.says("fixed and verified") && !ran.says("fix undo"), "{ran:?}");
+    let pvc = fixture.double.object("default", PVCS, "restored").unwrap();
+    assert_eq!(pvc["spec"]["resources"]["requests"]["storage"], "100Mi");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn pvc_that_is_bound_after_the_plan_is_not_deleted() {
+    let fixture = small_pvc(|_| {});
+    fixture.double.on("POST /apis/coordination.k8s.io/v1/namespaces/rook-ceph/leases*", |cluster| {
+        cluster.edit("default", PVCS, "restored", |it| it["spec"]["volumeName"] = "pvc-1".into());
+    });
+    let ran = fixture.run(&format!("fix CSI010 {CONSENT}"));
+    assert!(ran.code == Some(4) && ran.says("no longer the Pending PVC"), "{ran:?}");
+    assert_eq!(fixture.double.object("default", PVCS, "restored").unwrap()["spec"]["volumeName"], "pvc-1");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn pvc_of_an_owner_is_corrected_there() {
+    let fixture = small_pvc(|it| it["metadata"]["annotations"]["meta.helm.sh/release-name"] = "shop".into());
+    let ran = fixture.run(&format!("fix CSI010 {CONSENT}"));
+    assert!(ran.says("Helm (release shop)") && fixture.double.writes().is_empty(), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn shared_filesystem_on_rbd_moves_to_the_class_of_cephfs_unless_it_is_a_block_volume() {
+    let shared = |mode: &'static str| {
+        let spec =
+            json!({"accessModes": ["ReadWriteMany"], "volumeMode": mode, "dataSource": null, "dataSourceRef": null});
+        small_pvc(|it| json_patch::merge(&mut it["spec"], &spec)).run("diagnose -v")
+    };
+    let filesystem = shared("Filesystem");
+    assert!(filesystem.says(r#"{"spec":{"storageClassName":"files"}}"#), "{filesystem:?}");
+    assert!(!shared("Block").says("storageClassName"));
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn what_could_be_pasted_is_planned_but_not_for_yes_alone() {
+    for (scenario, code, first) in [
+        ("CSI017-driver-without-snapshotter", "CSI017", "patch Driver"),
+        ("CSI012-roll-out-waits-for-itself", "CSI012", "patch Deployment"),
+        ("story2-csiaddons-9070-pending", "CSI004", "patch ConfigMap"),
+        ("story3-mixed-images", "OPR006", "patch Deployment"),
+    ] {
+        let fixture = Fixture::of(scenario);
+        assert_eq!(acts(&fixture, code)[0], first, "{scenario}");
+        let ran = fixture.run(&format!("fix {code} --yes"));
+        assert!(ran.code == Some(5) && ran.says("unattended") && fixture.double.writes().is_empty(), "{ran:?}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn busy_shim_is_removed_with_an_image_that_the_node_has() {
+    let fixture = Fixture::serve(capture("shim-busy"));
+    assert_eq!(acts(&fixture, "NET002")[..4], ["create Pod", "wait", "delete Pod", "wait"]);
+    let create = fixture.proposals("NET002")[0]["steps"][0]["commands"][0].to_string().replace('\\', "");
+    for part in [r#""hostNetwork":true"#, "multus-cni:", r#"["rm","-f","/cni/multus-shim"]"#, r#""nodeName":"node2""#] {
+        assert!(create.contains(part), "{part}: {create}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn restart_without_its_cure_is_no_plan_and_is_not_verified_without_a_new_osd() {
+    const FIX: &str = "fix OSD003/Node/flint-1";
+    let fixture = Fixture::of("story6-osd-devices-skipped");
+    let ran = fixture.run(&format!("{FIX} {CONSENT}"));
+    assert!(ran.code == Some(5) && fixture.double.writes().is_empty(), "{ran:?}");
+    let plan = fixture.run(&format!("{FIX} --set choice=2 --dry-run"));
+    assert!(plan.says("wait until a new OSD on flint-1 is up"), "{plan:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn fix_that_breaks_something_else_says_so_and_offers_its_undo() {
+    let fixture = super::remedies::stopped_operator();
+    fixture.double.on("PATCH /apis/apps/v1/namespaces/rook-ceph/deployments/*", |cluster| {
+        cluster.edit("rook-ceph", "deployments", "rook-ceph-tools", |it| it["status"]["readyReplicas"] = 0.into());
+        for pod in heal::names(cluster, "rook-ceph", "rook-ceph-tools-") {
+            cluster.remove("rook-ceph", "pods", &pod);
+        }
+    });
+    let ran = fixture.run("fix OPR001 --yes --set maintenance=no");
+    assert!(ran.code == Some(4) && ran.says("worse than before") && ran.says("rook-ceph-tools"), "{ran:?}");
+    assert!(ran.says("fix undo") && !ran.says("fixed and verified"), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn default_route_and_host_local_go_in_one_plan_where_whereabouts_runs() {
+    const STORY: &str = "story1-nad-default-route";
+    assert_eq!(Fixture::of(STORY).proposals("NET007")[0]["kind"], "Runbook");
+    let mut tree = tree(STORY);
+    let set = json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "whereabouts", "namespace": "kube-system"},
+        "status": {"numberReady": 3, "desiredNumberScheduled": 3}});
+    tree.write("namespaces/kube-system/apps/daemonsets/whereabouts.yaml", set.to_string().into_bytes());
+    let plan = Fixture::serve(tree).proposals("NET007").remove(0);
+    let changes = plan["steps"][0]["changes"].to_string();
+    assert!(changes.contains("whereabouts") && !changes.contains("0.0.0.0/0"), "{plan:#}");
+    assert_eq!(plan["hazards"][0]["accept"], "unattended");
+}
