@@ -46,7 +46,7 @@ use crate::fix::script::{commented, script};
 use crate::fix::{Condition, Plan, Proposal};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
-use crate::operation::Answers;
+use crate::operation::{Answers, can_apply};
 use crate::report::ApiVersion;
 use crate::say;
 use crate::screen::Screen;
@@ -284,10 +284,22 @@ async fn of_check(session: &Session<'_>, flags: &Fix, check: &'static Check) -> 
         let error = anyhow::anyhow!("several CephClusters have findings of {}: choose one with -n", check.code);
         return Err(Failed::usage(error));
     }
+    if is_interactive(session, flags) {
+        let mut seen = BTreeSet::new();
+        wanted = wanted.into_iter().map(|(diagnosis, it)| (diagnosis, curable(diagnosis, it))).collect();
+        wanted.retain(|(_, it)| seen.insert(&it.id));
+    }
     if wanted.len() > 1 {
         session.collect();
     }
     each(session, flags, wanted).await
+}
+
+/// A report may show a symptom with the remedy of its cause, so `fix` of the symptom takes that cause.
+fn curable<'d>(diagnosis: &'d Diagnosis, placed: &'d Placed) -> &'d Placed {
+    let roots = roots(diagnosis, placed);
+    let root = diagnosis.findings.iter().find(|it| roots == [it.id.as_str()] && can_apply(it));
+    root.filter(|_| !can_apply(placed)).unwrap_or(placed)
 }
 
 /// One after the other: the second is planned when the first is healthy. Where a person must act, the others go on.
@@ -384,7 +396,17 @@ async fn one(
     let mut has_reason = plans::fix(placed.check).is_some();
     if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
         match or_interrupt(guide(session, flags, diagnosis, placed, answers.clone(), &mut accepted)).await? {
-            Guided::Proposed(proposed) => (proposal, has_reason) = (proposed, true),
+            Guided::Proposed(mut proposed) => {
+                // Why the check's own fix has refused.
+                if let (Proposal::Plan(plan), Proposal::Guided(why)) = (&mut proposed, proposal)
+                    && has_reason
+                    && is_attended(plan)
+                    && why != say!("this needs human judgment")
+                {
+                    plan.warnings.insert(0, why);
+                }
+                (proposal, has_reason) = (proposed, true);
+            }
             Guided::Needs(needed) => needs = Some(needed),
             Guided::Runbook => {}
             Guided::Fixed => {
@@ -449,12 +471,13 @@ async fn one(
     if !(flags.yes && holds && format != Format::Human && flags.dry_run.is_none()) {
         session.print(&shown, |it| preview::human(it, session.screen.width, session.lang))?;
     }
+    let waits_for_person = unaccepted.contains(&Accept::Unattended) && flags.dry_run.is_none();
     let refused = |why: Text| {
         session.complain(&say!("nothing was changed: {}", why));
         if is_possible && session.opened.live().is_some() {
             retry::show(session, flags, &retry);
         }
-        Ok(Went::Stopped(Exit::FixNotApplied))
+        Ok(if waits_for_person { Went::ByHand } else { Went::Stopped(Exit::FixNotApplied) })
     };
     if !holds {
         return refused(say!("see the unmet conditions"));
@@ -473,6 +496,10 @@ async fn one(
     let begun = begin(diagnosis, placed, plan, context, user);
     let exit = apply(session, live, cluster, Going { begun: &begun, id: None, from: 0 }).await?;
     Ok(exit.into())
+}
+
+fn is_attended(plan: &Plan) -> bool {
+    plan.hazards.iter().any(|it| it.accept == Accept::Unattended)
 }
 
 /// The plan with what is seen of it now.

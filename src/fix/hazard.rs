@@ -126,6 +126,9 @@ pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, (writes, origin): (&[&M
             }
             (Act::Create { .. }, _) if pause::around(&steps, at).iter().any(|pause| pause.end == at) => {}
             (Act::Delete { object, saved: Some(_) }, _) if is_action(Mutation::Delete(named(object))) => {}
+            (Act::Create { object, .. }, _)
+                if object.kind == kinds::STORAGE_CLASS.kind
+                    && has(&|it| matches!(it, Mutation::Create(class, _) if *class == named(object))) => {}
             (Act::Create { object, whole }, _) if is_action(Mutation::Create(named(object), whole.clone())) => {
                 if let Some(role) = whole["roleRef"]["name"].as_str() {
                     plan.add_hazard(Accept::LoosenSecurity, say!("{} grants the role {}", object, role));

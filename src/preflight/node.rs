@@ -287,7 +287,10 @@ fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answe
         ));
     }
     let drain = Mutation::Drain(node.to_owned()).into();
-    answer.before.push(Step::new(say!("drain it, and let the drain finish before taking it down"), [drain]));
+    answer.before.push(Step::new(
+        say!("drain it, and let the drain finish before taking it down; its pods lose their emptyDir volumes"),
+        [drain],
+    ));
     answer.after.push(Step::new(say!("uncordon the node"), [Mutation::uncordon(node).into()]));
     if has_osds {
         answer.after.push(Step::new(say!("unset the flag, if it was set"), [noout(false)]));

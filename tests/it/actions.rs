@@ -191,7 +191,7 @@ fn ovs_restarts_only_if_the_quorum_survives() {
 
 #[test]
 fn ovs_restarts_only_if_ovn_has_leaders() {
-    const OVN: &str = "kubeovn-after-reboot";
+    const OVN: &str = "story5-kubeovn-after-reboot";
     let finding = &diagnosis(OVN).findings[diagnosis(OVN).roots[0]].finding;
     let restart = Mutation::Restart(Object::pod("kube-system", &finding.objects[0].name));
     let without_leader = edited(tree(OVN), "namespaces/kube-system/core/pods.yaml", "*", |it| {
@@ -233,6 +233,11 @@ fn damaged_filesystem_is_not_made_joinable() {
 
 const DEPLOYMENTS: &str = "namespaces/rook-ceph/apps/deployments.yaml";
 
+/// Without the Pod Security label that Rook's own manifest lacks.
+pub fn stock(tree: Tree) -> Tree {
+    edited(tree, "namespaces/rook-ceph/rook-ceph.yaml", "*", |it| it["metadata"]["labels"] = json!({}))
+}
+
 fn configure(key: &str, value: &str) -> Mutation {
     Mutation::patch(Object::new("configmap", NS, "rook-ceph-operator-config"), json!({"data": {key: value}}))
 }
@@ -255,9 +260,7 @@ fn shared_setting_is_not_changed_unasked_while_others_work_with_it() {
     assert!(line.starts_with("# if the kubelets of all nodes use that directory"), "{line}");
 
     let watch_all = configure("ROOK_CURRENT_NAMESPACE_ONLY", "false");
-    let second = edited(tree(HEALTHY), DEPLOYMENTS, "rook-ceph-tools", |it| {
-        it["metadata"]["labels"] = json!({"app": "rook-ceph-operator", "operator": "rook", "storage-backend": "ceph"});
-    });
+    let second = tree("OPR013-two-operators");
     assert!(checked(tree(HEALTHY), watch_all.clone()).starts_with("kubectl "));
     assert!(checked(second, watch_all).starts_with("not now, as two operators"));
 
@@ -286,7 +289,10 @@ fn chart_is_not_applied_unasked_over_fuse_mounts_or_another_tool() {
     let version = diagnosis(HEALTHY).operator_version.clone().unwrap();
     let chart = Upgrade::OperatorChart { release: NS.into(), ns: NS.into(), version: version.clone() };
     let line = |tree, label: &str, value: &str| {
-        let tree = edited(tree, DEPLOYMENTS, "rook-ceph-operator", |it| it["metadata"]["labels"][label] = value.into());
+        let tree = edited(tree, DEPLOYMENTS, "rook-ceph-operator", |it| {
+            it["metadata"]["annotations"]["meta.helm.sh/release-name"] = NS.into();
+            it["metadata"]["labels"][label] = value.into();
+        });
         checked(tree, Mutation::Upgrade(chart.clone()))
     };
     let with = |key: &str, value: &str| {
@@ -506,7 +512,8 @@ fn diagnosis_applies_only_the_version_that_runs() {
         operator_ns: NS.into(),
     };
     let running = diagnosis(HEALTHY).operator_version.clone().unwrap();
-    assert!(checked(tree(HEALTHY), Mutation::Upgrade(manifest(&running))).starts_with("curl "));
+    assert!(checked(stock(tree(HEALTHY)), Mutation::Upgrade(manifest(&running))).starts_with("curl "));
+    assert!(checked(tree(HEALTHY), Mutation::Upgrade(manifest(&running))).starts_with("# if no GitOps tool"));
     for write in [Mutation::Upgrade(manifest("v1.99.0")), Mutation::Drain("birch-w1".into())] {
         assert!(checked(tree(HEALTHY), write).starts_with("# if rookdoctor preflight allows it"));
     }
@@ -560,4 +567,19 @@ fn anonymized_capture_is_no_baseline() {
     let refused = with("issue.tar.gz");
     assert!(refused.status.code() == Some(64) && stderr(&refused).contains("it is anonymized"), "{}", stderr(&refused));
     assert!(stdout(&with("capture.tar.gz")).contains("NODE011"));
+}
+
+#[test]
+fn operator_restart_warns_of_bucket_policies_only_where_there_are_buckets() {
+    let summary = |tree| Fixture::serve(tree).run("fix OPR001 --set maintenance=no --dry-run -o json");
+    let stopped = || {
+        edited(tree("OPR001-operator-down"), DEPLOYMENTS, "rook-ceph-operator", |it| {
+            it["spec"]["template"]["spec"]["containers"][0]["image"] = "rook/ceph:v1.16.9".into();
+        })
+    };
+    let mut with_bucket = stopped();
+    let obc = json!({"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucketClaim", "metadata": {"name": "photos", "namespace": "apps"}});
+    with_bucket.write("namespaces/apps/objectbucket.io/objectbucketclaims/photos.yaml", obc.to_string().into_bytes());
+    assert!(summary(with_bucket).says("policies and lifecycle rules"));
+    assert!(!summary(stopped()).says("policies and lifecycle rules"));
 }

@@ -3,12 +3,13 @@
 pub mod mounts;
 mod preconditions;
 mod reconcile;
+pub mod reverted;
 
 use serde_json::Value;
 
 pub use self::preconditions::holds;
 pub use self::reconcile::operator_can_start;
-use crate::action::{self, CephShell, Precondition, State};
+use crate::action::{self, CephShell, Mutation, Precondition, State};
 use crate::check::{FixKind, Remedy};
 use crate::checks::common::commands::{ceph_shell, data_shell};
 use crate::checks::common::operator::operator;
@@ -52,6 +53,12 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
     }
     let mut harm = None;
     remedy.edit_steps(|steps| harm = action::check(steps, &Cluster(facts)));
+    let writes = || remedy.steps.iter().flat_map(Command::writes);
+    let buckets = writes().any(reverted::provisions_buckets).then(|| reverted::bucket_policies(&facts.fresh()).ok()?);
+    let ratio = writes().any(Mutation::starts_reconcile).then(|| reverted::full_ratio(&facts.fresh()));
+    for warning in [buckets, ratio].into_iter().flatten().flatten() {
+        remedy.summary = say!("{}. {}", remedy.summary, warning);
+    }
     if let Some(harm) = harm {
         // A plan has guards of its own for the other preconditions.
         if harm == Precondition::OperatorCanStart.harm() && remedy.fix == FixKind::Auto {
@@ -64,7 +71,14 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
 /// Requests the reads that the check of a remedy needs.
 pub fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
     let all = Vec::from_iter(remedy.steps.iter().filter_map(action::preconditions).flatten());
-    both(facts.each(&all, |facts, it| preconditions::holds(facts, it)), hazards::read_disks(facts, remedy)).map(drop)
+    // A precondition that does not arise must not keep the others from being read.
+    let wanted = |facts: &Facts<'_>, it: &&Precondition| match preconditions::holds(facts, it) {
+        Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) => Ok(None),
+        read => read,
+    };
+    let provisions = remedy.steps.iter().flat_map(Command::writes).any(reverted::provisions_buckets);
+    let buckets = facts.each(provisions.then_some(()), |facts, ()| reverted::bucket_policies(facts));
+    both(both(facts.each(&all, wanted), buckets), hazards::read_disks(facts, remedy)).map(drop)
 }
 
 /// Many clusters have no toolbox, and an operator may be down. Where it is not known which of them runs, nothing moves.

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use jiff::Timestamp;
 use rookdoctor_engine::status::{Phase, status};
 use rookdoctor_engine::subject::Subject;
 
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
+use crate::fix::review::starts_reconcile;
 use crate::fix::{Act, Plan};
 use crate::objects::kube::DaemonSet;
 
@@ -29,6 +31,7 @@ struct Ceph {
     mons: usize,
     osds: u64,
     are_pgs_active: bool,
+    at: Timestamp,
 }
 
 impl Working {
@@ -64,6 +67,7 @@ impl Working {
             if is_ready { &mut working.ready } else { &mut working.not_ready }.insert(subject);
         }
         working.ceph = ceph.map(|it| Ceph {
+            at: facts.now(),
             mons: it.quorum_names.len(),
             osds: it.osdmap.num_up_osds as u64,
             are_pgs_active: !it.pgmap.pgs_by_state.iter().any(|it| it.is_inactive()),
@@ -87,6 +91,13 @@ impl Working {
         let statuses = facts.each(suspects, status)?;
         lost.extend(statuses.blind.iter().map(|it| format!("{} (cannot look: {})", it.fact, it.why)));
         lost.extend(statuses.seen.into_iter().filter_map(|(subject, it)| match it.phase {
+            // Ceph takes a while to notice a daemon that had failed before.
+            Phase::Failed
+                if matches!(subject, Subject::Daemons(_))
+                    && it.since.zip(self.ceph).is_some_and(|(since, before)| since < before.at) =>
+            {
+                None
+            }
             Phase::Failed => Some(format!("{BROKEN}{subject} ({})", it.state.english())),
             Phase::InProgress => Some(format!("{subject} ({})", it.state.english())),
             Phase::Current | Phase::NotFound => None,
@@ -95,19 +106,23 @@ impl Working {
     }
 }
 
-/// The resources of Rook whose patch the operator has not yet applied.
+/// The resources of Rook with changes that the operator has not yet applied. One that is started applies those of others, too.
 fn unreconciled(facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
     let patched = plan.steps.iter().filter_map(|step| match &step.act {
-        Act::Patch { object, .. } => Some((object, object.known()?)),
+        Act::Patch { object, .. } => Some(Subject::object(object.known()?, &object.namespace, &object.name)),
         _ => None,
     });
-    let of_rook = patched.filter(|(_, kind)| kind.group == kinds::CEPH_CLUSTER.group);
-    let read = facts.each(of_rook, |facts, (object, kind)| facts.whole(*kind, &object.namespace, &object.name))?;
+    let cluster = facts.cluster()?;
+    let cluster = starts_reconcile(plan).then(|| Subject::object(kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name));
+    let read = facts.each(BTreeSet::from_iter(patched.chain(cluster)), |facts, subject| match subject {
+        Subject::Object { kind, ns, name } if kind.group == kinds::CEPH_CLUSTER.group => facts.whole(*kind, ns, name),
+        _ => Ok(None),
+    })?;
     let is_behind = |it: &serde_json::Value| {
         it["status"]["observedGeneration"]
             .as_u64()
             .is_some_and(|seen| Some(seen) < it["metadata"]["generation"].as_u64())
     };
     let behind = read.seen.into_iter().filter(|(_, whole)| whole.is_some_and(is_behind));
-    Ok(behind.map(|((object, _), _)| format!("{object} (the operator has not reconciled it yet)")).collect())
+    Ok(behind.map(|(subject, _)| format!("{subject} (the operator has not reconciled it yet)")).collect())
 }

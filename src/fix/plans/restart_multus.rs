@@ -35,7 +35,7 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let does = say!("recreate the Multus pod on {} and wait until it is Ready", node);
     let mut plan = Plan::new(does, Risk::Disruptive)
         .interrupts(say!(
-            "pods that start or stop on {} wait for the new Multus pod, usually a minute; running pods keep running",
+            "a pod that starts on {} before the new Multus pod is Ready waits, or gets no storage network (NET016); running pods keep running",
             node
         ))
         .step(delete)

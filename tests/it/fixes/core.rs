@@ -271,7 +271,7 @@ fn a_program_reads_one_document() {
     assert_eq!(ran.code, Some(5), "{ran:?}");
     let list = ran.json();
     let kinds: Vec<&Value> = list["items"].as_array().unwrap().iter().map(|item| &item["kind"]).collect();
-    assert_eq!((&list["kind"], kinds.as_slice()), (&json!("List"), [&json!("Runbook"), &json!("Runbook")].as_slice()));
+    assert_eq!((&list["kind"], kinds.as_slice()), (&json!("List"), [&json!("Plan"), &json!("Plan")].as_slice()));
     let one = bed.run("fix OPR006/Deployment/rook-ceph/rook-ceph-osd-7 -o json").json();
     assert_eq!(one["finding"], "OPR006/Deployment/rook-ceph/rook-ceph-osd-7");
     let none = bed.run("fix NET007 -o json");

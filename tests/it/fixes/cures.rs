@@ -81,7 +81,6 @@ fn shared_filesystem_on_rbd_moves_to_the_class_of_cephfs_unless_it_is_a_block_vo
 fn what_could_be_pasted_is_planned_but_not_for_yes_alone() {
     for (scenario, code, first) in [
         ("CSI017-driver-without-snapshotter", "CSI017", "patch Driver"),
-        ("CSI012-roll-out-waits-for-itself", "CSI012", "patch Deployment"),
         ("story2-csiaddons-9070-pending", "CSI004", "patch ConfigMap"),
         ("story3-mixed-images", "OPR006", "patch Deployment"),
     ] {
@@ -90,6 +89,16 @@ fn what_could_be_pasted_is_planned_but_not_for_yes_alone() {
         let ran = fixture.run(&format!("fix {code} --yes"));
         assert!(ran.code == Some(5) && ran.says("unattended") && fixture.double.writes().is_empty(), "{ran:?}");
     }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn rollout_that_waits_for_its_own_volume_gets_another_strategy_and_must_complete() {
+    let mut tree = tree("CSI012-roll-out-waits-for-itself");
+    let chat = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "chat", "namespace": "apps", "uid": "1"},
+        "spec": {"replicas": 1, "strategy": {"type": "RollingUpdate"}}});
+    tree.write("namespaces/apps/apps/deployments/chat.yaml", chat.to_string().into_bytes());
+    assert_eq!(acts(&Fixture::serve(tree), "CSI012"), ["patch Deployment", "wait"]);
 }
 
 #[test]
@@ -142,4 +151,25 @@ fn default_route_and_host_local_go_in_one_plan_where_whereabouts_runs() {
     let changes = plan["steps"][0]["changes"].to_string();
     assert!(changes.contains("whereabouts") && !changes.contains("0.0.0.0/0"), "{plan:#}");
     assert_eq!(plan["hazards"][0]["accept"], "unattended");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn fix_of_a_symptom_in_a_terminal_takes_its_cause() {
+    let ran = Fixture::serve(capture("csi-wrong-pool")).typed("fix CSI010", "n\n");
+    assert!(ran.says("delete StorageClass") && ran.says("Apply?"), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn operator_that_was_started_is_not_verified_before_it_has_applied_a_pending_change() {
+    let fixture = super::remedies::stopped_operator();
+    fixture.double.change(|cluster| {
+        cluster.edit("rook-ceph", "cephclusters", "rook-ceph", |it| {
+            it["metadata"]["generation"] = 8.into();
+            it["status"]["observedGeneration"] = 7.into();
+        })
+    });
+    let ran = fixture.run("fix OPR001 --yes --set maintenance=no --timeout 20s");
+    assert!(ran.code == Some(4) && ran.says("has not reconciled it yet"), "{ran:?}");
 }

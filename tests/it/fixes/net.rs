@@ -331,7 +331,7 @@ fn hosts_outside_of_the_network_keep_a_way() {
     });
     let fixture = Fixture::serve(outside.clone());
     let ran = fixture.run("fix NET007 --yes -o json");
-    let commands = ran.json()["steps"].to_string();
+    let commands = ran.json()["steps"][0]["commands"].to_string();
     assert!(commands.contains("192.168.70.0/24") && commands.contains("10.12.0.1"), "{commands}");
     assert!(!commands.contains("0.0.0.0/0"), "{commands}");
     refuses(outside.clone(), "NET007", "hosts outside the network (192.168.70.0/24) may reach its daemons");

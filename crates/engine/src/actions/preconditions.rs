@@ -8,8 +8,9 @@ use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::operator::operator;
 use crate::checks::ovn;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, CsiNode, Deployment, Namespace, Pod};
+use crate::objects::rook::Nfs;
 use crate::products::gitops::{Owner, Tool};
 use crate::products::version::{Version, parse_version};
 
@@ -68,6 +69,10 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             Ok(facts.object::<Claim>(&pvc.ns, &pvc.name)?.filter(|it| !it.spec.volume_name.is_empty()).map(|_| false))
         }
         Precondition::KeepsNodePlugins => keeps_node_plugins(facts),
+        Precondition::HasNoNfs => {
+            let has_none = !facts.installed(kinds::NFS)? || facts.list::<Nfs>(None, Select::all())?.is_empty();
+            Ok(has_none.then_some(true))
+        }
         Precondition::KeepsVolumes(pod) => keeps_volumes(facts, pod),
         Precondition::IsNotInMaintenance(name) => is_not_in_maintenance(facts, name),
         Precondition::OvnHasLeaders => {
@@ -225,7 +230,17 @@ fn network_can_stop<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bo
         |id: &str| mons.iter().filter(is_here).any(|row| row.is_of_deployment(&format!("rook-ceph-mon-{id}")));
     let osds =
         Vec::from_iter(osds.iter().filter(is_here).filter_map(|row| row.daemon_id("rook-ceph-osd-")?.parse().ok()));
-    if keeps_quorum(facts, has_mon)? { osds_can_stop(facts, &osds, 1) } else { Ok(Some(false)) }
+    if !keeps_quorum(facts, has_mon)? {
+        return Ok(Some(false));
+    }
+    let may_share_host = || {
+        let (pools, rules) = both(facts.pools(), facts.crush_rules())?;
+        let mut used = rules.iter().filter(|rule| pools.iter().any(|it| it.crush_rule == rule.rule_id));
+        Ok::<_, Gap>(
+            used.any(|rule| rule.steps.iter().find(|it| it.op.starts_with("choose")).is_none_or(|it| it.kind == "osd")),
+        )
+    };
+    osds_can_stop(facts, &osds, if osds.len() > 1 && may_share_host()? { osds.len() } else { 1 })
 }
 
 fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool>, Gap> {

@@ -185,7 +185,7 @@ fn tightens_limit(keys: &[String], from: &Value, to: &Value) -> bool {
     let amount = |it: &Value| quantity::bytes(&quantity::text(it)).filter(|it| *it > 0.0);
     let is_lowered = |unset: f64| amount(to).unwrap_or(unset) < amount(from).unwrap_or(unset);
     match keys {
-        [.., key] if key == "fullRatio" => default_ratio(key).is_some_and(is_lowered),
+        [.., key] if key == "fullRatio" || key == "backfillFullRatio" => default_ratio(key).is_some_and(is_lowered),
         [.., key] if key == "min_size" => amount(from).is_some() && amount(to) > amount(from),
         [.., quotas, _] if quotas == "quotas" => is_lowered(f64::INFINITY),
         _ => false,

@@ -118,7 +118,7 @@ options:
   explains: [SLOW_OPS]
   value: '< 1800000000'
   applies: without-request
-  default: 4 GiB, or 80 % of the memory limit
+  default: 80 % of the memory limit, or of the node without one
   means: the caches of the OSDs are tiny, and metadata is read from the disks repeatedly
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/options/global.yaml.in
 - id: ceph-option-osd-op-queue-cut-off

@@ -77,7 +77,7 @@ pub(super) const TABLE: &[Row] = &[
     (&[Kind::IpPool], Always, Routine, Nothing, &["spec allocations"]),
 
     (&[Common(Deployment)], Always, Routine, Pods, &["spec replicas"]),
-    (&[Common(Deployment)], Always, Setting, Nothing, &["spec strategy"]),
+    (&[Common(Deployment)], Always, Setting, Pods, &["spec strategy"]),
     (MARKED, Always, Marker, CephDaemons, &["metadata labels *do-not-reconcile", "metadata labels do_not_reconcile"]),
     (&[Common(DaemonSet)], Always, Rollout, Pods, &["spec template spec priorityClassName"]),
     (WORKLOAD, Always, Rollout, Pods, &["spec template spec containers * image", "spec template spec containers * resources"]),
@@ -112,7 +112,8 @@ pub(super) const TABLE: &[Row] = &[
     (CLUSTER, Always, Setting, Pods, &["spec monitoring", "spec crashCollector", "spec dashboard port", "spec dashboard enabled", "spec mgr modules"]),
     (CLUSTER, Always, Setting, Nothing, &["spec healthCheck daemonHealth", "spec csi readAffinity"]),
     (CLUSTER, Rollback, Setting, CephDaemons, &["spec annotations", "spec labels", "spec cephVersion imagePullPolicy"]),
-    (CLUSTER, Rollback, Setting, Nothing, &["spec cephConfig * *", "spec csi cephfs", "spec dashboard urlPrefix", "spec storage *ullRatio"]),
+    (CLUSTER, Rollback, Setting, Nothing, &["spec cephConfig * *", "spec csi cephfs", "spec dashboard urlPrefix"]),
+    (CLUSTER, Always, Setting, Nothing, &["spec storage *ullRatio"]),
 
     (POOL, Always, Count, Data, &["spec replicated size", "spec parameters min_size"]),
     (POOL, Always, Guarded, Data, &["spec failureDomain"]),

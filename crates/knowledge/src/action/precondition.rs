@@ -48,6 +48,12 @@ pub enum Precondition {
     /// CSI pulls its sidecars from their public registry.
     UsesPublicImages,
     IsOnlyOperator,
+    /// The previous revision may be months old, so this is never known.
+    BeganWithChange,
+    /// NFS exports need the orchestrator that Ceph is set to use.
+    HasNoNfs,
+    /// Without a limit, the default of `osd_memory_target` is 80 % of the node. A person judges the limits of all OSDs.
+    OsdsHaveMemoryLimit,
     /// The operator has no edit of a CSI node plugin to revert, or mounted volumes survive that.
     KeepsNodePlugins,
     /// The PVC has no volume at the moment of its deletion, which only `fix` can ensure.
@@ -113,6 +119,11 @@ impl Precondition {
             Self::PgsAreWhole => say!("if every PG of that pool has 2 replicas"),
             Self::IsUnbound(_) => say!("if the PVC is still Pending, as a bound one loses its data"),
             Self::KeepsNodePlugins => say!("if mounts survive when Rook reverts any edit of the CSI node plugins"),
+            Self::OsdsHaveMemoryLimit => {
+                say!("if the OSDs have a memory limit, as each may otherwise take 80 % of its node")
+            }
+            Self::HasNoNfs => say!("if no CephNFS exists, or you first unset the backend with ceph orch set backend"),
+            Self::BeganWithChange => say!("if it began with a change of the DaemonSet"),
             Self::IsOnlyOperator => say!("if there is no other Rook operator"),
             Self::NoGatewayServes(_) => say!("if all S3 clients get the new port, as the Service changes too"),
         }
@@ -152,6 +163,9 @@ impl Precondition {
             Self::IsStockChart(_) => say!("Helm would delete the other objects of that release"),
             Self::PgsAreWhole => say!("PGs with one replica would become inactive"),
             Self::IsUnbound(pvc) => say!("the PVC {} has a volume, whose data would be lost", pvc.name),
+            Self::OsdsHaveMemoryLimit => say!("the OSDs would run their nodes out of memory"),
+            Self::HasNoNfs => say!("no NFS export could be created"),
+            Self::BeganWithChange => say!("it would restore an old revision"),
             Self::IsOnlyOperator => say!("two operators would manage the same cluster"),
             Self::NoGatewayServes(_) => say!("the clients of the other gateways would be cut off"),
         }

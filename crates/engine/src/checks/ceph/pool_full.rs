@@ -116,7 +116,8 @@ fn by_quota(cluster: &Cluster, all: &[Pool], told: &[HealthDetail<'_>]) -> Optio
     let remedy = Remedy::proved(say!("delete data or raise the quota: in the CephBlockPool or CephFilesystem if it is set there, otherwise with ceph osd pool set-quota"))
         .step(ceph_call(Effect::Reads, cluster, "df detail"));
     let remedy = names.iter().take(3).fold(remedy, |remedy, name| {
-        let raise = CephChange::Quota { pool: (*name).into(), field: "<quota-type>".into(), value: "<limit>".into() };
+        let field = if let [(only, _)] = quotas(all, name)[..] { only } else { "<quota-type>" };
+        let raise = CephChange::Quota { pool: (*name).into(), field: field.into(), value: "<limit>".into() };
         remedy
             .step(ceph_call(Effect::Reads, cluster, &format!("osd pool get-quota {}", quoted(name))))
             .step(ceph(cluster, raise).when("if the quota is not set in the pool's resource"))

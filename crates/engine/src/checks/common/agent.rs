@@ -142,7 +142,7 @@ pub(crate) fn undone(finding: Finding, pod: &Pod) -> Finding {
     let remedy = Remedy::guided(say!(
         "do not delete pods, as they fail the same way on every node: fix what they all share, once (image and manifest from the same version, an argument, a permission, a host setting); if it began with a DaemonSet change, roll that back"
     ));
-    Finding { remedy: remedy.step(Command::from(undo).when("if it began with a change of the DaemonSet")), ..finding }
+    Finding { remedy: remedy.step(undo.into()), ..finding }
 }
 
 /// The pod of a DaemonSet, named so that the next one on its node is the same.

@@ -108,7 +108,10 @@ fn finding(pods: &[(&Pod, &Event)], pvcs: &[&Claim]) -> Option<Finding> {
                 "{} is waiting while the kubelet changes ownership of every file in its volume to the pod's fsGroup",
                 names
             ),
-            remedy.steps(patch_template(pod, &on_root_mismatch(), pvcs)),
+            remedy.steps(
+                patch_template(pod, &on_root_mismatch(), pvcs)
+                    .map(|it| it.when("if all pods of the workload may restart")),
+            ),
         )
     } else {
         const WHEN: &str = "with seLinuxMount in the CSIDriver, the feature gate SELinuxMount, and a level in the pod's seLinuxOptions";

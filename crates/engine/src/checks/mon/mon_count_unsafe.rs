@@ -104,7 +104,9 @@ fn together(cluster: &Cluster, allow: bool, node: &str, ids: &[&str], total: usi
     let names = list(ids.iter().copied());
     let summary = say!("{} of {} monitors ({}) are on node {}: losing it breaks quorum", ids.len(), total, names, node);
     let forbid = allow.then(|| patch_spec(cluster, json!({"mon": {"allowMultiplePerNode": false}})));
-    let remedy = spread(severity, forbid.into_iter().chain([operator::restart(&cluster.operator_ns)]));
+    // Rook stops the mon that it moves, and one of two is no quorum.
+    let steps = forbid.into_iter().chain([operator::restart(&cluster.operator_ns)]);
+    let remedy = spread(severity, steps.filter(|_| total >= 3));
     finding(cluster, node, summary, severity, remedy, ("spec.mon.allowMultiplePerNode", allow))
         .at(ids.iter().flat_map(|id| places(id, Some(node))))
 }

@@ -348,6 +348,13 @@ pub fn raised(container: &str, limit: f64) -> String {
 /// Gives a container of a DaemonSet more memory.
 pub(crate) fn more_memory(pod: &Pod, name: &str) -> Remedy {
     let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
+    if pod.container(name).is_some_and(|it| !it.resources.limits.contains_key("memory")) {
+        return Remedy::proved(say!(
+            "free memory on {}: {} has no limit, so the node itself ran out",
+            pod.spec.node_name,
+            name
+        ));
+    }
     let remedy = Remedy::proved(say!("give {} more memory", name));
     change_daemon_set(remedy, pod, set_memory(pod, "daemonset", owner, name))
 }

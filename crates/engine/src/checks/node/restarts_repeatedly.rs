@@ -187,7 +187,7 @@ impl<'s> Restless<'s> {
         let off = Command::from(Mutation::patch(Object::new(kind, &cluster.ns, name), off));
         if kind == "cephfilesystem" {
             return Remedy::proved(say!(
-                "disable the probe with {}: it queries the monitors, and fails when they are slow or reject its key, as they do before Rook 1.17; Ceph itself replaces an unresponsive MDS",
+                "disable the probe with {}: it queries the monitors, and fails when they are slow or reject its key, as they do before Rook 1.17; Ceph itself replaces an unresponsive MDS. Every MDS of the filesystem restarts once",
                 setting
             ))
             .step(off);

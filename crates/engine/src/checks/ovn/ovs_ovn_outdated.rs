@@ -10,6 +10,7 @@ use crate::objects::kube::{DaemonSet, Pod};
 use crate::products::kube_ovn::{APP, OVS, OVS_DPDK};
 use crate::products::version::minor;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -82,7 +83,7 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
         "delete the ovs-ovn pods one node at a time, {} first: the node's pods lose their network for a minute. Continue when ovs-ovn and kube-ovn-cni there are Ready again, the monitors have quorum and all placement groups are active+clean",
         node
     ))
-    .step(Mutation::Restart(Object::pod(ns, &first.metadata.name)).into())
+    .step(Command::from(Mutation::Restart(Object::pod(ns, &first.metadata.name))).when("if ovn-central is Ready on the new version, and the node can pull that image"))
     .step(wait(ns, app_of(set).unwrap_or(OVS), node));
     let severity = if minor(&has) == minor(&wants) { Severity::Info } else { Severity::Warning };
     let evidence =

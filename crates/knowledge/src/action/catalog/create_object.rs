@@ -1,7 +1,7 @@
 use super::*;
 
 action! {
-    /// Creates a ServiceAccount, one of Rook's Services, or a binding of a role of Rook or ceph-csi to their accounts. An object
+    /// Creates a ServiceAccount, a StorageClass of Ceph that was deleted, one of Rook's Services, or a binding of a role of Rook or ceph-csi to their accounts. An object
     /// that exists is not changed.
     ///
     /// **Reach.** A binding grants the permissions of its role.
@@ -22,6 +22,11 @@ fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let is_of_csi = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("ceph-csi-"));
     let terms = match object.target()?.resource {
         Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),
+        Resource::StorageClass => {
+            let is_of_ceph = whole["provisioner"].as_str()?.ends_with("csi.ceph.com");
+            // An annotation could make it the default class.
+            (is_of_ceph && whole["metadata"].get("annotations").is_none()).then(|| Terms::applied(false))
+        }
         Resource::Service => object.name.starts_with("rook-").then(|| Terms::applied(true)),
         Resource::RoleBinding | Resource::ClusterRoleBinding => {
             let mut named = whole["subjects"].as_array()?.iter().chain([&whole["roleRef"]]);

@@ -12,5 +12,6 @@ action! {
 }
 
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
-    matches!(write, Mutation::CephTask(CephTask::DisableModule(name)) if name == "rook").then(|| Terms::applied(false))
+    matches!(write, Mutation::CephTask(CephTask::DisableModule(name)) if name == "rook")
+        .then(|| Terms::applied(false).requiring([Precondition::HasNoNfs]))
 }

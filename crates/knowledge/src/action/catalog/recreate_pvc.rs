@@ -8,7 +8,7 @@ action! {
     /// **Reach.** None: it has no volume.
     ///
     /// **Undo.** None is offered, as the new PVC may hold data.
-    cured: None,
+    cured: Some("rwx-pvc-on-block-class"),
     examples: [Mutation::Recreate(Object::new("pvc", "default", "uploads"), json!({"spec": {"storageClassName": "files"}}))],
 }
 

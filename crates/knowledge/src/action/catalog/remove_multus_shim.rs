@@ -8,7 +8,7 @@ action! {
     /// **Reach.** No pod gets a network on the node until the init container has run again. Pods that run keep theirs.
     ///
     /// **Undo.** The init container writes the file again.
-    cured: None,
+    cured: Some("shim-busy"),
     examples: [Mutation::RemoveShim { node: "worker-1".into(), file: "/opt/cni/bin/multus-shim".into(), image: "ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.2-thick".into() }],
 }
 

@@ -4,7 +4,9 @@ action! {
     /// Restarts the CNI agent or kube-proxy of one node. Multus, whereabouts and kube-proxy may also be rolled on all
     /// nodes.
     ///
-    /// **Reach.** No new pod gets a network on the node until it is back. Pods that run keep theirs.
+    /// **Reach.** No new pod gets a network on the node until it is back. One that starts while Multus is away may lack
+    /// its storage network. Pods that run keep theirs, but Cilium interrupts the traffic that it proxies, and
+    /// Calico that of BGP peers without graceful restart.
     ///
     /// **Undo.** None is needed.
     cured: Some("multus-socket-gone"),

@@ -22,6 +22,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
                 .requiring(revision.map(|_| Precondition::MountsSurvive(Scope::AllNodes))),
         ),
         _ if is_stateless_daemon(&object.name) => Some(Terms::applied(is_rollback)),
-        role => (role == Role::NodeAgent).then(|| Terms::applied(false)),
+        role => (role == Role::NodeAgent)
+            .then(|| Terms::applied(false).requiring(revision.is_none().then_some(Precondition::BeganWithChange))),
     }
 }

@@ -17,7 +17,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     let min_size = match field.as_str() {
         "min_size" => Some(value.clone()),
         // Ceph raises `min_size` with the size, which someone may have lowered to let I/O continue.
-        "size" if is_rollback && value != "2" => Some("2".to_owned()),
+        "size" if is_rollback && value != "2" => value.parse::<u32>().ok().map(|size| size.div_ceil(2).to_string()),
         _ => None,
     };
     let has_replicas = min_size.map(|min_size| Precondition::HasReplicas { pool: pool.clone(), min_size });

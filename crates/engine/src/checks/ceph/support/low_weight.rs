@@ -66,7 +66,8 @@ pub(crate) fn finding(
         true => say!("set the reweight back to 1, or add an OSD in another failure domain"),
         false => say!("set the weight to the size in TiB, or add an OSD in another failure domain"),
     };
-    let remedy = Remedy::proved(remedy).steps(commands);
+    let remedy = Remedy::proved(remedy)
+        .steps(commands.map(|it| it.when("if the OSD is healthy and was not drained on purpose")));
     let evidence = low.iter().take(4).map(|it| {
         Evidence::ceph(
             "osd tree",

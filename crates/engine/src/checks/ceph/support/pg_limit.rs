@@ -57,5 +57,5 @@ pub(crate) fn remedy(cluster: &Cluster) -> Remedy {
     let raise = set_option(cluster, "global", "mon_max_pg_per_osd", 400);
     Remedy::proved(say!("let the autoscaler lower pg_num, or add OSDs; if the OSDs have enough memory, raise mon_max_pg_per_osd. The operator retries automatically").then_losing(say!("removing a pool deletes its data, so check in `ceph df` that it is empty"),say!("Or remove unused pools")))
     .step(ceph_call(Effect::Reads, cluster, "osd pool autoscale-status"))
-    .step(raise.when("only where the OSDs have the memory"))
+    .step(raise.when("only where the OSDs have the memory, and the limit is below 400"))
 }

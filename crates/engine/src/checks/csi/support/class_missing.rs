@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::pv_parameters::deleted_class;
+use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::csi::support::events::pvcs_named;
@@ -12,7 +13,7 @@ use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::Claim;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 
@@ -84,7 +85,7 @@ fn recreate(facts: &Facts<'_>, class: &str) -> Result<Option<Remedy>, Gap> {
     let Some(row) = facts.volumes()?.iter().find(|it| it.storage_class == class) else { return Ok(None) };
     let manifest = facts.whole(kinds::PERSISTENT_VOLUME, "", &row.name)?.and_then(|pv| deleted_class(class, pv));
     Ok(manifest.map(|manifest| {
-        let create = Command::changes(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string())));
+        let create = Command::from(Mutation::Create(Object::new("storageclass", "", class), manifest));
         Remedy::proved(say!(
             "StorageClass {} was deleted: apply its manifest again, and the PVCs are provisioned",
             class

@@ -45,7 +45,8 @@ pub(crate) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) ->
     let remedy = Remedy::proved(say!(
         "reweight these OSDs to match their size: Ceph then rebalances automatically, which takes hours and needs no new disk. Do it one at a time if clients must not be affected"
     ));
-    let remedy = remedy.steps(osds.iter().take(SHOWN).map(|osd| reweight(cluster, osd)));
+    let step = |osd| reweight(cluster, osd).when("if the OSD is healthy and was not drained on purpose");
+    let remedy = remedy.steps(osds.iter().take(SHOWN).map(|osd| step(osd)));
     let told = osds
         .iter()
         .take(SHOWN)
