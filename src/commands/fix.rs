@@ -401,7 +401,11 @@ async fn one(
                 if let (Proposal::Plan(plan), Proposal::Guided(why)) = (&mut proposed, proposal)
                     && has_reason
                     && is_attended(plan)
-                    && why != say!("this needs human judgment")
+                    && ![
+                        say!("this needs human judgment"),
+                        say!("the cause is outside the pod, or unknown: a new pod may also fail"),
+                    ]
+                    .contains(&why)
                 {
                     plan.warnings.insert(0, why);
                 }

@@ -309,7 +309,6 @@ pub fn reconcile_warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
         vec![say!("Rook then reconciles the whole cluster: it also applies earlier changes that are still pending")];
     warnings.extend(waits(cluster));
     warnings.extend(disks);
-    warnings.extend(reverted::bucket_policies(facts)?);
-    warnings.extend(reverted::full_ratio(facts));
+    warnings.extend(reverted::warnings(facts)?);
     Ok(warnings)
 }

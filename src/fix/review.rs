@@ -3,6 +3,7 @@
 use rookdoctor_engine::actions::{holds, operator_can_start};
 use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, Precondition};
+use rookdoctor_knowledge::hazard::Hazard as Harm;
 
 use super::hazard::{self, Accept};
 use super::pause::{Pause, in_effect};
@@ -60,6 +61,10 @@ pub(super) fn review(
                 Some(false) => return Ok(Proposal::Guided(harm)),
                 None => plan.add_hazard(Accept::Irreversible, say!("it cannot be ruled out that {}", harm)),
             }
+        }
+        if optional(holds(facts, &Precondition::KeepsNodePlugins))?.flatten() != Some(true) {
+            let effect = say!("it cannot be ruled out that {}", Precondition::KeepsNodePlugins.harm());
+            plan.add_harm(Harm::StopIo, effect);
         }
         for warning in reconcile_warnings(facts)? {
             if !plan.warnings.contains(&warning) {

@@ -157,7 +157,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     let mut holds = |it: Precondition| matches!(asking.ask(actions::holds(facts, &it)), Ok(Some(true)));
     let keeps_mounts = aim.rook.is_none() || holds(Precondition::MountsSurvive(action::Scope::AllNodes));
     let is_plain = aim.rook.clone().is_none_or(|it| holds(Precondition::IsPlainInstall(it)));
-    answer.notes.extend(aim.rook.as_ref().and_then(|_| asking.ask(actions::reverted::bucket_policies(facts)).ok()?));
+    answer.notes.extend(asking.ask(actions::reverted::warnings(facts)).unwrap_or_default());
     asking.end()?;
     answer.notes.extend(classes.and_then(|classes| mounted_in_plugin(classes.into_values())).or_else(|| {
         (!keeps_mounts).then(|| {

@@ -268,7 +268,7 @@ fn shared_setting_is_not_changed_unasked_while_others_work_with_it() {
     let serving = edited(tree(HEALTHY), DEPLOYMENTS, "rook-ceph-tools", |it| {
         it["metadata"]["name"] = "rook-ceph-rgw-s3-a".into();
     });
-    assert!(checked(serving, port).starts_with("# if all S3 clients get the new port"));
+    assert!(checked(serving, port).contains("# if all S3 clients get the new port"));
 }
 
 #[test]

@@ -99,7 +99,7 @@ fn a_claim_that_waits_is_explained_by_its_provisioner() {
     let page = page(&report, &volumes);
     assert!(
         page.starts_with("✖ apps/data-ledger-0: host port 9070")
-            && page.contains("Next: kubectl rookdoctor explain CSI004"),
+            && page.contains("Next: kubectl rookdoctor fix CSI004"),
         "{page}"
     );
 }

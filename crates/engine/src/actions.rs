@@ -13,9 +13,10 @@ use crate::action::{self, CephShell, Mutation, Precondition, State};
 use crate::check::{FixKind, Remedy};
 use crate::checks::common::commands::{ceph_shell, data_shell};
 use crate::checks::common::operator::operator;
+use crate::checks::common::quantity;
 use crate::checks::img::toolbox_stale::toolbox;
 use crate::facts::{Facts, Gap, both};
-use crate::hazard::Replaced;
+use crate::hazard::{Hazard, Replaced};
 use crate::objects::kube::Deployment;
 use crate::shell::{Command, Platform};
 use crate::{hazards, say};
@@ -52,11 +53,13 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
         (remedy.fix, remedy.changes) = (FixKind::Guided, Vec::new());
     }
     let mut harm = None;
-    remedy.edit_steps(|steps| harm = action::check(steps, &Cluster(facts)));
-    let writes = || remedy.steps.iter().flat_map(Command::writes);
-    let buckets = writes().any(reverted::provisions_buckets).then(|| reverted::bucket_policies(&facts.fresh()).ok()?);
-    let ratio = writes().any(Mutation::starts_reconcile).then(|| reverted::full_ratio(&facts.fresh()));
-    for warning in [buckets, ratio].into_iter().flatten().flatten() {
+    remedy.edit_steps(|steps| {
+        for step in steps.iter_mut().filter(|it| it.restores().is_none() && lowers_memory_limit(facts, it)) {
+            *step = step.clone().with_hazard(Hazard::StopIo);
+        }
+        harm = action::check(steps, &Cluster(facts));
+    });
+    for warning in reverted::of(&facts.fresh(), &remedy.steps).unwrap_or_default() {
         remedy.summary = say!("{}. {}", remedy.summary, warning);
     }
     if let Some(harm) = harm {
@@ -68,6 +71,16 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
     }
 }
 
+/// The spec may have a higher limit already than the pod that was killed.
+fn lowers_memory_limit(facts: &Facts<'_>, step: &Command) -> bool {
+    let [Mutation::Edit(object, edit)] = step.writes() else { return false };
+    let amount = |it: &Value| quantity::bytes(&quantity::text(it));
+    edit.fields().iter().filter(|(path, _)| path.ends_with(&["limits".into(), "memory".into()])).any(|(path, new)| {
+        let old = object.target().and_then(|it| hazards::current(facts, step, Replaced::Field(&it, path)));
+        old.and_then(|it| amount(&it)).zip(amount(new)).is_some_and(|(old, new)| new < old)
+    })
+}
+
 /// Requests the reads that the check of a remedy needs.
 pub fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
     let all = Vec::from_iter(remedy.steps.iter().filter_map(action::preconditions).flatten());
@@ -76,9 +89,8 @@ pub fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
         Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) => Ok(None),
         read => read,
     };
-    let provisions = remedy.steps.iter().flat_map(Command::writes).any(reverted::provisions_buckets);
-    let buckets = facts.each(provisions.then_some(()), |facts, ()| reverted::bucket_policies(facts));
-    both(both(facts.each(&all, wanted), buckets), hazards::read_disks(facts, remedy)).map(drop)
+    let reverted = facts.each([()], |facts, ()| reverted::of(facts, &remedy.steps));
+    both(both(facts.each(&all, wanted), reverted), hazards::read_disks(facts, remedy)).map(drop)
 }
 
 /// Many clusters have no toolbox, and an operator may be down. Where it is not known which of them runs, nothing moves.

@@ -145,7 +145,7 @@ fn default_route_and_host_local_go_in_one_plan_where_whereabouts_runs() {
     assert_eq!(Fixture::of(STORY).proposals("NET007")[0]["kind"], "Runbook");
     let mut tree = tree(STORY);
     let set = json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "whereabouts", "namespace": "kube-system"},
-        "status": {"numberReady": 3, "desiredNumberScheduled": 3}});
+        "status": {"numberReady": 9, "desiredNumberScheduled": 9}});
     tree.write("namespaces/kube-system/apps/daemonsets/whereabouts.yaml", set.to_string().into_bytes());
     let plan = Fixture::serve(tree).proposals("NET007").remove(0);
     let changes = plan["steps"][0]["changes"].to_string();

@@ -326,8 +326,8 @@ const BY_HAND: &[(&str, &str, &str)] = &[
     ),
     ("NET003-out-of-memory", "NODE009", "follow the DaemonSet's updateStrategy"),
     ("NET003-out-of-memory", "NET003", "follow the DaemonSet's updateStrategy"),
-    ("story5b-multus-text-file-busy", "NET002", "the cause is outside the pod, or unknown"),
-    ("story5b-multus-text-file-busy", "NET002", "-- rm /host/opt/cni/bin/multus-shim"),
+    ("NET002-disk-full", "NET002", "the cause is outside the pod, or unknown"),
+    ("story5b-multus-text-file-busy", "NET002", "remove /opt/cni/bin/multus-shim on yew-w2"),
     ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-cp1", "has no pod on birch-cp1 to register it"),
     (
         "CSI006-nowhere-to-mount",

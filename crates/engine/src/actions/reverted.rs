@@ -6,14 +6,20 @@ use crate::checks::common::operator::rook_version;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
+use crate::shell::Command;
 
-/// Whether Rook provisions buckets again because of it.
-pub(super) fn provisions_buckets(write: &Mutation) -> bool {
-    write.starts_operator() || matches!(write, Mutation::Edit(it, _) if it.kind == Kind::ObjectBucketClaim)
+/// What the steps of a remedy would make Rook overwrite.
+pub(super) fn of(facts: &Facts<'_>, steps: &[Command]) -> Result<Vec<Text>, Gap> {
+    let mut writes = steps.iter().flat_map(Command::writes);
+    if writes.clone().any(Mutation::starts_reconcile) {
+        return warnings(facts);
+    }
+    let edits_obc = writes.any(|write| matches!(write, Mutation::Edit(it, _) if it.kind == Kind::ObjectBucketClaim));
+    Ok(if edits_obc { Vec::from_iter(bucket_policies(facts)?) } else { Vec::new() })
 }
 
 /// From 1.16 on, Rook removes what an OBC does not specify.
-pub fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
+fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
     let has_buckets =
         || Ok(facts.installed(kinds::BUCKET_CLAIM)? && !facts.list::<BucketClaim>(None, Select::all())?.is_empty());
     let (version, has_buckets) = both(rook_version(facts), optional(has_buckets()))?;
@@ -23,9 +29,18 @@ pub fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
     }))
 }
 
-/// A ratio is raised in Ceph to let writes continue. Only an `osd dump` that was read anyway counts.
-pub fn full_ratio(facts: &Facts<'_>) -> Option<Text> {
-    let wanted = facts.ceph_cluster().ok()?.spec.all["storage"]["fullRatio"].as_f64()?;
-    let is_raised = facts.osd_dump().ok()?.full_ratio? > wanted + 1e-4;
-    is_raised.then(|| say!("Rook then lowers full_ratio to spec.storage.fullRatio, which can stop writes"))
+/// A ratio is raised in Ceph to let writes continue.
+fn full_ratio(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
+    let cluster = optional(facts.ceph_cluster())?;
+    let Some(wanted) = cluster.and_then(|it| it.spec.all["storage"]["fullRatio"].as_f64()) else { return Ok(None) };
+    // Without a quorum any further query would wait for its timeout.
+    let dump = optional(facts.ceph_status().and_then(|_| facts.osd_dump()))?;
+    let is_raised = dump.and_then(|it| it.full_ratio).is_some_and(|it| it > wanted + 1e-4);
+    Ok(is_raised.then(|| say!("Rook then lowers full_ratio to spec.storage.fullRatio, which can stop writes")))
+}
+
+/// All that a reconcile of the cluster would overwrite.
+pub fn warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
+    let (buckets, ratio) = both(bucket_policies(facts), full_ratio(facts))?;
+    Ok(buckets.into_iter().chain(ratio).collect())
 }

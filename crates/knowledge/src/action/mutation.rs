@@ -167,7 +167,7 @@ impl Mutation {
     }
 
     /// Whether it starts or restarts the operator, or changes its settings.
-    pub fn starts_operator(&self) -> bool {
+    pub(super) fn starts_operator(&self) -> bool {
         match self {
             Self::Edit(_, Edit::Scale(0)) | Self::Create(..) => false,
             Self::RestartPods(pods) => pods.apps.iter().any(|app| app == OPERATOR),

@@ -7,11 +7,11 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::operator::{self, DO_NOT_RECONCILE};
-use crate::checks::opr::do_not_reconcile_left::is_downgrade;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::hazard::Hazard;
 use crate::objects::kube::{Deployment, ManagedFields};
 use crate::objects::rook::CephCluster;
+use crate::products::version::image_version;
 use crate::say;
 use crate::shell::Command;
 
@@ -119,6 +119,10 @@ fn remedy(cluster: &Cluster, other: &Other<'_>, wanted: &str, is_skipped: bool) 
     ))
     .step(warned(Mutation::patch(Object::deployment(&cluster.ns, other.deployment), json!({"metadata": {"labels": {DO_NOT_RECONCILE: null}}})).into()))
     .step(restart)
+}
+
+pub(crate) fn is_downgrade(from: &str, to: &str) -> bool {
+    image_version(from).zip(image_version(to)).is_some_and(|(from, to)| from > to)
 }
 
 /// Fields about images in what was applied that Rook does not know.

@@ -5,11 +5,12 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
 use crate::checks::common::operator::{DO_NOT_RECONCILE, restart};
+use crate::checks::img::image_overridden::is_downgrade;
 use crate::facts::{Facts, Gap, Settled};
 use crate::hazard::Hazard;
 use crate::objects::kube::{Deployment, ManagedFields, Meta};
 use crate::objects::rook::CephCluster;
-use crate::products::version::{image_version, parse_version};
+use crate::products::version::parse_version;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -51,12 +52,13 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let operator_ns = &facts.cluster()?.operator_ns;
     let cluster = facts.ceph_cluster()?;
     let mut findings: Vec<Finding> = on_cluster(facts, cluster).into_iter().chain(to_be_wiped(cluster)).collect();
     match facts.marked_deployments().settled()? {
         Ok(marked) => {
             let left = marked.iter().filter(|deployment| !has_reason(deployment, marked));
-            findings.extend(left.map(|deployment| on_deployment(facts, deployment, cluster)));
+            findings.extend(left.map(|deployment| on_deployment(facts, deployment, cluster, operator_ns)));
             Ok(Answered::judged(findings))
         }
         Err(unknown) => Ok(Answered::judged(findings).blind([unknown])),
@@ -72,7 +74,7 @@ fn has_reason(deployment: &Deployment, marked: &[Deployment]) -> bool {
         || marked.iter().any(|other| other.metadata.name == stands_in)
 }
 
-fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephCluster) -> Finding {
+fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephCluster, operator_ns: &str) -> Finding {
     let (meta, image) = (&deployment.metadata, &cluster.spec.ceph_version.image);
     let object = ObjectRef::of::<Deployment>(meta);
     let freezes = match meta.labels.get("app").map(String::as_str) {
@@ -104,8 +106,7 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
     let step = remove_label("deployment", meta);
     let remedy = Remedy::proved(remedy).step(if is_newer { step.with_hazard(Hazard::Downgrade) } else { step });
     // The operator does not watch the image of a Deployment.
-    let home = facts.cluster().ok().filter(|_| differs).map(|it| &it.operator_ns);
-    let remedy = remedy.steps(home.map(|ns| restart(ns)));
+    let remedy = remedy.steps(differs.then(|| restart(operator_ns)));
     let may = !differs && !image.is_empty() && !is_newer;
     let remedy = if may { remedy.auto() } else { remedy };
     let kind = meta.labels.get("ceph_daemon_type").zip(meta.labels.get("ceph_daemon_id"));
@@ -126,10 +127,6 @@ pub fn image_of(deployment: &Deployment) -> &str {
 pub fn runs_newer<'d>(deployment: &'d Deployment, cluster: &CephCluster) -> Option<&'d str> {
     let runs = deployment.metadata.labels.get("ceph-version")?;
     (parse_version(runs)? > parse_version(&cluster.status.version.version)?).then_some(runs)
-}
-
-pub(crate) fn is_downgrade(from: &str, to: &str) -> bool {
-    image_version(from).zip(image_version(to)).is_some_and(|(from, to)| from > to)
 }
 
 /// Other changes the operator will apply once it reconciles again; `None` if nothing is pending.

@@ -53,7 +53,10 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     Some(
         Terms::applied(is_applied)
             .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes)))
-            .requiring((write.starts_operator() && !restarts_plugins).then_some(Precondition::KeepsNodePlugins))
+            .requiring(
+                (write.starts_reconcile() && !restarts_plugins && !stops_cleanup)
+                    .then_some(Precondition::KeepsNodePlugins),
+            )
             .requiring(restores_size.then_some(Precondition::PgsAreWhole))
             .requiring(write.starts_reconcile().then_some(can_reconcile))
             .requiring(

@@ -120,7 +120,7 @@ fn too_small(spec: &Value, snapshot: &Value) -> Option<Unfit> {
     let (request, needed) =
         (spec["resources"]["requests"]["storage"].as_str()?, snapshot["status"]["restoreSize"].as_str()?);
     (bytes(request)? < bytes(needed)?).then(|| Unfit {
-        cause: say!("it requests {}, less than the {} that its snapshot needs", request, needed),
+        cause: say!("it requests less space than its snapshot needs: {} instead of {}", request, needed),
         field: "spec.resources.requests.storage",
         value: request.to_owned(),
         cure: say!("request {}", needed),

@@ -13,11 +13,11 @@ use crate::objects::multus::{Ipam, step};
 
 /// The configuration with whereabouts. `None` unless that runs on every node, and has room above the addresses in use.
 pub(crate) fn converted(facts: &Facts<'_>, network: &StorageNetwork<'_>, config: &str) -> Result<Option<String>, Gap> {
-    let (sets, cluster) = (facts.daemon_sets()?, facts.cluster()?);
+    let ((sets, nodes), cluster) = (both(facts.daemon_sets(), facts.nodes())?, facts.cluster()?);
     let runs = sets
         .iter()
         .filter(|it| it.metadata.name.contains("whereabouts"))
-        .any(|it| it.status.number_ready > 0 && it.status.number_ready == it.status.desired_number_scheduled);
+        .any(|it| it.status.number_ready as usize >= nodes.len());
     if !runs {
         return Ok(None);
     }
