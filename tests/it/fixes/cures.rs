@@ -156,7 +156,7 @@ fn default_route_and_host_local_go_in_one_plan_where_whereabouts_runs() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn fix_of_a_symptom_in_a_terminal_takes_its_cause() {
-    let ran = Fixture::serve(capture("csi-wrong-pool")).typed("fix CSI010", "n\n");
+    let ran = Fixture::serve(capture("csi-wrong-pool")).typed("fix CSI010", "1\nn\nn\n");
     assert!(ran.says("delete StorageClass") && ran.says("Apply?"), "{ran:?}");
 }
 
