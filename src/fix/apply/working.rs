@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use rookdoctor_engine::status::{Phase, status};
 use rookdoctor_engine::subject::Subject;
 
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
 use crate::fix::review::starts_reconcile;
 use crate::fix::{Act, Plan};
 use crate::objects::kube::DaemonSet;
@@ -22,7 +22,6 @@ pub(crate) fn is_worse(left: &[String]) -> bool {
 #[derive(Default)]
 pub(super) struct Working {
     ready: BTreeSet<Subject>,
-    not_ready: BTreeSet<Subject>,
     ceph: Option<Ceph>,
 }
 
@@ -35,7 +34,7 @@ struct Ceph {
 }
 
 impl Working {
-    /// What cannot be read is not compared.
+    /// What cannot be read before the plan is not compared.
     pub fn read(facts: &Facts<'_>, plan: &Plan) -> Result<Self, Gap> {
         let cluster = facts.cluster()?;
         let patched = plan.steps.iter().filter_map(|step| match &step.act {
@@ -62,10 +61,8 @@ impl Working {
             let subject = Subject::object(kinds::DAEMON_SET, &it.metadata.namespace, &it.metadata.name);
             (subject, it.status.number_ready >= it.status.desired_number_scheduled.max(1))
         });
-        let mut working = Self::default();
-        for (subject, is_ready) in deployments.chain(sets) {
-            if is_ready { &mut working.ready } else { &mut working.not_ready }.insert(subject);
-        }
+        let ready = deployments.chain(sets).filter_map(|(subject, is_ready)| is_ready.then_some(subject));
+        let mut working = Self { ready: ready.collect(), ceph: None };
         working.ceph = ceph.map(|it| Ceph {
             at: facts.now(),
             mons: it.quorum_names.len(),
@@ -78,7 +75,8 @@ impl Working {
     /// What has failed since, or is not back yet.
     pub fn lost(&self, facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
         let (now, mut lost) = both(Self::read(facts, plan), unreconciled(facts, plan))?;
-        let mut suspects = Vec::from_iter(self.ready.intersection(&now.not_ready).take(OPEN_AT_MOST).cloned());
+        // One that is missing now may be deleted, or unreadable: its status tells which.
+        let mut suspects = Vec::from_iter(self.ready.difference(&now.ready).take(OPEN_AT_MOST).cloned());
         match (self.ceph, now.ceph) {
             (Some(before), Some(now)) => {
                 suspects.extend((now.mons < before.mons).then(|| Subject::daemons("mon")));
@@ -89,7 +87,7 @@ impl Working {
             (None, _) => {}
         }
         let statuses = facts.each(suspects, status)?;
-        lost.extend(statuses.blind.iter().map(|it| format!("{} (cannot look: {})", it.fact, it.why)));
+        lost.extend(statuses.blind.iter().map(cannot_look));
         lost.extend(statuses.seen.into_iter().filter_map(|(subject, it)| match it.phase {
             // Ceph takes a while to notice a daemon that had failed before.
             Phase::Failed
@@ -124,5 +122,10 @@ fn unreconciled(facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
             .is_some_and(|seen| Some(seen) < it["metadata"]["generation"].as_u64())
     };
     let behind = read.seen.into_iter().filter(|(_, whole)| whole.is_some_and(is_behind));
-    Ok(behind.map(|(subject, _)| format!("{subject} (the operator has not reconciled it yet)")).collect())
+    let unread = read.blind.iter().map(cannot_look);
+    Ok(behind.map(|(subject, _)| format!("{subject} (the operator has not reconciled it yet)")).chain(unread).collect())
+}
+
+fn cannot_look(unknown: &Unknown) -> String {
+    format!("{} (cannot look: {})", unknown.fact, unknown.why)
 }

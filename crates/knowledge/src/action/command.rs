@@ -1,9 +1,14 @@
 //! A command for a person to run. It declares what it does, where it runs and what must hold first. Every printed line is
 //! rendered here: a read, or an action that has passed its check, as it is; anything else as a comment.
 
+mod paste;
+mod purpose;
+
 use schemars::JsonSchema;
 use serde::Serialize;
 
+pub use self::paste::{as_pasted, lines, lines_in};
+pub use self::purpose::Purpose;
 use crate::action::{self, CephShell, Mutation, Verdict};
 use crate::hazard::{Current, Hazard};
 use crate::lang::{Lang, Text, phrase};
@@ -88,27 +93,6 @@ pub enum Platform {
     Any,
     Kubernetes,
     Rook,
-}
-
-/// The use of a read, decided when the command is built.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Purpose {
-    /// It can be pasted as it is, and shows more than a diagnosis.
-    Test,
-    /// This tool's `probe`.
-    Probe,
-}
-
-impl Purpose {
-    fn of(effect: Effect, text: &str) -> Option<Self> {
-        match text.strip_prefix("kubectl rookdoctor") {
-            _ if effect != Effect::Reads || text.contains(['<', '>']) => None,
-            Some(" probe") => Some(Self::Probe),
-            Some(arguments) if !arguments.starts_with(" top ") => None,
-            _ => Some(Self::Test),
-        }
-    }
 }
 
 /// A command and its declaration.
@@ -567,37 +551,6 @@ impl Body {
 
 /// The precondition of a step that relies on one that was held back.
 pub(crate) const AFTER_THAT: &str = "after that";
-
-/// One line for each command, safe to paste together. Once a required step is a comment, so are the changes after it, which
-/// may rely on it, and a pause before it, which the paste would not end.
-pub fn lines(commands: &[Command]) -> Vec<String> {
-    lines_in(commands, Lang::English)
-}
-
-/// The same, with the conditions and notes in this language where the catalogue has them.
-pub fn lines_in(commands: &[Command], lang: Lang) -> Vec<String> {
-    as_pasted(commands).iter().map(|it| it.line_in(lang)).collect()
-}
-
-/// The commands with the preconditions that they get from the others.
-pub fn as_pasted(commands: &[Command]) -> Vec<Command> {
-    let is_held_back = |command: &Command| command.acts_now() && command.is_unsafe_to_paste();
-    let has_hazard = commands.iter().any(|it| it.acts_now() && (it.hazard().is_some() || it.doubt().is_some()));
-    let mut is_waiting = false;
-    let pasted = |command: &Command| {
-        let would_run = command.acts_now() && !is_held_back(command);
-        if would_run && is_waiting {
-            return command.clone().after_that();
-        }
-        if would_run && has_hazard && command.operations.iter().any(Operation::pauses) {
-            is_waiting = true;
-            return command.clone().when("only together with the next steps");
-        }
-        is_waiting |= is_held_back(command);
-        command.clone()
-    };
-    commands.iter().map(pasted).collect()
-}
 
 #[cfg(test)]
 mod tests {
