@@ -4,6 +4,7 @@ mod all;
 mod answers;
 mod guided;
 mod listing;
+mod offer;
 mod past;
 mod repo;
 mod retry;
@@ -16,14 +17,13 @@ use std::io::{self, IsTerminal};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use futures::future::join_all;
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use self::answers::{Assigned, accepted};
 use self::guided::{Guided, guide};
+use self::offer::{Extent, offer};
 pub(super) use self::running::answer;
-use self::running::{Going, apply};
 use super::baseline::Baseline;
 use super::opening::{Opened, Reach, is_there, open, or_interrupt, scope, target};
 use super::progress::Progress;
@@ -33,17 +33,14 @@ use crate::clean::{self, clean};
 use crate::cli::{Cli, Command, DryRun, Fix, FixAction, Format};
 use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose_since};
 use crate::exit::{Exit, Failed};
-use crate::facts::live::Permission;
-use crate::facts::{Cluster, Source};
-use crate::fix::apply::{dry_run, permissions, refusals, rejection};
+use crate::facts::Source;
 use crate::fix::hazard::Accept;
 use crate::fix::journal::{ClusterId, Journal, What};
 use crate::fix::plans;
-use crate::fix::preview::{self, PlanKind, Shown, ShownPermission, ShownStep};
-use crate::fix::propose::{begin, comes_first, propose, roots};
+use crate::fix::propose::{comes_first, propose, roots};
 use crate::fix::runbook::{self, runbook};
-use crate::fix::script::{commented, script};
-use crate::fix::{Condition, Plan, Proposal};
+use crate::fix::script::commented;
+use crate::fix::{Plan, Proposal};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
 use crate::operation::{Answers, can_apply};
@@ -383,7 +380,7 @@ async fn one(
     flags: &Fix,
     diagnosis: &Diagnosis,
     placed: &Placed,
-    answers: Answers,
+    mut answers: Answers,
 ) -> Result<Went, Failed> {
     let mut accepted = accepted(&answers)?;
     let rollback =
@@ -395,7 +392,16 @@ async fn one(
     };
     let mut has_reason = plans::fix(placed.check).is_some();
     if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
-        match or_interrupt(guide(session, flags, diagnosis, placed, answers.clone(), &mut accepted)).await? {
+        let mut guided = or_interrupt(guide(session, flags, diagnosis, placed, &mut answers, &mut accepted)).await?;
+        while let Guided::Part(plan, last) = guided {
+            match offer(session, flags, (diagnosis, placed), (plan, Extent::Part), (&answers, accepted.clone())).await?
+            {
+                Went::Fixed => answers.insert("done".to_owned(), last.to_string()),
+                stopped => return Ok(stopped),
+            };
+            guided = or_interrupt(guide(session, flags, diagnosis, placed, &mut answers, &mut accepted)).await?;
+        }
+        match guided {
             Guided::Proposed(mut proposed) => {
                 // Why the check's own fix has refused.
                 if let (Proposal::Plan(plan), Proposal::Guided(why)) = (&mut proposed, proposal)
@@ -412,7 +418,7 @@ async fn one(
                 (proposal, has_reason) = (proposed, true);
             }
             Guided::Needs(needed) => needs = Some(needed),
-            Guided::Runbook => {}
+            Guided::Runbook | Guided::Part(..) => {}
             Guided::Fixed => {
                 session.say(&say!("{} is no longer found", placed.id))?;
                 return Ok(Went::Fixed);
@@ -440,155 +446,9 @@ async fn one(
         })?;
         return Ok(Went::ByHand);
     };
-    let Some(cluster) = &diagnosis.cluster else { return Ok(Went::ByHand) };
-    if flags.script {
-        session.screen.write(&session.aim.aimed(&script(&placed.id, &plan, cluster)))?;
-        return Ok(Went::Fixed);
-    }
-    if is_interactive(session, flags) {
-        // The plan shows these, so one confirmation is enough.
-        let is_typed = |accept: &Accept| plan.hazards.iter().any(|it| it.accept == *accept && it.is_typed);
-        accepted.extend(plan.hazards.iter().map(|it| it.accept).filter(|it| !is_typed(it)));
-    }
-    // Nothing runs before the user has read and committed the edit.
-    accepted.extend((flags.repo.is_some() && placed.check.code == "NODE009").then_some(Accept::Unattended));
-    let retry = retry::command(session, flags, placed, &answers, &plan);
-    let unaccepted: BTreeSet<Accept> =
-        plan.hazards.iter().map(|it| it.accept).filter(|it| !accepted.contains(it)).collect();
-    if let Some(root) = &flags.repo {
-        return Ok(repo::run(session, (flags, root), (diagnosis, placed), &plan, (&unaccepted, &retry)).await?.into());
-    }
-    let mut shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
-    let is_possible = shown.refusals.is_empty();
-    let holds = is_possible && (unaccepted.is_empty() || !flags.yes);
-    if !unaccepted.is_empty() && !is_interactive(session, flags) {
-        let names: Vec<String> = unaccepted.iter().map(|it| it.name()).collect();
-        let owner = if flags.all { format!("{}:", placed.id) } else { String::new() };
-        shown.refusals.push(say!(
-            "--yes alone does not apply this plan: add --set {}accept={}",
-            owner,
-            names.join(",")
-        ));
-    }
-    let format = session.cli.output.output;
-    // A program that applies wants one document: how it ended.
-    if !(flags.yes && holds && format != Format::Human && flags.dry_run.is_none()) {
-        session.print(&shown, |it| preview::human(it, session.screen.width, session.lang))?;
-    }
-    let waits_for_person = unaccepted.contains(&Accept::Unattended) && flags.dry_run.is_none();
-    let refused = |why: Text| {
-        session.complain(&say!("nothing was changed: {}", why));
-        if is_possible && session.opened.live().is_some() {
-            retry::show(session, flags, &retry);
-        }
-        Ok(if waits_for_person { Went::ByHand } else { Went::Stopped(Exit::FixNotApplied) })
-    };
-    if !holds {
-        return refused(say!("see the unmet conditions"));
-    }
-    if flags.dry_run.is_some() {
-        let failed = shown.steps.iter().any(|step| step.dry_run.as_ref().is_some_and(|said| said != preview::ACCEPTED));
-        return Ok(if failed { Went::Stopped(Exit::FixNotApplied) } else { Went::Fixed });
-    }
-    let Some(live) = session.opened.live() else { return refused(say!("this is a bundle, not a live cluster")) };
-    match confirmed(session, flags.yes, &unaccepted, placed).await? {
-        true => {}
-        false => return refused(say!("add --yes, or confirm in a terminal")),
-    }
-    let user = live.user().await.unwrap_or_else(|| "an unknown user".to_owned());
-    let context = session.opened.context.as_deref().unwrap_or_default();
-    let begun = begin(diagnosis, placed, plan, context, user);
-    let exit = apply(session, live, cluster, Going { begun: &begun, id: None, from: 0 }).await?;
-    Ok(exit.into())
+    offer(session, flags, (diagnosis, placed), (plan, Extent::Whole), (&answers, accepted)).await
 }
 
 fn is_attended(plan: &Plan) -> bool {
     plan.hazards.iter().any(|it| it.accept == Accept::Unattended)
-}
-
-/// The plan with what is seen of it now.
-async fn shown(
-    session: &Session<'_>,
-    flags: &Fix,
-    cluster: &Cluster,
-    placed: &Placed,
-    plan: &Plan,
-) -> Result<Shown, Failed> {
-    let mut steps: Vec<ShownStep> = plan.steps.iter().map(|step| ShownStep::new(step, cluster)).collect();
-    for command in steps.iter_mut().flat_map(|step| &mut step.commands) {
-        *command = session.aim.aimed(command);
-    }
-    let fresh = session.fresh();
-    let mut refusals = refusals(fresh.as_ref(), cluster, &plan.first_guards()).await;
-    let needed = permissions(plan, cluster, fresh.server_version().as_deref());
-    let mut allowed = vec![None; needed.len()];
-    if let Some(live) = session.opened.live() {
-        let asked = join_all(needed.iter().map(|permission| live.may(permission))).await;
-        for (at, may) in asked.into_iter().enumerate() {
-            match may {
-                Ok(Ok(())) => allowed[at] = Some(true),
-                Ok(Err(_)) => {
-                    allowed[at] = Some(false);
-                    refusals.push(say!("you are not allowed to {}", needed[at]));
-                }
-                Err(why) => {
-                    refusals.push(say!("could not check whether you are allowed to {}: {}", needed[at], why.text()))
-                }
-            }
-        }
-        if flags.dry_run == Some(DryRun::Server) && refusals.is_empty() {
-            for (at, answer) in dry_run(live, plan).await {
-                steps[at].dry_run = Some(answer.err().unwrap_or_else(|| preview::ACCEPTED.to_owned()));
-            }
-        }
-        if flags.dry_run.is_none() && refusals.is_empty() && (flags.yes || is_interactive(session, flags)) {
-            refusals.extend(rejection(live, plan).await.map(|why| say!("the dry run of step 1 has failed: {}", why)));
-        }
-    }
-    let rule =
-        |(permission, allowed): (&Permission, Option<bool>)| ShownPermission { rule: permission.to_string(), allowed };
-    Ok(Shown {
-        api_version: ApiVersion::V1,
-        kind: PlanKind::Plan,
-        finding: placed.id.clone(),
-        code: placed.check.code.to_owned(),
-        name: placed.check.name.to_owned(),
-        summary: clean(&placed.finding.summary.english(), clean::SENTENCE),
-        told: placed.finding.summary.clone(),
-        does: plan.does.clone(),
-        risk: plan.risk,
-        interrupts: plan.interrupts.clone(),
-        warnings: plan.warnings.clone(),
-        steps,
-        guards: plan.guards.iter().map(Condition::text).collect(),
-        permissions: needed.iter().zip(allowed).map(rule).collect(),
-        refusals,
-        next: plan.next.clone(),
-        hazards: plan.hazards.clone(),
-    })
-}
-
-/// Asks in a terminal. A script passes `--yes`, which covers no hazard.
-async fn confirmed(
-    session: &Session<'_>,
-    yes: bool,
-    hazards: &BTreeSet<Accept>,
-    placed: &Placed,
-) -> Result<bool, Failed> {
-    if yes || !io::stdin().is_terminal() || session.cli.output.output != Format::Human {
-        return Ok(yes && hazards.is_empty());
-    }
-    for name in hazards.iter().map(|it| it.name()) {
-        if answer(&say!("Type {} to accept that, anything else to abort: ", name).told(session.lang)).await? != name {
-            return Ok(false);
-        }
-    }
-    loop {
-        match answer(&say!("Apply? [y]es / [n]o / [e]xplain: ").told(session.lang)).await?.as_str() {
-            "y" | "yes" => return Ok(true),
-            "e" | "explain" => super::explain::run(placed.check.code, Format::Human, session.lang, session.screen)?,
-            "" | "n" | "no" => return Ok(false),
-            _ => {}
-        }
-    }
 }

@@ -146,6 +146,13 @@ pub(crate) async fn rejection(live: &Live, plan: &super::Plan) -> Option<String>
     change(live, &first.act, true).await.err()
 }
 
+/// Among the consequences of a plan that is only a part of a fix. No check has this id, so no release calls it verified.
+pub(crate) const LATER_STEPS: &str = "the steps that follow this plan";
+
+pub(crate) fn part_applied() -> Ended {
+    Ended::NotVerified { left: vec![LATER_STEPS.to_owned()] }
+}
+
 impl Applying<'_> {
     /// Keeps other processes of this user away, and other fixes of this cluster, and carries the plan out.
     pub async fn run(&self, journal: &Journal) -> std::io::Result<Ended> {
@@ -359,17 +366,21 @@ impl Applying<'_> {
     /// Asks the check and those of the consequences until none of the findings is left, and nothing else has failed.
     async fn verify(&self, before: &Working, lease: &mut Lease) -> Ended {
         /// A pod may crash once while what it needs restarts.
-        const POLLS_OF_FAILURE: u32 = 15;
-        (self.tell)(News::Verifying);
-        let (end, mut failures) = (Instant::now() + self.pace.verify, 0);
+        const FAILS_AT_MOST: Duration = Duration::from_secs(30);
+        let is_whole = self.begun.consequences.iter().all(|it| it != LATER_STEPS);
+        if is_whole {
+            (self.tell)(News::Verifying);
+        }
+        let (end, mut worse_since) = (Instant::now() + self.pace.verify, None);
         loop {
-            let (lost, found) = futures::join!(self.lost(before), self.left());
+            let (lost, found) =
+                futures::join!(self.lost(before), async { if is_whole { self.left().await } else { Vec::new() } });
             let left = [lost, found].concat();
             if left.is_empty() {
-                return Ended::Verified;
+                return if is_whole { Ended::Verified } else { part_applied() };
             }
-            failures = if is_worse(&left) { failures + 1 } else { 0 };
-            if failures >= POLLS_OF_FAILURE {
+            worse_since = is_worse(&left).then(|| worse_since.unwrap_or_else(Instant::now));
+            if worse_since.is_some_and(|it| it.elapsed() >= FAILS_AT_MOST) {
                 return Ended::NotVerified { left };
             }
             if self.stopped() {

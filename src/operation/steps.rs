@@ -60,7 +60,32 @@ pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
     procedure_of(finding, |it| may_apply(check, finding, it) || (it.may_be_planned() && !needs_own_plan))
 }
 
-/// The same for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
+/// Of the steps that a person must start, the next that `fix` can apply with one confirmation.
+pub(crate) fn next_part(placed: &Placed, steps: &[RemedyStep], done: usize) -> Vec<RemedyStep> {
+    // Only a whole plan is sure to end a pause.
+    if steps.iter().any(|step| step.command.operations().iter().any(|it| it.pauses() || it.ends_maintenance())) {
+        return Vec::new();
+    }
+    let is_typed = |step: &RemedyStep| {
+        let mut finding = placed.finding.clone();
+        finding.remedy.edit_steps(|steps| *steps = vec![step.command.clone()]);
+        step.command.placeholders().is_empty() && procedure(placed.check, &finding).steps().any(|it| !it.is_manual)
+    };
+    let mut part: Vec<RemedyStep> = Vec::new();
+    for step in steps.iter().skip_while(|it| it.number <= done || !is_typed(it)) {
+        // A read between two changes, or a condition, is for a person to judge.
+        let is_next = |last: &RemedyStep| {
+            step.number == last.number + 1 && (step.command.acts_now() || step.command.is_continuation())
+        };
+        if !is_typed(step) || !part.last().is_none_or(is_next) {
+            break;
+        }
+        part.push(step.clone());
+    }
+    part
+}
+
+/// The procedure for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
     procedure_of(
         finding,
@@ -126,7 +151,7 @@ fn ends_maintenance(steps: &[RemedyStep]) -> bool {
 
 /// The next question, or what to do. `None` if the remedy changes nothing.
 pub(crate) fn resolve(procedure: &Procedure, answers: &Answers) -> Option<Resolved> {
-    let options = procedure.options();
+    let (required, options) = (procedure.select(&[]), procedure.options());
     let chosen: Vec<usize> = match (answers.get("choice"), &options[..]) {
         (Some(numbers), [_, ..]) => {
             let find =
@@ -136,8 +161,9 @@ pub(crate) fn resolve(procedure: &Procedure, answers: &Answers) -> Option<Resolv
                 None => return Some(Resolved::Invalid(Question::Choice(options))),
             }
         }
-        _ if !procedure.select(&[]).is_empty() => Vec::new(),
-        (_, []) => return None,
+        _ if required.iter().any(|it| !it.command.is_preparation()) => Vec::new(),
+        (_, []) if required.is_empty() => return None,
+        (_, []) => Vec::new(),
         // Its precondition is the question about maintenance.
         (_, [only]) if ends_maintenance(&options) => vec![only.number],
         _ => return Some(Resolved::Ask(Question::Choice(options))),

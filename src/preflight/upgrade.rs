@@ -1,6 +1,7 @@
 //! The way between two releases of Rook and Ceph: its steps, what moves, and what blocks.
 
 use rookdoctor_engine::actions::{self, operator_can_start};
+use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, Precondition};
 use serde_json::{Value, json};
 
@@ -168,6 +169,9 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         answer.blind.push(say!("the operator was not seen, so the Rook version is unknown"));
         return Ok(answer);
     };
+    answer.notes.extend(takes_blank_disks(&object.spec.storage).then(|| {
+        say!("an upgrade reconciles the cluster, and a blank disk that matches useAllDevices or a filter then becomes an OSD")
+    }));
     let Some(rook) = operator.image_tag().and_then(minor) else {
         answer.blind.push(say!("the operator image does not show the Rook version"));
         return Ok(answer);

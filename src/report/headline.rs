@@ -120,12 +120,15 @@ fn next(report: &Report, finding: &Finding) -> String {
         }
         _ if finding.area == "ACC"
             || (is_known && remedy.can_apply)
-            || (!report.without_kubernetes && has_host_step(finding)) =>
+            || (!report.without_kubernetes && first_change(finding).is_some_and(|it| it.host.is_some())) =>
         {
             fix_command(report, finding)
         }
         _ if is_live && needs_probe(report, finding) => PROBE.to_owned(),
         Some(check) => check.to_owned(),
+        None if !report.without_kubernetes && first_change(finding).is_some_and(|it| it.effect != Effect::Destroys) => {
+            fix_command(report, finding)
+        }
         None if !shows_commands(remedy) => "kubectl rookdoctor -v".to_owned(),
         None if !is_known && report.timeline.is_none() => "kubectl rookdoctor -v --timeline".to_owned(),
         None if is_live && is_in_progress => "kubectl rookdoctor --wait --timeout 10m".to_owned(),
@@ -135,12 +138,10 @@ fn next(report: &Report, finding: &Finding) -> String {
     }
 }
 
-/// Whether the cure of a proven cause begins on a host, so that `fix` leads through it.
-fn has_host_step(finding: &Finding) -> bool {
+/// The step with which the cure of a proven cause begins, if `fix` leads through it.
+fn first_change(finding: &Finding) -> Option<&Declaration> {
     let first = finding.remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
-    finding.confidence == Confidence::High
-        && finding.remedy.fix == FixKind::Guided
-        && first.is_some_and(|it| it.host.is_some())
+    first.filter(|_| finding.confidence == Confidence::High && finding.remedy.fix == FixKind::Guided)
 }
 
 /// The same below a screen that has all details already.

@@ -1,5 +1,6 @@
 //! Checks the actions of a remedy against the facts, and chooses where Ceph's tools run.
 
+mod install;
 pub mod mounts;
 mod preconditions;
 mod reconcile;
@@ -52,6 +53,7 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
         );
         (remedy.fix, remedy.changes) = (FixKind::Guided, Vec::new());
     }
+    install::decide(facts, remedy);
     let mut harm = None;
     remedy.edit_steps(|steps| {
         for step in steps.iter_mut().filter(|it| it.restores().is_none() && lowers_memory_limit(facts, it)) {
@@ -90,7 +92,8 @@ pub fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
         read => read,
     };
     let reverted = facts.each([()], |facts, ()| reverted::of(facts, &remedy.steps));
-    both(both(facts.each(&all, wanted), reverted), hazards::read_disks(facts, remedy)).map(drop)
+    let others = both(hazards::read_disks(facts, remedy), install::read(facts, remedy));
+    both(both(facts.each(&all, wanted), reverted), others).map(drop)
 }
 
 /// Many clusters have no toolbox, and an operator may be down. Where it is not known which of them runs, nothing moves.

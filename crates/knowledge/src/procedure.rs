@@ -67,7 +67,8 @@ impl Procedure {
 
     /// The first step of each branch that the user may choose.
     pub fn options(&self) -> Vec<Step> {
-        self.branches.iter().map(|branch| &branch[0]).filter(|first| first.is_optional()).cloned().collect()
+        let firsts = self.branches.iter().map(|branch| &branch[0]);
+        firsts.filter(|it| it.is_optional() && !it.command.is_for_another_install()).cloned().collect()
     }
 
     /// The required branches, those with one of the chosen steps, and the steps that resume what these pause.
@@ -99,7 +100,9 @@ impl Procedure {
                 && pauses.any(|pause| !steps[at + 1..].iter().any(|later| later.ends(pause)))
                 && steps[at..].iter().all(|later| !later.is_manual)
         });
-        let manual = steps.iter().rposition(|step| step.is_manual || stays_paused).map_or(0, |last| last + 1);
+        let has_cure = steps.iter().any(|step| !step.command.is_preparation());
+        let manual =
+            steps.iter().rposition(|step| step.is_manual || stays_paused || !has_cure).map_or(0, |last| last + 1);
         steps[..manual].iter_mut().for_each(|step| step.is_manual = true);
         steps
     }
@@ -143,6 +146,12 @@ mod tests {
         assert_eq!(selected(&[label(), label().next_when("then, if it works")], &[]), "1m 2m");
         assert_eq!(selected(&[label(), Command::reads("kubectl wait"), label().after_that()], &[]), "1m 3m");
         assert_eq!(selected(&[label().untrusted()], &[]), "1m");
+    }
+
+    #[test]
+    fn preparation_is_applied_only_with_a_cure() {
+        let commands = [label().preparing(), label().when("if so")];
+        assert_eq!([&[][..], &[2]].map(|it| selected(&commands, it)), ["1m", "1 2"]);
     }
 
     #[test]

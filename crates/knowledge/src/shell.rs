@@ -2,7 +2,9 @@
 
 use std::fmt;
 
-pub use crate::action::command::{Command, Effect, Platform, Purpose, Recorded, RunsOn, as_pasted, lines, lines_in};
+pub use crate::action::command::{
+    Command, Effect, Install, Platform, Purpose, Recorded, RunsOn, as_pasted, lines, lines_in,
+};
 pub use crate::quoting::quoted;
 
 /// The flags by which kubectl finds the cluster, each after a space; nothing where kubectl finds it without.

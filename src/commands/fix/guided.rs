@@ -13,13 +13,18 @@ use crate::facts::{Cluster, Facts, Gap};
 use crate::fix::hazard::Accept;
 use crate::fix::propose::{Origin, propose_operations};
 use crate::fix::runbook::Needed;
-use crate::fix::{Proposal, trust};
-use crate::operation::{Answers, Procedure, Question, RemedyStep, Resolved, procedure, repo_procedure, resolve};
+use crate::fix::{Act, Condition, Plan, Proposal, trust};
+use crate::lang::{Text, phrase};
+use crate::operation::{
+    Answers, Procedure, Question, RemedyStep, Resolved, next_part, procedure, repo_procedure, resolve,
+};
 use crate::products::ceph_csi::family;
 use crate::say;
 
 pub(super) enum Guided {
     Proposed(Proposal),
+    /// The steps up to this number, after which a person goes on.
+    Part(Plan, usize),
     /// A person's steps have removed the finding.
     Fixed,
     /// An answer is missing, and nobody can be asked.
@@ -33,7 +38,7 @@ pub(super) async fn guide(
     flags: &Fix,
     diagnosis: &Diagnosis,
     placed: &Placed,
-    mut answers: Answers,
+    answers: &mut Answers,
     accepted: &mut BTreeSet<Accept>,
 ) -> Result<Guided, Failed> {
     let procedure = if flags.repo.is_some() { repo_procedure } else { procedure };
@@ -43,7 +48,7 @@ pub(super) async fn guide(
     let asks = is_interactive(session, flags);
     let given = answers.len();
     loop {
-        let question = match resolve(&procedure, &answers) {
+        let question = match resolve(&procedure, answers) {
             None => return Ok(Guided::Runbook),
             Some(Resolved::Maintenance) => {
                 return Ok(Guided::Proposed(Proposal::Guided(say!(
@@ -55,7 +60,7 @@ pub(super) async fn guide(
                 let backups = Path::new(answers.get("backups").map_or(".", String::as_str));
                 let done = answers.get("done").and_then(|number| number.parse().ok()).unwrap_or(0);
                 let walk = Walk { session, diagnosis, cluster, placed, backups, done };
-                return take(&walk, &procedure, (&manual, &typed), asks).await;
+                return take(&walk, &procedure, (&manual, &typed), flags).await;
             }
             Some(Resolved::Invalid(question)) if !asks => {
                 let Needed { name, values, .. } = needed(session, cluster, &question).await;
@@ -82,10 +87,14 @@ pub(super) async fn guide(
             options.iter().for_each(|step| show(session, step));
         }
         let values = if needed.values.is_empty() { String::new() } else { format!(" [{}]", needed.values.join(" / ")) };
-        match line_typed(&format!("{}{values}", needed.question.told(session.lang))).await? {
-            answer if answer.is_empty() => return Ok(Guided::Runbook),
-            answer => drop(answers.insert(needed.name, answer)),
-        }
+        let answer = line_typed(&format!("{}{values}", needed.question.told(session.lang))).await?;
+        match (&question, &needed.values[..]) {
+            _ if !answer.is_empty() => answers.insert(needed.name, answer),
+            (Question::Value { .. }, [default]) if !answers.contains_key(&needed.name) => {
+                answers.insert(needed.name, default.clone())
+            }
+            _ => return Ok(Guided::Runbook),
+        };
     }
 }
 
@@ -94,9 +103,10 @@ async fn take(
     walk: &Walk<'_>,
     procedure: &Procedure,
     (manual, typed): (&[RemedyStep], &[RemedyStep]),
-    asks: bool,
+    flags: &Fix,
 ) -> Result<Guided, Failed> {
     let Walk { session, diagnosis, placed, done, .. } = *walk;
+    let asks = is_interactive(session, flags);
     let typed = &Vec::from_iter(typed.iter().filter(|step| step.number > done).cloned())[..];
     if !asks && manual.iter().any(|step| step.number > done) {
         let is_untrusted = manual.iter().any(|step| step.command.is_untrusted() && !step.command.writes().is_empty());
@@ -104,7 +114,20 @@ async fn take(
         return Ok(if is_untrusted { Guided::Proposed(Proposal::Guided(why)) } else { Guided::Runbook });
     }
     let mut steps = [manual, typed].concat();
-    if let Some(ended) = walk.through(&steps).await?.or(typed.is_empty().then_some(Guided::Runbook)) {
+    let mut walk = Walk { ..*walk };
+    // An edit of a checkout is not in the cluster yet.
+    let part = if asks && flags.repo.is_none() { next_part(placed, &steps, done) } else { Vec::new() };
+    if let Some(first) = part.first().filter(|it| it.is_manual) {
+        if let Some(ended) = walk.through(&steps, first.number).await? {
+            return Ok(ended);
+        }
+        match plan_part(&walk, &steps, &part).await {
+            Ok(planned) => return Ok(planned),
+            Err(why) => tell(session, &why),
+        }
+        walk.done = first.number - 1;
+    }
+    if let Some(ended) = walk.through(&steps, usize::MAX).await?.or(typed.is_empty().then_some(Guided::Runbook)) {
         return Ok(ended);
     }
     let origin = if asks && !manual.is_empty() { Origin::Person } else { Origin::Remedy };
@@ -121,11 +144,33 @@ async fn take(
         Proposal::Guided(why) if asks && *why == trust::refusal() => {
             tell(session, why);
             steps.iter_mut().for_each(|step| step.is_manual = true);
-            return Ok(walk.through(&steps).await?.unwrap_or(Guided::Runbook));
+            return Ok(walk.through(&steps, usize::MAX).await?.unwrap_or(Guided::Runbook));
         }
         _ => {}
     }
     Ok(Guided::Proposed(proposal))
+}
+
+/// Its confirmation is also the person's judgment of its condition. Only the last part is verified.
+async fn plan_part(walk: &Walk<'_>, steps: &[RemedyStep], part: &[RemedyStep]) -> Result<Guided, Text> {
+    let Walk { session, diagnosis, placed, .. } = *walk;
+    let (first, last) = (&part[0], part[part.len() - 1].number);
+    let origin = if steps[0].number == first.number { Origin::Remedy } else { Origin::Person };
+    let (source, timeout) = (session.fresh(), session.cli.source.timeout);
+    let mut plan = match propose_operations(source.as_ref(), diagnosis, placed, (part, origin), timeout).await {
+        Proposal::Plan(plan) => plan,
+        Proposal::Guided(why) | Proposal::Later { why, .. } => return Err(why),
+    };
+    if let Some(condition) = first.command.precondition.as_deref().filter(|_| !first.command.is_continuation()) {
+        plan.warnings.insert(0, say!("confirm this only if its condition holds: {}", phrase(condition)));
+    }
+    if steps.iter().all(|it| it.number <= last) && steps.iter().any(|it| !it.command.is_preparation()) {
+        return Ok(Guided::Proposed(Proposal::Plan(plan)));
+    }
+    plan.steps.retain(|it| !matches!(it.act, Act::Wait { until: Condition::ConsumersWork { .. }, .. }));
+    plan.warnings.insert(0, say!("this plan ends with step {} of the fix; more must follow", last));
+    plan.next.push(say!("if you stop here, resume the fix with --set done={}", last));
+    Ok(Guided::Part(plan, last))
 }
 
 async fn needed(session: &Session<'_>, cluster: &Cluster, question: &Question) -> Needed {

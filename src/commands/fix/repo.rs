@@ -5,7 +5,8 @@ use std::path::Path;
 
 use serde::Serialize;
 
-use super::{Session, confirmed};
+use super::Session;
+use super::offer::confirmed;
 use crate::clean::{self, clean, sentence};
 use crate::cli::{Fix, Format};
 use crate::diagnosis::{Diagnosis, Placed};

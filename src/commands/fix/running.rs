@@ -15,7 +15,7 @@ use crate::commands::opening::interruption;
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
-use crate::fix::apply::{Applying, News, Pace, is_worse};
+use crate::fix::apply::{Applying, News, Pace, is_worse, part_applied};
 use crate::fix::journal::{Begun, Ended, Trail, What};
 use crate::fix::preview::owners;
 use crate::fix::undo;
@@ -107,6 +107,11 @@ pub(super) async fn apply(
                 Book::open(live, &cluster.ns).await.map_err(io::Error::other)?.add(undone, live.now(), what).await?
             }
         }
+    }
+    if ended == part_applied() && id == new {
+        session.say(&say!("applied; the fix is not complete yet ({})", id))?;
+        begun.plan.next.iter().try_for_each(|it| session.say(&say!("next: {}", it)))?;
+        return Ok(Exit::Healthy);
     }
     show(session, begun, id, from, &ended)
 }

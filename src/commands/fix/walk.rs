@@ -32,10 +32,11 @@ pub(super) struct Walk<'w> {
 }
 
 impl Walk<'_> {
-    /// Shows the manual steps that are not done. `None` if the finding is still there after the last.
-    pub async fn through(&self, steps: &[RemedyStep]) -> Result<Option<Guided>, Failed> {
+    /// Shows the manual steps before number `end` that are not done. `None` if the finding is still there after the last.
+    pub async fn through(&self, steps: &[RemedyStep], end: usize) -> Result<Option<Guided>, Failed> {
         let Self { session, diagnosis, cluster, placed, done, .. } = *self;
-        if steps.iter().all(|step| !step.is_manual) {
+        let is_walked = |step: &RemedyStep| step.is_manual && step.number < end;
+        if !steps.iter().any(is_walked) {
             return Ok(None);
         }
         // Read now: the steps may delete the pods.
@@ -47,7 +48,7 @@ impl Walk<'_> {
         tell(session, &say!("{}: {}", placed.check.code, placed.finding.summary));
         tell(session, &say!("remedy: {}", placed.finding.remedy.summary));
         let prompt = say!("Run it, then press Enter; or type q to stop:").told(session.lang);
-        for (at, step) in steps.iter().enumerate().filter(|(_, step)| step.is_manual) {
+        for (at, step) in steps.iter().enumerate().filter(|(_, step)| is_walked(step)) {
             if step.number > done {
                 show(session, step);
                 if !line_typed(&prompt).await?.is_empty() {
@@ -69,8 +70,8 @@ impl Walk<'_> {
             }
             let is_gone = match &steps[at + 1..] {
                 // A finding can go before its procedure is complete: a purged OSD is not down, but not yet replaced.
-                rest if step.number <= done || rest.iter().any(|it| it.completes) => continue,
-                [] => self.goes(consumers.as_ref()).await,
+                rest if step.number < done || rest.iter().any(|it| it.completes) => continue,
+                [] if step.number > done => self.goes(consumers.as_ref()).await,
                 _ => self.is_gone(consumers.as_ref()).await,
             };
             if is_gone {

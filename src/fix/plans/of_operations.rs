@@ -143,7 +143,7 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
     guards.extend((kind.group == kinds::CEPH_CLUSTER.group && !scales_operator).then_some(Condition::OperatorRuns));
     if kind == kinds::CEPH_CLUSTER {
         guards.push(Condition::Quorum { without: Vec::new() });
-        plan.interrupts.push(say!("the operator checks every daemon and restarts those that differ from the spec, checking with Ceph before each"));
+        plan.interrupts.push(say!("the operator checks every daemon and restarts those that differ from the spec"));
     }
     if kind == kinds::CONFIG_MAP && matches!(edit, Edit::Merge(patch) if patch.to_string().contains("CSI_")) {
         plan.interrupts.push(say!("the CSI driver pods are replaced: volumes mounted with ceph-fuse or rbd-nbd hang until their pods are restarted"));

@@ -38,7 +38,7 @@ fn of_the_cluster(facts: &Facts<'_>) -> Result<Proposal, Gap> {
         return Ok(Proposal::Guided(why));
     }
     let plan = Plan::new(say!("let the operator reconcile the CephCluster {} again", cluster.name), Risk::Disruptive)
-        .interrupts(say!("the operator checks every daemon and restarts those that differ from the spec, checking with Ceph before each"))
+        .interrupts(say!("the operator checks every daemon and restarts those that differ from the spec"))
         .warning(say!("spec changes have not been taking effect; judging by its generation, none is pending"))
         .warning(say!("the operator reverts manual changes to Deployments"))
         .guard(Condition::Quorum { without: Vec::new() })

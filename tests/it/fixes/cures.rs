@@ -1,5 +1,7 @@
 //! From the cause to a working cluster: `fix` applies what it prints, and "verified" rests on the state that was wanted.
 
+use std::sync::mpsc;
+
 use serde_json::{Value, json};
 
 use super::{Fixture, capture, heal, tree};
@@ -172,4 +174,72 @@ fn operator_that_was_started_is_not_verified_before_it_has_applied_a_pending_cha
     });
     let ran = fixture.run("fix OPR001 --yes --set maintenance=no --timeout 20s");
     assert!(ran.code == Some(4) && ran.says("has not reconciled it yet"), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn fix_is_not_verified_while_what_worked_before_cannot_be_read() {
+    let fixture = super::remedies::stopped_operator();
+    let ((patched, after_patch), (denied, after_denial)) = (mpsc::channel(), mpsc::channel());
+    fixture.double.on("PATCH /apis/apps/v1/namespaces/rook-ceph/deployments/*", move |_| {
+        let _ = patched.send(()).map(|()| after_denial.recv());
+    });
+    let double = &fixture.double;
+    let ran = std::thread::scope(|scope| {
+        scope.spawn(move || {
+            after_patch.recv_timeout(super::PATIENCE).unwrap();
+            double.deny("list", "daemonsets");
+            double.deny("get", "daemonsets");
+            denied.send(()).unwrap();
+        });
+        fixture.run("fix OPR001 --yes --set maintenance=no --timeout 10s")
+    });
+    assert!(ran.code == Some(4) && ran.says("cannot look") && ran.says("daemonsets"), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn step_before_that_of_a_person_is_applied_and_is_not_called_verified() {
+    let fixture = Fixture::of("story1b-nad-host-local-duplicates");
+    // The double lets an OSD stop only while all PGs are clean.
+    fixture.double.change(|cluster| {
+        cluster.edit_ceph("rook-ceph", "status", |it| {
+            it["pgmap"]["pgs_by_state"] = json!([{"state_name": "active+clean", "count": it["pgmap"]["num_pgs"]}]);
+        })
+    });
+    fixture.double.on("DELETE /api/v1/namespaces/rook-ceph/pods/*", |cluster| {
+        heal::pods(cluster, |_| true);
+        heal::ceph(cluster, "rook-ceph");
+    });
+    let ran = fixture.typed("fix NET012 --timeout 60s", "y\nq\nq\n");
+    let made = fixture.changes_made();
+    assert!(made.len() == 1 && made[0].contains("pods/rook-ceph-osd-5-"), "{made:?} {ran:?}");
+    assert!(ran.says("the fix is not complete yet") && ran.says("stopped before step 3"), "{ran:?}");
+    assert!(!ran.says("fixed and verified"), "{ran:?}");
+    let id = ran.stdout.split_once("not complete yet (").unwrap().1.split_once(')').unwrap().0;
+    let finished = fixture.run(&format!("fix finish {id} --yes"));
+    assert!(finished.code != Some(0) && finished.says("--set done=1"), "{finished:?}");
+}
+
+#[test]
+fn step_for_another_install_is_not_shown_and_keeps_its_number() {
+    let shown = |marks: Value| {
+        let fixture = Fixture::of("CSI001-drivers-chart-missing");
+        fixture.double.change(|cluster| {
+            for (ns, resource, name) in
+                [("rook-system", "deployments", "rook-ceph-operator"), ("storage", "cephclusters", "larch-ceph")]
+            {
+                cluster.edit(ns, resource, name, |it| {
+                    it["metadata"]["labels"] = json!({"operator": "rook"});
+                    it["metadata"]["annotations"] = marks.clone();
+                });
+            }
+        });
+        let (report, runbook) = (fixture.run("-o json"), fixture.proposals("CSI001").remove(0));
+        (report.says("# with Helm"), report.says("# without Helm"), runbook["steps"].as_array().unwrap().len())
+    };
+    let (with_helm, without_helm, steps) = shown(json!({"argocd.argoproj.io/tracking-id": "rook:apps"}));
+    assert!(with_helm && without_helm);
+    assert_eq!(shown(json!({"meta.helm.sh/release-name": "rook-ceph"})), (true, false, steps));
+    assert_eq!(shown(json!({})), (false, true, steps));
 }

@@ -56,7 +56,8 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             let Some(operator) = operator(facts)? else { return Ok(None) };
             let is_own = Owner::of(&operator.metadata).is_none_or(|it| it.tool == Tool::Helm);
             let is_newer = chart_version(operator) > parse_version(version);
-            let is_changed = || Ok::<_, Gap>(Owner::of(&operator.metadata).is_none() && has_changed_manifests(facts)?);
+            let is_changed =
+                || Ok::<_, Gap>(Owner::of(&operator.metadata).is_none() && may_have_changed_manifests(facts)?);
             let (clusters, is_changed) = both(clusters(facts), is_changed())?;
             Ok((is_own && !is_newer && !is_changed && clusters.len() <= 1).then_some(true))
         }
@@ -101,7 +102,7 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
 }
 
 /// An apply removes the fields that an earlier apply has set, such as those that let pods be admitted or pull their image.
-fn has_changed_manifests(facts: &Facts<'_>) -> Result<bool, Gap> {
+fn may_have_changed_manifests(facts: &Facts<'_>) -> Result<bool, Gap> {
     const ENFORCE: &str = "pod-security.kubernetes.io/enforce";
     let cluster = facts.cluster()?;
     let account = optional(facts.whole(kinds::SERVICE_ACCOUNT, &cluster.operator_ns, "rook-ceph-system"));
@@ -110,8 +111,8 @@ fn has_changed_manifests(facts: &Facts<'_>) -> Result<bool, Gap> {
         let writer = it.metadata.written_by(&["f:metadata", "f:labels", &format!("f:{ENFORCE}")]);
         it.metadata.labels.contains_key(ENFORCE) && writer.is_none_or(|it| it.manager != "kubectl-label")
     };
-    Ok(namespace.flatten().is_some_and(is_applied)
-        || account.flatten().is_some_and(|it| it["imagePullSecrets"].is_array()))
+    Ok(namespace.is_none_or(|it| it.is_some_and(is_applied))
+        || account.is_none_or(|it| it.is_some_and(|it| it["imagePullSecrets"].is_array())))
 }
 
 /// Without the ceph-csi-operator, Rook overwrites a node plugin's template when it starts.
@@ -125,7 +126,7 @@ fn keeps_node_plugins(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
                 .iter()
                 .any(|it| it.manager.starts_with("kubectl") && it.manager != "kubectl-label")
     };
-    let is_any_edited = optional(plugins(facts))?.is_some_and(|all| all.iter().any(is_edited));
+    let is_any_edited = plugins(facts)?.iter().any(is_edited);
     Ok((!is_any_edited || mounts_survive(facts, &Scope::AllNodes)? == Some(true)).then_some(true))
 }
 

@@ -1,16 +1,22 @@
 //! The settings outside Kubernetes that Rook overwrites when it reconciles.
 
+use serde_json::Value;
+
 use crate::action::{Kind, Mutation};
 use crate::check::Text;
+use crate::checks::ceph::support::pool_users::users;
 use crate::checks::common::operator::rook_version;
+use crate::checks::common::quantity;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::lang::listed;
+use crate::objects::ceph::Pool;
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 use crate::shell::Command;
 
 /// What the steps of a remedy would make Rook overwrite.
 pub(super) fn of(facts: &Facts<'_>, steps: &[Command]) -> Result<Vec<Text>, Gap> {
-    let mut writes = steps.iter().flat_map(Command::writes);
+    let mut writes = steps.iter().filter(|it| !it.is_for_another_install()).flat_map(Command::writes);
     if writes.clone().any(Mutation::starts_reconcile) {
         return warnings(facts);
     }
@@ -20,11 +26,15 @@ pub(super) fn of(facts: &Facts<'_>, steps: &[Command]) -> Result<Vec<Text>, Gap>
 
 /// From 1.16 on, Rook removes what an OBC does not specify.
 fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
-    let has_buckets =
+    let has_obcs =
         || Ok(facts.installed(kinds::BUCKET_CLAIM)? && !facts.list::<BucketClaim>(None, Select::all())?.is_empty());
-    let (version, has_buckets) = both(rook_version(facts), optional(has_buckets()))?;
-    let removes = has_buckets == Some(true) && version.is_none_or(|it| it >= (1, 16, 0));
-    Ok(removes.then(|| {
+    let (version, has_obcs) = both(rook_version(facts), optional(has_obcs()))?;
+    let may_have_obcs = match has_obcs {
+        Some(has_obcs) => has_obcs,
+        None => optional(facts.daemon_deployments())?
+            .is_some_and(|rows| rows.iter().any(|row| row.name.starts_with("rook-ceph-rgw-"))),
+    };
+    Ok((may_have_obcs && version.is_none_or(|it| it >= (1, 16, 0))).then(|| {
         say!("Rook then removes the policies and lifecycle rules that were set through S3 on the buckets of OBCs")
     }))
 }
@@ -35,12 +45,57 @@ fn full_ratio(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
     let Some(wanted) = cluster.and_then(|it| it.spec.all["storage"]["fullRatio"].as_f64()) else { return Ok(None) };
     // Without a quorum any further query would wait for its timeout.
     let dump = optional(facts.ceph_status().and_then(|_| facts.osd_dump()))?;
-    let is_raised = dump.and_then(|it| it.full_ratio).is_some_and(|it| it > wanted + 1e-4);
-    Ok(is_raised.then(|| say!("Rook then lowers full_ratio to spec.storage.fullRatio, which can stop writes")))
+    Ok(match dump.and_then(|it| it.full_ratio) {
+        Some(ratio) if ratio <= wanted + 1e-4 => None,
+        Some(_) => Some(say!("Rook then lowers full_ratio to spec.storage.fullRatio, which can stop writes")),
+        None => Some(say!("if full_ratio was raised in Ceph, Rook then lowers it to spec.storage.fullRatio")),
+    })
+}
+
+/// So is the quota of a pool.
+fn pool_quotas(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
+    let ns = &facts.cluster()?.ns;
+    let pools = optional(facts.ceph_status().and_then(|_| facts.pools()))?.into_iter().flatten();
+    let users = users(facts, &mut Vec::new())?;
+    let raised = facts.each(pools, |facts, pool| {
+        let Some(owner) = users.owner(&pool.pool_name) else { return Ok(false) };
+        let spec = facts.whole(owner.kind, ns, owner.name)?.and_then(|it| it.pointer(&owner.path));
+        Ok(spec.is_some_and(|spec| is_quota_raised(pool, &spec["quotas"])))
+    })?;
+    let raised = Vec::from_iter(raised.seen.iter().filter(|(_, it)| *it).map(|(pool, _)| pool.pool_name.as_str()));
+    Ok((!raised.is_empty()).then(|| {
+        say!("Rook then lowers the quota of pool {} to that of its spec, which can stop writes", listed(raised))
+    }))
+}
+
+/// A quota of 0 is no limit.
+fn is_quota_raised(pool: &Pool, quotas: &Value) -> bool {
+    let max_bytes = quotas["maxSize"].as_str().and_then(quantity::bytes).or(quotas["maxBytes"].as_f64());
+    [(max_bytes, pool.quota_max_bytes), (quotas["maxObjects"].as_f64(), pool.quota_max_objects)]
+        .into_iter()
+        .any(|(spec, set)| spec.is_some_and(|spec| spec > 0.0 && (set == 0 || set as f64 > spec.ceil())))
 }
 
 /// All that a reconcile of the cluster would overwrite.
 pub fn warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
-    let (buckets, ratio) = both(bucket_policies(facts), full_ratio(facts))?;
-    Ok(buckets.into_iter().chain(ratio).collect())
+    let (buckets, (ratio, quotas)) = both(bucket_policies(facts), both(full_ratio(facts), pool_quotas(facts)))?;
+    Ok([buckets, ratio, quotas].into_iter().flatten().collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn quota_is_raised_if_ceph_allows_more_than_the_spec() {
+        let pool = |bytes, objects| Pool { quota_max_bytes: bytes, quota_max_objects: objects, ..Pool::default() };
+        assert!(is_quota_raised(&pool(2048, 0), &json!({"maxSize": "1Ki"})));
+        assert!(is_quota_raised(&pool(0, 0), &json!({"maxBytes": 1024})));
+        assert!(is_quota_raised(&pool(1024, 9), &json!({"maxSize": "1Ki", "maxObjects": 5})));
+        assert!(!is_quota_raised(&pool(1024, 0), &json!({"maxSize": "1Ki", "maxBytes": 1})));
+        assert!(!is_quota_raised(&pool(0, 0), &json!({"maxSize": "0"})));
+        assert!(!is_quota_raised(&pool(2048, 9), &Value::Null));
+    }
 }

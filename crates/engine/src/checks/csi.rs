@@ -135,7 +135,8 @@ fn edit(kind: &str, ns: &str, name: &str) -> Command {
 
 /// The command that keeps the data of a volume whatever happens to its objects.
 fn retain(volume: &str) -> Command {
-    Mutation::patch(Object::new("pv", "", volume), json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}})).into()
+    let patch = json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}});
+    Command::from(Mutation::patch(Object::new("pv", "", volume), patch)).preparing()
 }
 
 fn claim_place(ns: &str, pvc: &str) -> Place {

@@ -1,12 +1,14 @@
 //! A command for a person to run. It declares what it does, where it runs and what must hold first. Every printed line is
 //! rendered here: a read, or an action that has passed its check, as it is; anything else as a comment.
 
+mod install;
 mod paste;
 mod purpose;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
+pub use self::install::Install;
 pub use self::paste::{as_pasted, lines, lines_in};
 pub use self::purpose::Purpose;
 use crate::action::{self, CephShell, Mutation, Verdict};
@@ -122,6 +124,9 @@ pub struct Command {
     platform: Platform,
     /// The kind of volume or filesystem that it is for.
     volume: Option<&'static str>,
+    install: Install,
+    is_for_another_install: bool,
+    is_preparation: bool,
     is_declared: bool,
     is_from_untrusted_text: bool,
     is_from_own_fact: bool,
@@ -158,6 +163,9 @@ impl Command {
             order: Order::Option,
             platform: Platform::Any,
             volume: None,
+            install: Install::default(),
+            is_for_another_install: false,
+            is_preparation: false,
             is_declared: true,
             is_from_untrusted_text: false,
             is_from_own_fact: false,
@@ -265,6 +273,35 @@ impl Command {
     /// The only kind of volume or filesystem that it is for: `RBD`, `CephFS`, `XFS` or `ext4`.
     pub fn volume(&self) -> Option<&'static str> {
         self.volume
+    }
+
+    /// Declares the installs that its precondition names.
+    pub fn for_install(self, install: Install) -> Self {
+        Self { install, ..self }
+    }
+
+    pub fn depends_on_install(&self) -> bool {
+        self.install != Install::default()
+    }
+
+    /// Decides whether it is for another install than this one. It stays if the next step cannot be understood without it.
+    pub fn in_install(self, cluster: Install, next: Option<&Self>) -> Self {
+        let is_needed = next.is_some_and(|it| !it.is_for_another_install && (it.follows() || it.install.refers_back));
+        Self { is_for_another_install: !is_needed && self.install.excludes(cluster), ..self }
+    }
+
+    /// Such a step is neither shown nor offered. It keeps its number, as scripts choose the later ones by theirs.
+    pub fn is_for_another_install(&self) -> bool {
+        self.is_for_another_install
+    }
+
+    /// Marks a change that only prepares the cure, so that it is no plan by itself.
+    pub fn preparing(self) -> Self {
+        Self { is_preparation: true, ..self }
+    }
+
+    pub fn is_preparation(&self) -> bool {
+        self.is_preparation
     }
 
     pub fn reads(text: impl Into<String>) -> Self {
@@ -414,6 +451,7 @@ impl Command {
     /// `None` if no plan may have it.
     fn terms(&self) -> Option<Vec<action::Terms>> {
         let is_open = match &self.verdict {
+            _ if self.is_for_another_install => true,
             Verdict::Unknown(all) => all.iter().any(|it| !it.is_guarded()),
             Verdict::False(it) => !it.is_guarded(),
             Verdict::Unchecked | Verdict::Passed(_) => false,
@@ -423,12 +461,14 @@ impl Command {
 
     /// Whether it may be shown without a `#` to a person who has agreed to its precondition.
     pub fn is_runnable(&self) -> bool {
-        self.only_reads() || (self.has_passed() && self.hazard().is_none() && self.placeholders().is_empty())
+        let is_safe = self.has_passed() && self.hazard().is_none() && !self.is_for_another_install;
+        self.only_reads() || (is_safe && self.placeholders().is_empty())
     }
 
     /// What keeps an action from being runnable, other than a hazard.
     pub fn doubt(&self) -> Option<Text> {
         match &self.verdict {
+            _ if self.is_for_another_install => Some(say!("not for this cluster")),
             Verdict::Unknown(all) => {
                 all.iter().map(|it| it.condition()).reduce(|one, next| say!("{}, and {}", one, next))
             }
@@ -587,6 +627,14 @@ mod tests {
         ] {
             assert_eq!(command.line(), line);
         }
+    }
+
+    #[test]
+    fn step_for_another_install_stays_if_the_next_refers_to_it() {
+        let step = |clause: &str| Command::changes("a").when(clause).for_install(Install::of_clause(clause));
+        let is_dropped = |next| step("without Helm").in_install(Install::HELM, Some(&next)).is_for_another_install();
+        let next = [step("otherwise"), step("the same for CSI"), Command::changes("b").after_that()];
+        assert_eq!(next.map(is_dropped), [true, false, false]);
     }
 
     #[test]

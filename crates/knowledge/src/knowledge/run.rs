@@ -7,7 +7,7 @@ use super::{Sentence, Words};
 use crate::action::command::{AFTER_THAT, Body, Order};
 use crate::action::{self, CephShell};
 use crate::hazard::Hazard;
-use crate::shell::{Command, Effect, Platform, RunsOn, lines};
+use crate::shell::{Command, Effect, Install, Platform, RunsOn, lines};
 
 /// The value of `on` for the external Ceph cluster.
 const EXTERNAL_CEPH: &str = "external-ceph";
@@ -40,6 +40,7 @@ pub(super) struct Declaration {
     order: Order,
     platform: Platform,
     volume: Option<&'static str>,
+    install: Install,
     hazard: Option<Hazard>,
     is_own: bool,
     on: Option<Sentence>,
@@ -61,8 +62,23 @@ impl Item {
         let (line, clause) = (command.written(), precondition.as_ref().map_or("", Sentence::template));
         let (body, shell) = action::parse(&line, matches!(effect, Effect::Changes | Effect::Disrupts));
         let (order, volume, platform) = (order(clause), volume(clause), platform(&body, &line));
-        let declaration =
-            Declaration { effect, body, shell, order, platform, volume, hazard, is_own, on, precondition, note };
+        // Other products have charts too.
+        let is_of_rook = ["rook", "{operator_ns}"].iter().any(|it| line.contains(it));
+        let install = if is_of_rook { Install::of_clause(clause) } else { Install::default() };
+        let declaration = Declaration {
+            effect,
+            body,
+            shell,
+            order,
+            platform,
+            volume,
+            install,
+            hazard,
+            is_own,
+            on,
+            precondition,
+            note,
+        };
         command.declaration = Some(Box::new(declaration));
         Some(command)
     }
@@ -146,6 +162,7 @@ fn filled(item: &Sentence, words: &Words) -> (Command, Option<String>) {
     let mut shell = declaration.shell.clone();
     shell.fill(&fill_part);
     let command = Command::new(declaration.effect, text).needs(declaration.platform).for_volume(declaration.volume);
+    let command = command.for_install(declaration.install);
     let command = command.of_fact(declaration.body.clone().filled(&fill_part), shell, declaration.is_own);
     let mut command = declaration.hazard.into_iter().fold(command, Command::with_hazard);
     command.runs_on = match &declaration.on {

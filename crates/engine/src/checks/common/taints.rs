@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::edit_cluster;
+use crate::checks::common::commands::{edit_cluster, patch_spec};
 use crate::checks::common::pods::bound_to;
 use crate::facts::{Facts, Gap, Select, Why, optional};
 use crate::knowledge::{self, Versions};
@@ -69,12 +69,23 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
         "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
     ))
     .step(Command::from(Mutation::Edit(Object::node(host), untaint)).when("if it is a leftover"))
-    .step(edit_cluster(facts.cluster()?).when("to add the toleration"));
+    .step(tolerate(facts, pod, taint)?.when("to add the toleration"));
     Ok(Some(Tainted {
         cause: say!("its node {} has the taint {}, which it does not tolerate", host, taint),
         remedy,
         evidence: Evidence::field(&ObjectRef::node(host), "spec.taints", taint),
     }))
+}
+
+/// Where several placements can apply to a daemon, a person must find the right one.
+fn tolerate(facts: &Facts<'_>, pod: &Pod, taint: &Taint) -> Result<Command, Gap> {
+    let cluster = facts.cluster()?;
+    let daemon = pod.metadata.labels.get("app").and_then(|it| it.strip_prefix("rook-ceph-"));
+    let spec = optional(facts.ceph_cluster())?.map(|it| &it.spec.all).filter(|it| it["placement"]["arbiter"].is_null());
+    let Some((daemon @ ("mon" | "mgr"), spec)) = daemon.zip(spec) else { return Ok(edit_cluster(cluster)) };
+    let mut tolerations = spec["placement"][daemon]["tolerations"].as_array().cloned().unwrap_or_default();
+    tolerations.push(json!({"key": taint.key, "operator": "Exists", "effect": taint.effect}));
+    Ok(patch_spec(cluster, json!({"placement": {daemon: {"tolerations": tolerations}}})))
 }
 
 /// The node that has the name which a pod selects, but no longer the label, while no other node has it.

@@ -15,7 +15,7 @@ use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Event, StorageClass};
 use crate::products::ceph_csi::install_drivers;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, Install};
 use crate::time;
 
 check! {
@@ -120,8 +120,8 @@ fn absent(
         (None, Some((major, minor, patch))) => Remedy::guided(say!(
             "reapply this version's csi-operator.yaml and operator.yaml, or the ceph-csi-drivers Helm chart: as of Rook 1.20, the administrator creates the Driver resources. Use your own copy of the manifests, or your Helm values: the stock ones reset your settings"
         ))
-        .step(Command::disrupts(install_drivers(ns, &format!("v{major}.{minor}.{patch}"))).when("with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace"))
-        .step(Command::disrupts("kubectl apply -f csi-operator.yaml -f operator.yaml").when("without Helm, with your own manifests")),
+        .step(Command::disrupts(install_drivers(ns, &format!("v{major}.{minor}.{patch}"))).for_install(Install::HELM).when("with Helm, if that chart is not installed, and with driver names that begin with the operator's namespace"))
+        .step(Command::disrupts("kubectl apply -f csi-operator.yaml -f operator.yaml").when("without Helm, with your own manifests").for_install(Install::MANIFESTS)),
         (None, None) => maker(facts)?,
     };
     let complaint = owner(facts)?.map_or(Ok(None), |owner| owner.complaint(facts, driver))?;

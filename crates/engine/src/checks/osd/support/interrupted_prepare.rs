@@ -20,7 +20,7 @@ use crate::state::State;
 
 /// Sets the memory limit of the prepare jobs, or removes it.
 fn set_limit(cluster: &Cluster, memory: Option<&str>) -> Command {
-    patch_spec(cluster, json!({"resources": {"prepareosd": {"limits": {"memory": memory}}}}))
+    patch_spec(cluster, json!({"resources": {"prepareosd": {"limits": {"memory": memory}}}})).preparing()
 }
 
 /// The OSD that the previous run started to create.

@@ -36,17 +36,22 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
     let Some(raised) = low.iter().find(|it| it.code == code) else { return Ok(None) };
     let cluster = facts.cluster()?;
     let storage = optional(facts.ceph_cluster())?.and_then(|it| it.spec.all.get("storage"));
+    let values = in_order(all.each_ref().map(|it| (it.value, it.default)));
+    let value = |ratio: &Ratio| all.iter().position(|it| it.code == ratio.code).map_or(ratio.default, |at| values[at]);
     // Rook writes the values of its spec again.
     let reset = |ratio: &&Ratio| match storage.and_then(|storage| storage.get(ratio.field)) {
-        Some(_) => patch_spec(cluster, json!({"storage": {ratio.field: ratio.default}})),
-        None => ceph(
-            cluster,
-            CephChange::Ratio { name: ratio.name.replace("_ratio", ""), value: ratio.default.to_string() },
-        ),
+        Some(_) => patch_spec(cluster, json!({"storage": {ratio.field: value(ratio)}})),
+        None => {
+            ceph(cluster, CephChange::Ratio { name: ratio.name.replace("_ratio", ""), value: value(ratio).to_string() })
+        }
     };
     let summary =
         say!("{}, because {} is {} (default {})", finding.summary, raised.name, raised.shown(), raised.default);
-    let remedy = Remedy::proved(say!("reset the thresholds to their defaults; the disks do not need more space"));
+    let remedy = Remedy::proved(if low.iter().all(|it| value(it) == it.default) {
+        say!("reset the thresholds to their defaults; the disks do not need more space")
+    } else {
+        say!("raise the thresholds, keeping their order; the disks do not need more space")
+    });
     let remedy = remedy.steps(low.iter().map(reset));
     let values: Vec<String> = low.iter().map(|it| format!("{} {}", it.name, it.shown())).collect();
     let mut finding = Finding { summary, remedy, has_reason: true, ..finding.clone() };
@@ -54,9 +59,31 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
     Ok(Some(finding))
 }
 
+/// The ratios from the highest down, with their defaults for the implausible ones. Each of those stays below the one before.
+fn in_order(ratios: [(Option<f64>, f64); 3]) -> [f64; 3] {
+    let mut higher = 1.0_f64;
+    ratios.map(|(value, default)| {
+        let below = ((higher * 100.0).round() - 1.0) / 100.0;
+        higher = value.filter(|it| *it >= IMPLAUSIBLE).unwrap_or(default.min(below));
+        higher
+    })
+}
+
 impl Ratio {
     /// Ceph stores a float: 0.002 comes back as 0.0020000000949949026.
     fn shown(&self) -> f32 {
         self.value.unwrap_or_default() as f32
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn defaults_stay_below_a_ratio_that_was_lowered_on_purpose() {
+        let reset = |full| in_order([(Some(full), 0.95), (Some(0.002), 0.9), (Some(0.001), 0.85)]);
+        assert_eq!(reset(0.003), [0.95, 0.9, 0.85]);
+        assert_eq!(reset(0.85), [0.85, 0.84, 0.83]);
     }
 }

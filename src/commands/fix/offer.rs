@@ -1,0 +1,192 @@
+//! Shows a plan and, with the user's consent, applies it.
+
+use std::collections::BTreeSet;
+use std::io::{self, IsTerminal};
+
+use futures::future::join_all;
+
+use super::running::{Going, answer, apply};
+use super::{Session, Went, is_interactive, repo, retry};
+use crate::clean::{self, clean};
+use crate::cli::{DryRun, Fix, Format};
+use crate::commands::explain;
+use crate::commands::opening::or_interrupt;
+use crate::diagnosis::{Diagnosis, Placed};
+use crate::exit::{Exit, Failed};
+use crate::facts::Cluster;
+use crate::facts::live::Permission;
+use crate::fix::apply::{LATER_STEPS, dry_run, permissions, refusals, rejection};
+use crate::fix::hazard::Accept;
+use crate::fix::preview::{self, PlanKind, Shown, ShownPermission, ShownStep};
+use crate::fix::propose::begin;
+use crate::fix::script::script;
+use crate::fix::{Condition, Plan};
+use crate::lang::Text;
+use crate::operation::Answers;
+use crate::report::ApiVersion;
+use crate::say;
+
+/// How much of a fix a plan is.
+#[derive(PartialEq, Eq)]
+pub(super) enum Extent {
+    Whole,
+    /// A person's steps follow, so the finding stays.
+    Part,
+}
+
+pub(super) async fn offer(
+    session: &Session<'_>,
+    flags: &Fix,
+    (diagnosis, placed): (&Diagnosis, &Placed),
+    (plan, extent): (Plan, Extent),
+    (answers, mut accepted): (&Answers, BTreeSet<Accept>),
+) -> Result<Went, Failed> {
+    let Some(cluster) = &diagnosis.cluster else { return Ok(Went::ByHand) };
+    if flags.script {
+        session.screen.write(&session.aim.aimed(&script(&placed.id, &plan, cluster)))?;
+        return Ok(Went::Fixed);
+    }
+    if is_interactive(session, flags) {
+        // The plan shows these, so one confirmation is enough.
+        let is_typed = |accept: &Accept| plan.hazards.iter().any(|it| it.accept == *accept && it.is_typed);
+        accepted.extend(plan.hazards.iter().map(|it| it.accept).filter(|it| !is_typed(it)));
+    }
+    // Nothing runs before the user has read and committed the edit.
+    accepted.extend((flags.repo.is_some() && placed.check.code == "NODE009").then_some(Accept::Unattended));
+    let retry = retry::command(session, flags, placed, answers, &plan);
+    let unaccepted: BTreeSet<Accept> =
+        plan.hazards.iter().map(|it| it.accept).filter(|it| !accepted.contains(it)).collect();
+    if let Some(root) = &flags.repo {
+        return Ok(repo::run(session, (flags, root), (diagnosis, placed), &plan, (&unaccepted, &retry)).await?.into());
+    }
+    let mut shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
+    let is_possible = shown.refusals.is_empty();
+    let holds = is_possible && (unaccepted.is_empty() || !flags.yes);
+    if !unaccepted.is_empty() && !is_interactive(session, flags) {
+        let names: Vec<String> = unaccepted.iter().map(|it| it.name()).collect();
+        let owner = if flags.all { format!("{}:", placed.id) } else { String::new() };
+        shown.refusals.push(say!(
+            "--yes alone does not apply this plan: add --set {}accept={}",
+            owner,
+            names.join(",")
+        ));
+    }
+    let format = session.cli.output.output;
+    // A program that applies wants one document: how it ended.
+    if !(flags.yes && holds && format != Format::Human && flags.dry_run.is_none()) {
+        session.print(&shown, |it| preview::human(it, session.screen.width, session.lang))?;
+    }
+    let waits_for_person = unaccepted.contains(&Accept::Unattended) && flags.dry_run.is_none();
+    let refused = |why: Text| {
+        session.complain(&say!("nothing was changed: {}", why));
+        if is_possible && session.opened.live().is_some() {
+            retry::show(session, flags, &retry);
+        }
+        Ok(if waits_for_person { Went::ByHand } else { Went::Stopped(Exit::FixNotApplied) })
+    };
+    if !holds {
+        return refused(say!("see the unmet conditions"));
+    }
+    if flags.dry_run.is_some() {
+        let failed = shown.steps.iter().any(|step| step.dry_run.as_ref().is_some_and(|said| said != preview::ACCEPTED));
+        return Ok(if failed { Went::Stopped(Exit::FixNotApplied) } else { Went::Fixed });
+    }
+    let Some(live) = session.opened.live() else { return refused(say!("this is a bundle, not a live cluster")) };
+    match confirmed(session, flags.yes, &unaccepted, placed).await? {
+        true => {}
+        false => return refused(say!("add --yes, or confirm in a terminal")),
+    }
+    let user = live.user().await.unwrap_or_else(|| "an unknown user".to_owned());
+    let context = session.opened.context.as_deref().unwrap_or_default();
+    let mut begun = begin(diagnosis, placed, plan, context, user);
+    begun.consequences.extend((extent == Extent::Part).then(|| LATER_STEPS.to_owned()));
+    let exit = apply(session, live, cluster, Going { begun: &begun, id: None, from: 0 }).await?;
+    Ok(exit.into())
+}
+
+/// The plan with what is seen of it now.
+async fn shown(
+    session: &Session<'_>,
+    flags: &Fix,
+    cluster: &Cluster,
+    placed: &Placed,
+    plan: &Plan,
+) -> Result<Shown, Failed> {
+    let mut steps: Vec<ShownStep> = plan.steps.iter().map(|step| ShownStep::new(step, cluster)).collect();
+    for command in steps.iter_mut().flat_map(|step| &mut step.commands) {
+        *command = session.aim.aimed(command);
+    }
+    let fresh = session.fresh();
+    let mut refusals = refusals(fresh.as_ref(), cluster, &plan.first_guards()).await;
+    let needed = permissions(plan, cluster, fresh.server_version().as_deref());
+    let mut allowed = vec![None; needed.len()];
+    if let Some(live) = session.opened.live() {
+        let asked = join_all(needed.iter().map(|permission| live.may(permission))).await;
+        for (at, may) in asked.into_iter().enumerate() {
+            match may {
+                Ok(Ok(())) => allowed[at] = Some(true),
+                Ok(Err(_)) => {
+                    allowed[at] = Some(false);
+                    refusals.push(say!("you are not allowed to {}", needed[at]));
+                }
+                Err(why) => {
+                    refusals.push(say!("could not check whether you are allowed to {}: {}", needed[at], why.text()))
+                }
+            }
+        }
+        if flags.dry_run == Some(DryRun::Server) && refusals.is_empty() {
+            for (at, answer) in dry_run(live, plan).await {
+                steps[at].dry_run = Some(answer.err().unwrap_or_else(|| preview::ACCEPTED.to_owned()));
+            }
+        }
+        if flags.dry_run.is_none() && refusals.is_empty() && (flags.yes || is_interactive(session, flags)) {
+            refusals.extend(rejection(live, plan).await.map(|why| say!("the dry run of step 1 has failed: {}", why)));
+        }
+    }
+    let rule =
+        |(permission, allowed): (&Permission, Option<bool>)| ShownPermission { rule: permission.to_string(), allowed };
+    Ok(Shown {
+        api_version: ApiVersion::V1,
+        kind: PlanKind::Plan,
+        finding: placed.id.clone(),
+        code: placed.check.code.to_owned(),
+        name: placed.check.name.to_owned(),
+        summary: clean(&placed.finding.summary.english(), clean::SENTENCE),
+        told: placed.finding.summary.clone(),
+        does: plan.does.clone(),
+        risk: plan.risk,
+        interrupts: plan.interrupts.clone(),
+        warnings: plan.warnings.clone(),
+        steps,
+        guards: plan.guards.iter().map(Condition::text).collect(),
+        permissions: needed.iter().zip(allowed).map(rule).collect(),
+        refusals,
+        next: plan.next.clone(),
+        hazards: plan.hazards.clone(),
+    })
+}
+
+/// Asks in a terminal. A script passes `--yes`, which covers no hazard.
+pub(super) async fn confirmed(
+    session: &Session<'_>,
+    yes: bool,
+    hazards: &BTreeSet<Accept>,
+    placed: &Placed,
+) -> Result<bool, Failed> {
+    if yes || !io::stdin().is_terminal() || session.cli.output.output != Format::Human {
+        return Ok(yes && hazards.is_empty());
+    }
+    for name in hazards.iter().map(|it| it.name()) {
+        if answer(&say!("Type {} to accept that, anything else to abort: ", name).told(session.lang)).await? != name {
+            return Ok(false);
+        }
+    }
+    loop {
+        match answer(&say!("Apply? [y]es / [n]o / [e]xplain: ").told(session.lang)).await?.as_str() {
+            "y" | "yes" => return Ok(true),
+            "e" | "explain" => explain::run(placed.check.code, Format::Human, session.lang, session.screen)?,
+            "" | "n" | "no" => return Ok(false),
+            _ => {}
+        }
+    }
+}
