@@ -10,6 +10,7 @@ use crate::check::{Area, Finding, Text};
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::csi::support::pending_pvcs::unprovisioned;
 use crate::checks::opr::do_not_reconcile_left::{self, image_of};
+use crate::checks::osd::osds_not_deployed;
 use crate::diagnosis::Placed;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
 use crate::objects::kube::{Claim, Deployment, Pod, StorageClass};
@@ -46,6 +47,8 @@ pub enum Consumer {
         node: String,
         known: Vec<String>,
     },
+    /// Any OSD of a cluster that had none.
+    FirstOsd,
     /// A daemon that the operator gives the cluster's image again.
     #[non_exhaustive]
     Image {
@@ -69,6 +72,7 @@ impl Consumer {
             Self::Object { of_kind, ns, name } => say!("{} {}/{} is ready", of_kind, ns, name),
             Self::Image { deployment, image, .. } => say!("{} is Ready with the image {}", deployment, image),
             Self::NewOsd { node, .. } => say!("a new OSD on {} is up", node),
+            Self::FirstOsd => say!("an OSD is up"),
             Self::Finished { ns, name } => say!("pod {}/{} has succeeded", ns, name),
         }
     }
@@ -98,6 +102,7 @@ impl Consumer {
                 let is_up = dump.osds.iter().any(|it| it.up == 1 && is_new(it.osd.to_string()));
                 Ok((!is_up).then(|| say!("{} has no new OSD that is up", node)))
             }
+            Self::FirstOsd => Ok((facts.ceph_status()?.osdmap.num_up_osds == 0).then(|| say!("no OSD is up yet"))),
             Self::Image { ns, deployment, image } => match facts.object::<Deployment>(ns, deployment)?.map(image_of) {
                 Some(used) if used != image => Ok(Some(say!("{}/{}: {}", ns, deployment, used))),
                 _ => failure(kinds::DEPLOYMENT, ns, deployment),
@@ -163,6 +168,8 @@ pub(crate) fn of(facts: &Facts<'_>, findings: &[&Placed]) -> Result<Vec<Consumer
             all.insert(Consumer::Image { ns: it.namespace.clone(), deployment: it.name.clone(), image });
         }
     }
+    // That finding goes as soon as the prepare jobs exist.
+    all.extend(findings.iter().any(|it| it.check == &osds_not_deployed::CHECK).then_some(Consumer::FirstOsd));
     let selection = findings.first().filter(|it| it.check.state == State::Selection);
     if let Some(node) = selection.and_then(|it| it.finding.objects.first()).filter(|it| it.kind == kinds::NODE.kind) {
         all.insert(Consumer::NewOsd { node: node.name.clone(), known: osds_on(facts, &node.name)? });

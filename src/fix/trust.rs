@@ -32,10 +32,10 @@ pub(super) async fn is_independent(
         Ok(system_namespaces(facts)?.into_iter().chain(only_namespace(plan)).map(str::to_owned).collect())
     };
     let source = WithoutApplicationText { source, trusted: ask(source, cluster, at_most, namespaces).await? };
-    // A cause behind the finding brings steps of its own.
+    // A cause behind the finding, or its trigger, brings steps of its own.
     let own = steps
         .iter()
-        .filter(|_| !placed.finding.has_reason)
+        .filter(|it| !placed.finding.has_reason && !it.command.is_of_history())
         .filter_map(|it| placed.finding.remedy.steps.get(it.number - 1));
     let is_same = |found: &Finding| {
         id(placed.check, found) == placed.id

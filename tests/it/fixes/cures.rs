@@ -222,7 +222,7 @@ fn step_before_that_of_a_person_is_applied_and_is_not_called_verified() {
 }
 
 #[test]
-fn step_for_another_install_is_not_shown_and_keeps_its_number() {
+fn step_for_another_install_is_ruled_out_and_keeps_its_number() {
     let shown = |marks: Value| {
         let fixture = Fixture::of("CSI001-drivers-chart-missing");
         fixture.double.change(|cluster| {
@@ -230,16 +230,27 @@ fn step_for_another_install_is_not_shown_and_keeps_its_number() {
                 [("rook-system", "deployments", "rook-ceph-operator"), ("storage", "cephclusters", "larch-ceph")]
             {
                 cluster.edit(ns, resource, name, |it| {
-                    it["metadata"]["labels"] = json!({"operator": "rook"});
+                    let chart = json!({"labels": {"helm.sh/chart": null, "app.kubernetes.io/managed-by": null}});
+                    json_patch::merge(&mut it["metadata"], &chart);
                     it["metadata"]["annotations"] = marks.clone();
                 });
             }
         });
-        let (report, runbook) = (fixture.run("-o json"), fixture.proposals("CSI001").remove(0));
-        (report.says("# with Helm"), report.says("# without Helm"), runbook["steps"].as_array().unwrap().len())
+        let steps = fixture.proposals("CSI001")[0]["steps"].take();
+        let is_offered = |step: &Value| !step["command"].as_str().unwrap().ends_with("# not for this cluster");
+        Vec::from_iter(steps.as_array().unwrap().iter().map(is_offered))
     };
-    let (with_helm, without_helm, steps) = shown(json!({"argocd.argoproj.io/tracking-id": "rook:apps"}));
-    assert!(with_helm && without_helm);
-    assert_eq!(shown(json!({"meta.helm.sh/release-name": "rook-ceph"})), (true, false, steps));
-    assert_eq!(shown(json!({})), (false, true, steps));
+    assert_eq!(shown(json!({"argocd.argoproj.io/tracking-id": "rook:apps"})), [true, true]);
+    assert_eq!(shown(json!({"meta.helm.sh/release-name": "rook-ceph"})), [true, false]);
+    assert_eq!(shown(json!({})), [false, true]);
+}
+
+#[test]
+fn rollback_of_a_setting_in_ceph_is_planned_beside_the_checks_own_steps() {
+    let fixture = Fixture::serve(capture("five-alerts"));
+    let plan = fixture.proposals("CEPH007/CephCluster/rook-ceph/rook-ceph#quota --set choice=4").remove(0);
+    assert!(
+        plan["kind"] == "Plan" && plan["steps"].to_string().contains("set-quota replicapool max_bytes 0"),
+        "{plan:#}"
+    );
 }

@@ -127,6 +127,7 @@ pub struct Command {
     install: Install,
     is_for_another_install: bool,
     is_preparation: bool,
+    is_of_history: bool,
     is_declared: bool,
     is_from_untrusted_text: bool,
     is_from_own_fact: bool,
@@ -166,6 +167,7 @@ impl Command {
             install: Install::default(),
             is_for_another_install: false,
             is_preparation: false,
+            is_of_history: false,
             is_declared: true,
             is_from_untrusted_text: false,
             is_from_own_fact: false,
@@ -508,6 +510,15 @@ impl Command {
     #[doc(hidden)]
     pub fn restores(&self) -> Option<Recorded> {
         self.restores
+    }
+
+    /// Marks a step that comes from the record of a change, and not from the finding's check.
+    pub fn of_history(self) -> Self {
+        Self { is_of_history: true, ..self }
+    }
+
+    pub fn is_of_history(&self) -> bool {
+        self.is_of_history
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {

@@ -65,11 +65,16 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     let mut taints = node.spec.taints.iter().filter(|taint| !is_tolerated(taint, &pod.spec.tolerations));
     let Some(taint) = taints.find(is_custom).filter(|_| is_tainted) else { return Ok(None) };
     let untaint = Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() };
-    let remedy = Remedy::proved(say!(
+    let daemon = pod.metadata.labels.get("app").map_or("", String::as_str);
+    let mut summary = say!(
         "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
-    ))
-    .step(Command::from(Mutation::Edit(Object::node(host), untaint)).when("if it is a leftover"))
-    .step(tolerate(facts, pod, taint)?.when("to add the toleration"));
+    );
+    if daemon == "rook-ceph-mon" {
+        summary = say!("{}. Rook may not apply that until this mon is back or failed over", summary);
+    }
+    let remedy = Remedy::proved(summary)
+        .step(Command::from(Mutation::Edit(Object::node(host), untaint)).when("if it is a leftover"))
+        .step(tolerate(facts, daemon, taint)?.when("to add the toleration"));
     Ok(Some(Tainted {
         cause: say!("its node {} has the taint {}, which it does not tolerate", host, taint),
         remedy,
@@ -77,15 +82,15 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     }))
 }
 
-/// Where several placements can apply to a daemon, a person must find the right one.
-fn tolerate(facts: &Facts<'_>, pod: &Pod, taint: &Taint) -> Result<Command, Gap> {
+/// Several placements can apply to the other daemons, so a person must find the right one.
+fn tolerate(facts: &Facts<'_>, daemon: &str, taint: &Taint) -> Result<Command, Gap> {
     let cluster = facts.cluster()?;
-    let daemon = pod.metadata.labels.get("app").and_then(|it| it.strip_prefix("rook-ceph-"));
-    let spec = optional(facts.ceph_cluster())?.map(|it| &it.spec.all).filter(|it| it["placement"]["arbiter"].is_null());
-    let Some((daemon @ ("mon" | "mgr"), spec)) = daemon.zip(spec) else { return Ok(edit_cluster(cluster)) };
-    let mut tolerations = spec["placement"][daemon]["tolerations"].as_array().cloned().unwrap_or_default();
+    let Some(object) = optional(facts.ceph_cluster())?.filter(|_| daemon == "rook-ceph-mgr") else {
+        return Ok(edit_cluster(cluster));
+    };
+    let mut tolerations = object.spec.all["placement"]["mgr"]["tolerations"].as_array().cloned().unwrap_or_default();
     tolerations.push(json!({"key": taint.key, "operator": "Exists", "effect": taint.effect}));
-    Ok(patch_spec(cluster, json!({"placement": {daemon: {"tolerations": tolerations}}})))
+    Ok(patch_spec(cluster, json!({"placement": {"mgr": {"tolerations": tolerations}}})))
 }
 
 /// The node that has the name which a pod selects, but no longer the label, while no other node has it.

@@ -40,7 +40,8 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     // The rollback names the one place that these guess at.
     own.edit_steps(|steps| steps.truncate(steps.iter().rposition(|it| !is_editor(it)).map_or(0, |at| at + 1)));
     let rest = rest.iter().cloned().map(Command::after_that);
-    Remedy { summary, ..own }.step(first.clone().or_when("to roll back the change")).steps(rest)
+    let steps = [first.clone().or_when("to roll back the change")].into_iter().chain(rest);
+    Remedy { summary, ..own }.steps(steps.map(Command::of_history))
 }
 
 /// Without a rollback, the finding keeps the reading steps of its own remedy.
