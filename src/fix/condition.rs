@@ -173,6 +173,9 @@ impl Condition {
         Some(match self {
             Self::NoMaintenance => format!("{} -e '=0 '", no_maintenance(cluster)),
             Self::NoDeclaredMaintenance => no_maintenance(cluster),
+            Self::ConsumersWork { consumers } if consumers == &[Consumer::FirstOsd] => {
+                json("status", r#"grep -q '"num_up_osds":[1-9]'"#)
+            }
             // Where nothing is held there may never have been a quorum.
             Self::Quorum { without } => {
                 format!("{{ {}; }} || {{ {}; }}", holds_nothing(ns), quorum(&json("quorum_status", ""), without))

@@ -1,6 +1,6 @@
 //! The rules that every plan passes before it is shown, whichever check or fact it comes from.
 
-use rookdoctor_engine::actions::{holds, operator_can_start};
+use rookdoctor_engine::actions::{holds, operator_can_start, reverted};
 use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, Precondition};
 use rookdoctor_knowledge::hazard::Hazard as Harm;
@@ -16,6 +16,7 @@ use crate::facts::{Cluster, Facts, Gap, kinds, optional};
 use crate::lang::listed;
 use crate::operation::{CephChange, RemedyStep};
 use crate::overview::devices;
+use crate::products::ceph_csi::MANAGER;
 use crate::redact::REDACTED;
 use crate::say;
 use crate::shell::Recorded;
@@ -49,8 +50,22 @@ pub(super) fn review(
         if recorded == Recorded::InLog {
             plan.add_hazard(Accept::LoggedValue, say!("only the operator's log records the old value"));
         }
+    } else if !finding.has_reason && steps.iter().any(|it| it.command.is_of_history()) {
+        plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));
     } else if !is_confirmed(finding, &plan) {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
+    }
+    let written = Vec::from_iter(plan.steps.iter().filter_map(|step| match &step.act {
+        Act::Patch { object, .. } | Act::Delete { object, .. } | Act::Evict { object } => Some(object.clone()),
+        _ => None,
+    }));
+    let owners = written.iter().filter(|it| reverted::POOL_OWNERS.iter().any(|kind| it.kind == kind.kind));
+    let pools = reverted::of_pools(facts, &Vec::from_iter(owners.map(|it| it.name.as_str())))?;
+    plan.warnings.extend(pools);
+    let can_start = Precondition::CsiOperatorCanStart;
+    if written.iter().any(|it| it.name.starts_with(MANAGER)) && optional(holds(facts, &can_start))? != Some(Some(true))
+    {
+        plan.add_harm(Harm::StopIo, say!("it cannot be ruled out that {}", can_start.harm()));
     }
     if starts_reconcile(&plan) {
         // Such a plan repairs what the operator must not see, and starts it last.

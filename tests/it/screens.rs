@@ -24,7 +24,9 @@ fn a_small_terminal_shows_the_cause_and_a_next_step_that_fits_the_confidence() {
         assert!(visible.any(|line| Some(line) == screen.lines().next()), "{screen}");
         let is_on_host =
             root.remedy.steps.iter().any(|it| it.declaration.host.is_some() && it.declaration.effect != Effect::Reads);
-        assert!(!next.contains("rookdoctor fix") || root.remedy.can_apply || is_on_host, "{screen}");
+        let first_change = root.remedy.steps.iter().map(|it| it.declaration.effect).find(|it| *it != Effect::Reads);
+        let is_guided = root.confidence == Confidence::High && first_change.is_some_and(|it| it != Effect::Destroys);
+        assert!(!next.contains("rookdoctor fix") || root.remedy.can_apply || is_on_host || is_guided, "{screen}");
         if root.confidence < Confidence::High {
             assert!(screen.find("WHAT WAS OBSERVED").unwrap() < screen.find("WHAT TO ").unwrap(), "{screen}");
         }

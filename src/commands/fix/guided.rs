@@ -130,7 +130,7 @@ async fn take(
     if let Some(ended) = walk.through(&steps, usize::MAX).await?.or(typed.is_empty().then_some(Guided::Runbook)) {
         return Ok(ended);
     }
-    let origin = if asks && !manual.is_empty() { Origin::Person } else { Origin::Remedy };
+    let origin = origin(manual, walk.done, usize::MAX);
     let mut proposal =
         propose_operations(session.fresh().as_ref(), diagnosis, placed, (typed, origin), session.cli.source.timeout)
             .await;
@@ -151,11 +151,16 @@ async fn take(
     Ok(Guided::Proposed(proposal))
 }
 
+/// Whether a person has just taken one of the steps between these numbers.
+fn origin(steps: &[RemedyStep], done: usize, next: usize) -> Origin {
+    if steps.iter().any(|it| done < it.number && it.number < next) { Origin::Person } else { Origin::Remedy }
+}
+
 /// Its confirmation is also the person's judgment of its condition. Only the last part is verified.
 async fn plan_part(walk: &Walk<'_>, steps: &[RemedyStep], part: &[RemedyStep]) -> Result<Guided, Text> {
     let Walk { session, diagnosis, placed, .. } = *walk;
     let (first, last) = (&part[0], part[part.len() - 1].number);
-    let origin = if steps[0].number == first.number { Origin::Remedy } else { Origin::Person };
+    let origin = origin(steps, walk.done, first.number);
     let (source, timeout) = (session.fresh(), session.cli.source.timeout);
     let mut plan = match propose_operations(source.as_ref(), diagnosis, placed, (part, origin), timeout).await {
         Proposal::Plan(plan) => plan,

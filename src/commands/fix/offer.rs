@@ -78,7 +78,10 @@ pub(super) async fn offer(
     }
     let waits_for_person = unaccepted.contains(&Accept::Unattended) && flags.dry_run.is_none();
     let refused = |why: Text| {
-        session.complain(&say!("nothing was changed: {}", why));
+        session.complain(&match answers.get("done") {
+            Some(done) => say!("nothing was changed after step {}: {}", done, why),
+            None => say!("nothing was changed: {}", why),
+        });
         if is_possible && session.opened.live().is_some() {
             retry::show(session, flags, &retry);
         }

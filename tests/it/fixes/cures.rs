@@ -254,3 +254,23 @@ fn rollback_of_a_setting_in_ceph_is_planned_beside_the_checks_own_steps() {
         "{plan:#}"
     );
 }
+
+#[test]
+fn event_of_an_application_makes_no_rollback_in_ceph_runnable() {
+    let mut tree = capture("five-consumer-faults");
+    let history = json!([{"at": "2026-12-27T16:20:00Z", "by": "client.admin", "kind": "config", "name": "osd",
+        "field": "osd_max_backfills", "old": "8", "new": "1"}]);
+    let path = "rookdoctor/exec/rook-ceph/rook-ceph-mon-a-5dd6778689-6czdj/mon/inspect_history.stdout";
+    tree.write(path, history.to_string().into_bytes());
+    let fixture = Fixture::serve(tree);
+    fixture.double.change(|cluster| {
+        cluster.edit("default", "events", "pvc-e213790d-091d-46bf-9416-9be0ddc052fa.18f529254374ecad", |it| {
+            it["message"] = format!("{} osd_max_backfills", it["message"].as_str().unwrap()).into();
+        })
+    });
+    let report = fixture.run("-o json").json();
+    let commands =
+        report["findings"].as_array().unwrap().iter().flat_map(|it| it["remedy"]["commands"].as_array().unwrap());
+    let rollbacks = Vec::from_iter(commands.filter_map(Value::as_str).filter(|it| it.contains("osd_max_backfills 8")));
+    assert!(!rollbacks.is_empty() && rollbacks.iter().all(|it| it.starts_with('#')), "{rollbacks:?}");
+}

@@ -11,6 +11,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, CsiNode, Deployment, Namespace, Pod};
 use crate::objects::rook::Nfs;
+use crate::products::ceph_csi::MANAGER;
 use crate::products::gitops::{Owner, Tool};
 use crate::products::version::{Version, parse_version};
 
@@ -70,6 +71,11 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             Ok(facts.object::<Claim>(&pvc.ns, &pvc.name)?.filter(|it| !it.spec.volume_name.is_empty()).map(|_| false))
         }
         Precondition::KeepsNodePlugins => keeps_node_plugins(facts),
+        Precondition::CsiOperatorCanStart => {
+            let manager = facts.object::<Deployment>(&facts.cluster()?.operator_ns, MANAGER)?;
+            let runs = manager.is_some_and(|it| it.status.ready_replicas > 0);
+            Ok((runs || mounts_survive(facts, &Scope::AllNodes)? == Some(true)).then_some(true))
+        }
         Precondition::HasNoNfs => {
             let has_none = !facts.installed(kinds::NFS)? || facts.list::<Nfs>(None, Select::all())?.is_empty();
             Ok(has_none.then_some(true))

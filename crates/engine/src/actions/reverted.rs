@@ -7,7 +7,7 @@ use crate::check::Text;
 use crate::checks::ceph::support::pool_users::users;
 use crate::checks::common::operator::rook_version;
 use crate::checks::common::quantity;
-use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::facts::{self, Facts, Gap, Select, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;
 use crate::objects::object_bucket::BucketClaim;
@@ -16,12 +16,24 @@ use crate::shell::Command;
 
 /// What the steps of a remedy would make Rook overwrite.
 pub(super) fn of(facts: &Facts<'_>, steps: &[Command]) -> Result<Vec<Text>, Gap> {
-    let mut writes = steps.iter().filter(|it| !it.is_for_another_install()).flat_map(Command::writes);
+    let writes = steps.iter().filter(|it| !it.is_for_another_install()).flat_map(Command::writes);
     if writes.clone().any(Mutation::starts_reconcile) {
         return warnings(facts);
     }
-    let edits_obc = writes.any(|write| matches!(write, Mutation::Edit(it, _) if it.kind == Kind::ObjectBucketClaim));
-    Ok(if edits_obc { Vec::from_iter(bucket_policies(facts)?) } else { Vec::new() })
+    let edited = Vec::from_iter(writes.filter_map(|it| if let Mutation::Edit(it, _) = it { Some(it) } else { None }));
+    let edits_obc = edited.iter().any(|it| it.kind == Kind::ObjectBucketClaim);
+    let owners = edited.iter().filter(|it| POOL_OWNERS.iter().any(|kind| it.kind == Kind::named(&kind.resource())));
+    let owners = Vec::from_iter(owners.map(|it| it.name.as_str()));
+    let (buckets, pools) = both(if edits_obc { bucket_policies(facts) } else { Ok(None) }, of_pools(facts, &owners))?;
+    Ok(buckets.into_iter().chain(pools).collect())
+}
+
+/// The kinds from which Rook writes the settings of pools.
+pub const POOL_OWNERS: [facts::Kind; 3] = [kinds::BLOCK_POOL, kinds::FILESYSTEM, kinds::OBJECT_STORE];
+
+/// What a change of the resources with these names would overwrite.
+pub fn of_pools(facts: &Facts<'_>, owners: &[&str]) -> Result<Option<Text>, Gap> {
+    if owners.is_empty() { Ok(None) } else { pool_limits(facts, |owner| owners.contains(&owner)) }
 }
 
 /// From 1.16 on, Rook removes what an OBC does not specify.
@@ -52,19 +64,20 @@ fn full_ratio(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
     })
 }
 
-/// So is the quota of a pool.
-fn pool_quotas(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
+/// For the same reason the quota of a pool is raised, or its `min_size` lowered.
+fn pool_limits(facts: &Facts<'_>, is_reconciled: impl Fn(&str) -> bool + Sync) -> Result<Option<Text>, Gap> {
     let ns = &facts.cluster()?.ns;
     let pools = optional(facts.ceph_status().and_then(|_| facts.pools()))?.into_iter().flatten();
     let users = users(facts, &mut Vec::new())?;
     let raised = facts.each(pools, |facts, pool| {
-        let Some(owner) = users.owner(&pool.pool_name) else { return Ok(false) };
+        let Some(owner) = users.owner(&pool.pool_name).filter(|it| is_reconciled(it.name)) else { return Ok(false) };
         let spec = facts.whole(owner.kind, ns, owner.name)?.and_then(|it| it.pointer(&owner.path));
-        Ok(spec.is_some_and(|spec| is_quota_raised(pool, &spec["quotas"])))
+        let min_size = spec.and_then(|it| it["parameters"]["min_size"].as_str()?.parse().ok());
+        Ok(min_size > Some(pool.min_size) || spec.is_some_and(|it| is_quota_raised(pool, &it["quotas"])))
     })?;
     let raised = Vec::from_iter(raised.seen.iter().filter(|(_, it)| *it).map(|(pool, _)| pool.pool_name.as_str()));
     Ok((!raised.is_empty()).then(|| {
-        say!("Rook then lowers the quota of pool {} to that of its spec, which can stop writes", listed(raised))
+        say!("Rook then restores the quota or min_size of pool {} from its spec, which can stop writes", listed(raised))
     }))
 }
 
@@ -78,7 +91,8 @@ fn is_quota_raised(pool: &Pool, quotas: &Value) -> bool {
 
 /// All that a reconcile of the cluster would overwrite.
 pub fn warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
-    let (buckets, (ratio, quotas)) = both(bucket_policies(facts), both(full_ratio(facts), pool_quotas(facts)))?;
+    let (buckets, (ratio, quotas)) =
+        both(bucket_policies(facts), both(full_ratio(facts), pool_limits(facts, |_| true)))?;
     Ok([buckets, ratio, quotas].into_iter().flatten().collect())
 }
 

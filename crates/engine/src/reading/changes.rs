@@ -10,7 +10,8 @@ use jiff::Timestamp;
 use self::link::{Link, Nearby, changed};
 use super::Analysis;
 use super::explain::because;
-use crate::changes::{Change, FIELDS, Field, Record, Subject};
+use super::trust::is_from_application;
+use crate::changes::{Change, FIELDS, Field, Record, Rollback, Subject};
 use crate::check::{Confidence, Finding, Reason, RecentChange};
 use crate::facts::Facts;
 use crate::state::State;
@@ -57,9 +58,30 @@ pub(crate) fn add_changes(
         _ => Link::Component,
     };
     if *link >= least && others.iter().all(|it| rank(it) != rank(closest)) {
-        write(facts, closest, has_cause, finding);
+        let mut rollback = change.rollback(facts);
+        if let (Subject::Setting(..), Rollback::Steps(steps)) = (&change.subject, &mut rollback)
+            && needs_application_text(facts, (state, onset), finding, change, least)
+        {
+            steps.iter_mut().for_each(|it| *it = it.clone().untrusted());
+        }
+        write(closest, &rollback, has_cause, finding);
         analysis.trigger = Some(change.text());
     }
+}
+
+/// Whether only what an application's namespace has written links the change that closely.
+fn needs_application_text(
+    facts: &Facts<'_>,
+    (state, onset): (State, Option<Timestamp>),
+    finding: &Finding,
+    change: &Change,
+    least: Link,
+) -> bool {
+    // The summary may quote that text.
+    let mut without = Finding { summary: say!("{}", ""), ..finding.clone() };
+    without.evidence.retain(|it| !is_from_application(facts, it));
+    without.evidence.len() < finding.evidence.len()
+        && linked(facts, &Nearby::new(facts, state, &without), onset, change).is_none_or(|(link, _)| link < least)
 }
 
 impl Analysis {
@@ -118,14 +140,13 @@ fn belong_together(one: &Field, other: &Field) -> bool {
 
 /// Only the order of events connects a change to the fault, so it leaves the confidence of a cause alone, and is no more than
 /// probable without one.
-fn write(facts: &Facts<'_>, (link, change): &(Link, Change), has_cause: bool, finding: &mut Finding) {
-    let rollback = change.rollback(facts);
+fn write((link, change): &(Link, Change), rollback: &Rollback, has_cause: bool, finding: &mut Finding) {
     if has_cause {
-        finding.remedy = remedy::beside_cause(change, &rollback, finding, *link == Link::Value);
+        finding.remedy = remedy::beside_cause(change, rollback, finding, *link == Link::Value);
         finding.summary = say!("{}; before that, {}", finding.summary, change.text());
     } else {
         let id = if is_template(change) { "template-changed" } else { "field-changed" };
-        finding.remedy = remedy::instead_of_cause(change, &rollback, &finding.remedy).followed_by(&finding.remedy);
+        finding.remedy = remedy::instead_of_cause(change, rollback, &finding.remedy).followed_by(&finding.remedy);
         finding.summary = match finding.has_reason {
             true => say!("{}; before that, {}", finding.summary, change.text()),
             false => because(finding.summary.clone(), &change.text(), Confidence::Medium),

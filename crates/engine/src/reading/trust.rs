@@ -40,7 +40,7 @@ impl Candidate {
 }
 
 /// Text whose namespace is not known counts as an application's.
-fn is_from_application(facts: &Facts<'_>, evidence: &Evidence) -> bool {
+pub(super) fn is_from_application(facts: &Facts<'_>, evidence: &Evidence) -> bool {
     let system = system_namespaces(facts).unwrap_or_default();
     match evidence.source() {
         Source::Ceph { .. } | Source::AdminSocket { .. } | Source::Object { ns: "", .. } => false,

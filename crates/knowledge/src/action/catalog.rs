@@ -129,4 +129,5 @@ fn operator_can_start(write: &Mutation) -> impl Iterator<Item = Precondition> {
         .then_some([Precondition::OperatorCanStart, Precondition::KeepsNodePlugins])
         .into_iter()
         .flatten()
+        .chain(write.starts_csi_operator().then_some(Precondition::CsiOperatorCanStart))
 }

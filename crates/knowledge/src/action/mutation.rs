@@ -175,6 +175,11 @@ impl Mutation {
         }
     }
 
+    pub(super) fn starts_csi_operator(&self) -> bool {
+        !matches!(self, Self::Edit(_, Edit::Scale(0)) | Self::Create(..))
+            && self.object().is_some_and(|it| it.name.starts_with("ceph-csi-controller-manager"))
+    }
+
     /// Its names and other single words.
     pub(super) fn words(&mut self) -> Vec<&mut String> {
         let (object, words) = match self {

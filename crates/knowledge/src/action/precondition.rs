@@ -56,6 +56,8 @@ pub enum Precondition {
     OsdsHaveMemoryLimit,
     /// The operator has no edit of a CSI node plugin to revert, or mounted volumes survive that.
     KeepsNodePlugins,
+    /// The ceph-csi-operator runs already, or mounted volumes survive it if that replaces the node plugins.
+    CsiOperatorCanStart,
     /// The PVC has no volume at the moment of its deletion, which only `fix` can ensure.
     IsUnbound(Object),
     /// Every pool has a `min_size` of 2 already, or no PG is undersized.
@@ -119,6 +121,9 @@ impl Precondition {
             Self::PgsAreWhole => say!("if every PG of that pool has 2 replicas"),
             Self::IsUnbound(_) => say!("if the PVC is still Pending, as a bound one loses its data"),
             Self::KeepsNodePlugins => say!("if mounts survive when Rook reverts any edit of the CSI node plugins"),
+            Self::CsiOperatorCanStart => {
+                say!("if mounts survive when the ceph-csi-operator replaces changed node plugins")
+            }
             Self::OsdsHaveMemoryLimit => {
                 say!("if the OSDs have a memory limit, as each may otherwise take 80 % of its node")
             }
@@ -137,7 +142,7 @@ impl Precondition {
             }
             Self::MonCanStop(_) => say!("the mons would lose their quorum"),
             Self::NetworkCanStop(_) => say!("Ceph cannot spare the daemons of that node"),
-            Self::MountsSurvive(_) | Self::KeepsNodePlugins => {
+            Self::MountsSurvive(_) | Self::KeepsNodePlugins | Self::CsiOperatorCanStart => {
                 say!(
                     "mounted volumes would hang when the CSI node plugin restarts, so stop the pods that use them first"
                 )

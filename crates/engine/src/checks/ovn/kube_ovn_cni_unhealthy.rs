@@ -88,7 +88,7 @@ fn not_ready(pod: &Pod, names_ovs: bool) -> Finding {
         Some(status) => more_memory(pod, &status.name),
         None if fails_again(pod) => by_its_owner(pod),
         None if names_ovs => Remedy::guided(say!("fix ovs-ovn on {} first: this pod's log mentions OVS or the gateway. Delete this pod only if it does not recover after that", node))
-            .step(delete(pod).when("when that is repaired")),
+            .step(delete(pod).preparing()),
         None => Remedy::open(say!("delete the kube-ovn-cni pod on {}", node)).step(delete(pod)).auto(),
     };
     let summary = say!("kube-ovn-cni on {} {}: no pod on that node gets a network", node, how(pod));

@@ -57,6 +57,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
                 (write.starts_reconcile() && !restarts_plugins && !stops_cleanup)
                     .then_some(Precondition::KeepsNodePlugins),
             )
+            .requiring(write.starts_csi_operator().then_some(Precondition::CsiOperatorCanStart))
             .requiring(restores_size.then_some(Precondition::PgsAreWhole))
             .requiring(write.starts_reconcile().then_some(can_reconcile))
             .requiring(

@@ -59,12 +59,15 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
     Ok(Some(finding))
 }
 
-/// The ratios from the highest down, with their defaults for the implausible ones. Each of those stays below the one before.
+/// The ratios from the highest down, with their defaults for the implausible ones, as far as the others leave room.
 fn in_order(ratios: [(Option<f64>, f64); 3]) -> [f64; 3] {
+    // Ceph stores floats of 32 bits.
+    let kept = ratios.map(|(value, _)| value.filter(|it| *it >= IMPLAUSIBLE).map(|it| (it * 1e4).round() / 1e4));
     let mut higher = 1.0_f64;
-    ratios.map(|(value, default)| {
+    std::array::from_fn(|at| {
         let below = ((higher * 100.0).round() - 1.0) / 100.0;
-        higher = value.filter(|it| *it >= IMPLAUSIBLE).unwrap_or(default.min(below));
+        higher =
+            kept[at].unwrap_or(kept[at..].iter().flatten().fold(ratios[at].1.min(below), |it, lower| lower.max(it)));
         higher
     })
 }
@@ -85,5 +88,6 @@ mod tests {
         let reset = |full| in_order([(Some(full), 0.95), (Some(0.002), 0.9), (Some(0.001), 0.85)]);
         assert_eq!(reset(0.003), [0.95, 0.9, 0.85]);
         assert_eq!(reset(0.85), [0.85, 0.84, 0.83]);
+        assert_eq!(in_order([(Some(0.85), 0.95), (Some(0.002), 0.9), (Some(0.85), 0.85)]), [0.85; 3]);
     }
 }
