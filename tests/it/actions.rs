@@ -583,3 +583,32 @@ fn operator_restart_warns_of_bucket_policies_only_where_there_are_buckets() {
     assert!(summary(with_bucket).says("policies and lifecycle rules"));
     assert!(!summary(stopped()).says("policies and lifecycle rules"));
 }
+
+#[test]
+fn csi_operator_is_not_started_unasked_over_fuse_mounts() {
+    const MANAGER: &str = "ceph-csi-controller-manager";
+    let start = |tree| checked(tree, Mutation::scale(NS, MANAGER, 1));
+    let stopped = |tree| edited(tree, DEPLOYMENTS, MANAGER, |it| it["status"]["readyReplicas"] = 0.into());
+    let with_fuse = || capture("csi-plugin-restarted");
+    assert!(start(stopped(with_fuse())).starts_with("# if mounts survive"));
+    assert!(start(with_fuse()).starts_with("kubectl "));
+    assert!(start(stopped(tree("healthy-csi-operator"))).starts_with("kubectl "));
+}
+
+#[test]
+fn edit_of_a_pool_warns_of_the_limits_that_were_relaxed_in_ceph() {
+    let cluster =
+        Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
+    let warns = |spec: Value| {
+        let pools = "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml";
+        let bundle = support::bundle(edited(capture("five-alerts"), pools, "replicapool", |it| {
+            json_patch::merge(&mut it["spec"], &spec)
+        }));
+        let asked = ask(&bundle, &cluster, Duration::from_secs(60), |facts| {
+            actions::reverted::of_pools(facts, &["replicapool"])
+        });
+        tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(asked).unwrap().is_some()
+    };
+    assert!(warns(json!({"quotas": {"maxSize": "1Ki"}})) && warns(json!({"parameters": {"min_size": "3"}})));
+    assert!(!warns(json!({"quotas": {"maxSize": "1Ti"}})) && !warns(json!({})));
+}
