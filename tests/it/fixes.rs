@@ -343,7 +343,7 @@ fn every_fix_that_is_killed_between_two_steps_is_finished() {
         whole.run(&format!("fix {} --yes", case.fix));
         let writes = whole.double.writes();
         let own = |write: &String| write.contains("/leases") || write.contains("/events");
-        for (at, _) in support::one_in(3, 0, writes.iter().enumerate().filter(|(_, write)| !own(write))) {
+        for (at, _) in writes.iter().enumerate().filter(|(_, write)| !own(write)) {
             let fixture = Fixture::healing(case);
             assert!(fixture.killed_after(at, &format!("fix {} --yes", case.fix)), "{}: write {at}", case.name);
             let again = match fixture.unfinished() {

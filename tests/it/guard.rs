@@ -138,7 +138,7 @@ fn whoever_was_killed_is_followed_by_one_who_goes_on() {
     let whole = bed();
     Watcher::start(&whole, "--allow OVN007").until("fixed");
     let writes = whole.double.writes();
-    for (at, write) in crate::support::one_in(3, 0, writes.iter().enumerate()) {
+    for (at, write) in writes.iter().enumerate() {
         let bed = bed();
         bed.double.hold_after(Some(at));
         let first = Watcher::start(&bed, "--allow OVN007");

@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 
 use super::audit::{ACCEPT_ALL, reconcile_error};
 use super::{Fixture, heal};
-use crate::support;
 
 const STOP: &str = "kubectl -n {ns} scale deployment rook-ceph-operator --replicas=0";
 const START: &str = "kubectl -n {ns} scale deployment rook-ceph-operator --replicas=1";
@@ -84,8 +83,7 @@ fn never_stays_paused(prepare: impl Fn() -> Prepared) {
     assert_eq!((ran.code, state(&whole)), (Some(0), before.clone()), "{ran:?}");
     let (changes, mut was_paused) = (whole.changes_made(), false);
     for (at, write) in whole.double.writes().iter().enumerate().filter(|(_, write)| changes.contains(write)) {
-        let endings = [("-INT", "finish"), ("-TERM", "undo"), ("-KILL", "finish"), ("-KILL", "undo")];
-        for (signal, then) in support::one_in(2, at, endings) {
+        for (signal, then) in [("-INT", "finish"), ("-TERM", "undo"), ("-KILL", "finish"), ("-KILL", "undo")] {
             let (fixture, arguments) = prepare();
             signalled(&fixture, &arguments, signal, at);
             match signal {

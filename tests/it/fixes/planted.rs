@@ -92,15 +92,10 @@ fn no_message_of_an_application_writes_outside_its_namespace() {
     let alone: Vec<&str> = alone.iter().map(|it| it.seen.as_str()).chain(failures).collect();
     let mut others: Vec<&str> = others.iter().map(|it| it.seen.as_str()).collect();
     others.sort_by_cached_key(|line| random(line));
-    let all = Vec::from_iter(alone.chunks(1).chain(others.chunks(40)));
-    let rounds = support::one_in(6, 0, all.iter().copied());
+    let rounds: Vec<&[&str]> = alone.chunks(1).chain(others.chunks(40)).collect();
     let results = support::in_parallel(&rounds, |lines| escapes(planted(&healthy, lines), &before));
     let escapes: BTreeSet<&String> = results.iter().flat_map(|(escapes, _)| escapes).collect();
     assert!(escapes.is_empty(), "{escapes:#?}");
     let steered = results.iter().filter(|(_, has_steered)| *has_steered).count();
-    assert!(
-        steered * all.len() > 50 * rounds.len(),
-        "only {steered} of {} planted messages reached a remedy",
-        rounds.len()
-    );
+    assert!(steered > 50, "only {steered} of {} planted messages reached a remedy", rounds.len());
 }

@@ -46,6 +46,8 @@ fn has_lifted_limit(change: &SettingChange) -> bool {
     let [old, new] = [&change.old, &change.new].map(|it| it.as_deref()?.split(' ').next()?.parse::<f64>().ok());
     match (change.kind, change.field.as_str()) {
         (SettingKind::Pool, "min_size") => new < old,
+        // Ceph lowers `min_size` with it.
+        (SettingKind::Pool, "size") => new == Some(1.0) && old >= Some(3.0),
         (SettingKind::Map, "full_ratio" | "backfillfull_ratio") => new > old,
         (_, "mds_heartbeat_grace" | "mds_beacon_grace") => new > old.or(Some(15.0)),
         (_, "osd_heartbeat_grace") => new > old.or(Some(20.0)),
