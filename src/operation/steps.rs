@@ -55,9 +55,13 @@ pub(crate) enum Resolved {
 
 /// The procedure of a finding's remedy. All steps are manual if the cause is not established.
 pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
+    procedure_of(finding, &finding.remedy.current_steps(), |it| may_plan(check, finding, it))
+}
+
+fn may_plan(check: &Check, finding: &Finding, command: &Command) -> bool {
     // Only their own plans restart the pods of a network in order, and test that these get free addresses.
     let needs_own_plan = ["NET007", "NET008", "NET016"].contains(&check.code);
-    procedure_of(finding, |it| may_apply(check, finding, it) || (it.may_be_planned() && !needs_own_plan))
+    may_apply(check, finding, command) || (command.may_be_planned() && !needs_own_plan)
 }
 
 /// Of the steps that a person must start, the next that `fix` can apply with one confirmation.
@@ -67,9 +71,9 @@ pub(crate) fn next_part(placed: &Placed, steps: &[RemedyStep], done: usize) -> V
         return Vec::new();
     }
     let is_typed = |step: &RemedyStep| {
-        let mut finding = placed.finding.clone();
-        finding.remedy.edit_steps(|steps| *steps = vec![step.command.clone()]);
-        step.command.placeholders().is_empty() && procedure(placed.check, &finding).steps().any(|it| !it.is_manual)
+        let (check, finding) = (placed.check, &placed.finding);
+        let alone = procedure_of(finding, std::slice::from_ref(&step.command), |it| may_plan(check, finding, it));
+        step.command.placeholders().is_empty() && alone.steps().any(|it| !it.is_manual)
     };
     let mut part: Vec<RemedyStep> = Vec::new();
     for step in steps.iter().skip_while(|it| it.number <= done || !is_typed(it)) {
@@ -87,17 +91,16 @@ pub(crate) fn next_part(placed: &Placed, steps: &[RemedyStep], done: usize) -> V
 
 /// The procedure for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
-    procedure_of(
-        finding,
-        |it| if check.code == "NODE009" { it.may_be_applied() } else { may_apply(check, finding, it) },
-    )
+    procedure_of(finding, &finding.remedy.current_steps(), |it| {
+        if check.code == "NODE009" { it.may_be_applied() } else { may_apply(check, finding, it) }
+    })
 }
 
-fn procedure_of(finding: &Finding, may_apply: impl Fn(&Command) -> bool) -> Procedure {
+fn procedure_of(finding: &Finding, steps: &[Command], may_apply: impl Fn(&Command) -> bool) -> Procedure {
     let remedy = &finding.remedy;
     let has_cause =
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
-    Procedure::new(&remedy.current_steps(), |command| {
+    Procedure::new(steps, |command| {
         // `--set` takes no name with a space.
         let can_be_answered = command.placeholders().iter().all(|name| !name.contains(' '));
         has_cause && command.restores().is_none() && can_be_answered && may_apply(command)

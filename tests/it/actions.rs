@@ -597,18 +597,33 @@ fn csi_operator_is_not_started_unasked_over_fuse_mounts() {
 
 #[test]
 fn edit_of_a_pool_warns_of_the_limits_that_were_relaxed_in_ceph() {
+    const POOLS: &str = "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml";
     let cluster =
         Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
-    let warns = |spec: Value| {
-        let pools = "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml";
-        let bundle = support::bundle(edited(capture("five-alerts"), pools, "replicapool", |it| {
-            json_patch::merge(&mut it["spec"], &spec)
-        }));
+    let warning = |spec: Value, unreadable: &str| {
+        let mut tree =
+            edited(capture("five-alerts"), POOLS, "replicapool", |it| json_patch::merge(&mut it["spec"], &spec));
+        let files =
+            Vec::from_iter(tree.below("").map(|(path, _)| path.to_owned()).filter(|it| it.contains(unreadable)));
+        files.iter().for_each(|path| tree.write(path, b"{".to_vec()));
+        let bundle = support::bundle(tree);
         let asked = ask(&bundle, &cluster, Duration::from_secs(60), |facts| {
             actions::reverted::of_pools(facts, &["replicapool"])
         });
-        tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(asked).unwrap().is_some()
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        runtime.block_on(asked).unwrap().map_or("none".to_owned(), |it| it.english())
     };
-    assert!(warns(json!({"quotas": {"maxSize": "1Ki"}})) && warns(json!({"parameters": {"min_size": "3"}})));
-    assert!(!warns(json!({"quotas": {"maxSize": "1Ti"}})) && !warns(json!({})));
+    let quota = |size: &str| json!({"quotas": {"maxSize": size}});
+    for (spec, unreadable, expected) in [
+        (quota("1Ki"), "no file", "Rook then restores"),
+        (json!({"parameters": {"min_size": "3"}}), "no file", "Rook then restores"),
+        (quota("1Ti"), "no file", "none"),
+        (json!({}), "no file", "none"),
+        (quota("1Ti"), "pool_ls_detail", "if the quota"),
+        (json!({}), "pool_ls_detail", "none"),
+        (json!({}), POOLS, "if the quota"),
+    ] {
+        let warning = warning(spec.clone(), unreadable);
+        assert!(warning.starts_with(expected), "{spec} without {unreadable}: {warning}");
+    }
 }

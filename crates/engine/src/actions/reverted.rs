@@ -67,18 +67,38 @@ fn full_ratio(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
 /// For the same reason the quota of a pool is raised, or its `min_size` lowered.
 fn pool_limits(facts: &Facts<'_>, is_reconciled: impl Fn(&str) -> bool + Sync) -> Result<Option<Text>, Gap> {
     let ns = &facts.cluster()?.ns;
-    let pools = optional(facts.ceph_status().and_then(|_| facts.pools()))?.into_iter().flatten();
-    let users = users(facts, &mut Vec::new())?;
-    let raised = facts.each(pools, |facts, pool| {
-        let Some(owner) = users.owner(&pool.pool_name).filter(|it| is_reconciled(it.name)) else { return Ok(false) };
-        let spec = facts.whole(owner.kind, ns, owner.name)?.and_then(|it| it.pointer(&owner.path));
+    let mut gaps = Vec::new();
+    let (pools, users) = both(optional(facts.ceph_status().and_then(|_| facts.pools())), users(facts, &mut gaps))?;
+    let owners = users.owners().filter(|(_, name)| is_reconciled(name));
+    let owners = facts.each(owners, |facts, (kind, name)| facts.whole(*kind, ns, name))?;
+    let is_relaxed = |pool: &&Pool| {
+        let spec = users.owner(&pool.pool_name).and_then(|owner| {
+            let (_, whole) = owners.seen.iter().find(|(it, _)| *it == (owner.kind, owner.name))?;
+            (*whole)?.pointer(&owner.path)
+        });
         let min_size = spec.and_then(|it| it["parameters"]["min_size"].as_str()?.parse().ok());
-        Ok(min_size > Some(pool.min_size) || spec.is_some_and(|it| is_quota_raised(pool, &it["quotas"])))
-    })?;
-    let raised = Vec::from_iter(raised.seen.iter().filter(|(_, it)| *it).map(|(pool, _)| pool.pool_name.as_str()));
-    Ok((!raised.is_empty()).then(|| {
-        say!("Rook then restores the quota or min_size of pool {} from its spec, which can stop writes", listed(raised))
-    }))
+        min_size > Some(pool.min_size) || spec.is_some_and(|it| is_quota_raised(pool, &it["quotas"]))
+    };
+    let relaxed = Vec::from_iter(pools.into_iter().flatten().filter(is_relaxed).map(|it| it.pool_name.as_str()));
+    let has_limits = || owners.seen.iter().any(|(_, whole)| whole.is_some_and(|it| has_limit(&it["spec"])));
+    let is_unknown = !gaps.is_empty() || !owners.blind.is_empty() || (pools.is_none() && has_limits());
+    Ok(match relaxed.is_empty() {
+        false => Some(say!(
+            "Rook then restores the quota or min_size of pool {} from its spec, which can stop writes",
+            listed(relaxed)
+        )),
+        true => is_unknown.then(|| {
+            say!("if the quota or min_size of a pool was relaxed in Ceph, Rook then restores it, which can stop writes")
+        }),
+    })
+}
+
+/// Whether a spec sets a quota or `min_size` for any of its pools.
+fn has_limit(spec: &Value) -> bool {
+    let fields = spec.as_object().into_iter().flat_map(|it| it.values());
+    is_quota_raised(&Pool::default(), &spec["quotas"])
+        || spec["parameters"]["min_size"].is_string()
+        || fields.chain(spec.as_array().into_iter().flatten()).any(has_limit)
 }
 
 /// A quota of 0 is no limit.

@@ -1,7 +1,7 @@
-//! A command for a person to run. It declares what it does, where it runs and what must hold first. Every printed line is
-//! rendered here: a read, or an action that has passed its check, as it is; anything else as a comment.
+//! A command for a person to run. It declares what it does, where it runs and what must hold first.
 
 mod install;
+mod line;
 mod paste;
 mod purpose;
 
@@ -13,10 +13,8 @@ pub use self::paste::{as_pasted, lines, lines_in};
 pub use self::purpose::Purpose;
 use crate::action::{self, CephShell, Mutation, Verdict};
 use crate::hazard::{Current, Hazard};
-use crate::lang::{Lang, Text, phrase};
 use crate::operation::Operation;
 use crate::quoting::placeholder;
-use crate::say;
 
 /// The effect of a command, from harmless to harmful.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -43,17 +41,6 @@ pub enum RunsOn {
     ExternalCeph,
 }
 
-impl RunsOn {
-    /// `on worker-2`; `None` for the workstation.
-    fn remote(&self) -> Option<Text> {
-        match self {
-            Self::Workstation => None,
-            Self::Host(host) => Some(say!("on {}", phrase(host))),
-            Self::ExternalCeph => Some(say!("on the external Ceph cluster")),
-        }
-    }
-}
-
 /// Where the old value is recorded that a command restores.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,6 +62,14 @@ pub(crate) enum Order {
     NextWhen,
     /// It may be chosen alone, and is also taken after the command before it.
     Completion,
+}
+
+/// What a command is for in its remedy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Part {
+    Cure,
+    Preparation,
+    OfHistory,
 }
 
 /// What a command consists of.
@@ -126,8 +121,7 @@ pub struct Command {
     volume: Option<&'static str>,
     install: Install,
     is_for_another_install: bool,
-    is_preparation: bool,
-    is_of_history: bool,
+    part: Part,
     is_declared: bool,
     is_from_untrusted_text: bool,
     is_from_own_fact: bool,
@@ -166,8 +160,7 @@ impl Command {
             volume: None,
             install: Install::default(),
             is_for_another_install: false,
-            is_preparation: false,
-            is_of_history: false,
+            part: Part::Cure,
             is_declared: true,
             is_from_untrusted_text: false,
             is_from_own_fact: false,
@@ -299,11 +292,11 @@ impl Command {
 
     /// Marks a change that only prepares the cure, so that it is no plan by itself.
     pub fn preparing(self) -> Self {
-        Self { is_preparation: true, ..self }
+        Self { part: Part::Preparation, ..self }
     }
 
     pub fn is_preparation(&self) -> bool {
-        self.is_preparation
+        self.part == Part::Preparation
     }
 
     pub fn reads(text: impl Into<String>) -> Self {
@@ -467,23 +460,6 @@ impl Command {
         self.only_reads() || (is_safe && self.placeholders().is_empty())
     }
 
-    /// What keeps an action from being runnable, other than a hazard.
-    pub fn doubt(&self) -> Option<Text> {
-        match &self.verdict {
-            _ if self.is_for_another_install => Some(say!("not for this cluster")),
-            Verdict::Unknown(all) => {
-                all.iter().map(|it| it.condition()).reduce(|one, next| say!("{}, and {}", one, next))
-            }
-            Verdict::False(precondition) => Some(say!("not now, as {}", precondition.harm())),
-            _ if !self.acts_now() || self.runs_on != RunsOn::Workstation || self.hazard().is_some() => None,
-            _ if self.is_runnable() => None,
-            _ => Some(match self.placeholders().first() {
-                Some(name) => say!("fill in {}", format!("<{name}>")),
-                None => say!("if this applies to your cluster"),
-            }),
-        }
-    }
-
     /// Adds a hazard that the command itself does not show.
     #[doc(hidden)]
     pub fn with_hazard(self, hazard: Hazard) -> Self {
@@ -514,11 +490,11 @@ impl Command {
 
     /// Marks a step that comes from the record of a change, and not from the finding's check.
     pub fn of_history(self) -> Self {
-        Self { is_of_history: true, ..self }
+        Self { part: Part::OfHistory, ..self }
     }
 
     pub fn is_of_history(&self) -> bool {
-        self.is_of_history
+        self.part == Part::OfHistory
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {
@@ -551,37 +527,6 @@ impl Command {
     pub fn acts_now(&self) -> bool {
         !self.only_reads() && self.precondition.is_none()
     }
-
-    /// Whether a paste must not run it even without a precondition.
-    fn is_unsafe_to_paste(&self) -> bool {
-        !self.is_runnable() || self.hazard().is_some() || (!self.only_reads() && self.runs_on != RunsOn::Workstation)
-    }
-
-    /// The line that is printed. It is a shell comment unless the command has no precondition, and reads or is runnable here.
-    pub fn line(&self) -> String {
-        self.line_in(Lang::English)
-    }
-
-    fn line_in(&self, lang: Lang) -> String {
-        let mut on = self.runs_on.remote().map(|it| it.told(lang));
-        // A line that came without a declaration may be a comment already.
-        if !self.is_declared && self.precondition.is_none() && self.text.starts_with('#') {
-            return self.text.clone();
-        }
-        let mut hazard = self.hazard().map(|it| it.text().told(lang));
-        let mut doubt = self.doubt().map(|it| it.told(lang));
-        let precondition = self.precondition.as_deref().map(|it| phrase(it).told(lang));
-        let held_back = precondition.or_else(|| hazard.take()).or_else(|| doubt.take());
-        let held_back = held_back.or_else(|| on.take_if(|_| self.is_unsafe_to_paste()));
-        let before = held_back.map(|reason| format!("# {reason}: ")).unwrap_or_default();
-        let after = match (on, self.note.as_deref().map(|it| phrase(it).told(lang))) {
-            (Some(on), Some(note)) => format!("  # {on}: {note}"),
-            (Some(comment), None) | (None, Some(comment)) => format!("  # {comment}"),
-            (None, None) => String::new(),
-        };
-        let warnings = String::from_iter(doubt.into_iter().chain(hazard).map(|it| format!("  # {it}")));
-        format!("{before}{}{after}{warnings}", self.text)
-    }
 }
 
 impl Body {
@@ -606,39 +551,6 @@ pub(crate) const AFTER_THAT: &str = "after that";
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_the_comments_are_translated() {
-        let commands = [
-            Command::destroys("a").on("w1"),
-            Command::changes("b").after_that(),
-            Command::changes("c").when("if it hangs"),
-        ];
-        assert_eq!(
-            lines_in(&commands, Lang::Chinese),
-            ["# 此操作可能丢失数据: a  # 在 w1 上", "# 在此之后: b", "# 如果它挂起: c"]
-        );
-    }
-
-    #[test]
-    fn only_what_is_safe_to_paste_is_not_a_comment() {
-        for (command, line) in [
-            (Command::reads("a"), "a"),
-            (Command::disrupts("a"), "# this is not known to be safe: a"),
-            (Command::reads("a").on("w1"), "a  # on w1"),
-            (Command::reads("a").on("w1").note("the MTU"), "a  # on w1: the MTU"),
-            (Command::reads("a").when("if so"), "# if so: a"),
-            (Command::changes("a").on("w1"), "# on w1: a"),
-            (Command::changes("a").on("w1").note("or b"), "# on w1: a  # or b"),
-            (Command::changes("a").on("w1").when("if so"), "# if so: a  # on w1"),
-            (Command::changes("a").on_external_ceph(), "# on the external Ceph cluster: a"),
-            (Command::destroys("a").when("if so"), "# if so: a  # this can lose data"),
-            (Command::destroys("a"), "# this can lose data: a"),
-            (Command::destroys("a").on("w1"), "# this can lose data: a  # on w1"),
-        ] {
-            assert_eq!(command.line(), line);
-        }
-    }
 
     #[test]
     fn step_for_another_install_stays_if_the_next_refers_to_it() {

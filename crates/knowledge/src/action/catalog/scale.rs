@@ -5,6 +5,7 @@ action! {
     /// at most one replica.
     ///
     /// **Reach.** A stopped operator reconciles nothing, and fails no mon over. A stopped daemon lowers redundancy.
+    /// The ceph-csi-operator applies its Drivers when it starts, which may replace the node plugins.
     ///
     /// **Undo.** Scale it back.
     cured: Some("operator-scaled-0"),

@@ -77,6 +77,14 @@ impl Owner<'_> {
 }
 
 impl<'s> Users<'s> {
+    /// The kind and name of every resource that has pools.
+    pub(crate) fn owners(&self) -> impl Iterator<Item = (Kind, &'s str)> + use<'s> {
+        let block_pools = self.block_pools.iter().map(|it| (kinds::BLOCK_POOL, it.metadata.name.as_str()));
+        let filesystems = self.filesystems.iter().map(|it| (kinds::FILESYSTEM, it.metadata.name.as_str()));
+        let stores = self.stores.iter().map(|it| (kinds::OBJECT_STORE, it.metadata.name.as_str()));
+        block_pools.chain(filesystems).chain(stores)
+    }
+
     pub fn owner(&self, pool: &str) -> Option<Owner<'s>> {
         let block = self.block_pools.iter().find(|block| pool_name(block) == pool);
         let block = block.map(|it| Owner { kind: kinds::BLOCK_POOL, name: &it.metadata.name, path: "/spec".into() });
