@@ -144,12 +144,8 @@ fn fix_that_breaks_something_else_says_so_and_offers_its_undo() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn default_route_and_host_local_go_in_one_plan_where_whereabouts_runs() {
     const STORY: &str = "story1-nad-default-route";
-    assert_eq!(Fixture::of(STORY).proposals("NET007")[0]["kind"], "Runbook");
-    let mut tree = tree(STORY);
-    let set = json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "whereabouts", "namespace": "kube-system"},
-        "status": {"numberReady": 9, "desiredNumberScheduled": 9}});
-    tree.write("namespaces/kube-system/apps/daemonsets/whereabouts.yaml", set.to_string().into_bytes());
-    let plan = Fixture::serve(tree).proposals("NET007").remove(0);
+    assert_eq!(Fixture::serve(without_whereabouts(STORY)).proposals("NET007")[0]["kind"], "Runbook");
+    let plan = Fixture::of(STORY).proposals("NET007").remove(0);
     let changes = plan["steps"][0]["changes"].to_string();
     assert!(changes.contains("whereabouts") && !changes.contains("0.0.0.0/0"), "{plan:#}");
     assert_eq!(plan["hazards"][0]["accept"], "unattended");
@@ -273,4 +269,36 @@ fn event_of_an_application_makes_no_rollback_in_ceph_runnable() {
         report["findings"].as_array().unwrap().iter().flat_map(|it| it["remedy"]["commands"].as_array().unwrap());
     let rollbacks = Vec::from_iter(commands.filter_map(Value::as_str).filter(|it| it.contains("osd_max_backfills 8")));
     assert!(!rollbacks.is_empty() && rollbacks.iter().all(|it| it.starts_with('#')), "{rollbacks:?}");
+}
+
+/// An example whose whereabouts is not ready on one node.
+pub(super) fn without_whereabouts(example: &str) -> rookdoctor::facts::archive::Tree {
+    let sets = "namespaces/kube-system/apps/daemonsets.yaml";
+    crate::rollback::edited(tree(example), sets, "whereabouts", |it| it["status"]["numberReady"] = 3.into())
+}
+
+#[test]
+fn host_local_is_replaced_above_the_addresses_of_all_namespaces_and_only_where_whereabouts_runs() {
+    const STORY: &str = "story1b-nad-host-local-duplicates";
+    let mut tree = tree(STORY);
+    let status = json!([{"name": "rook-ceph/ceph-public", "interface": "net1", "ips": ["10.12.0.99"]}]);
+    let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "client", "namespace": "apps", "uid": "1",
+        "annotations": {"k8s.v1.cni.cncf.io/network-status": status.to_string()}}});
+    tree.write("namespaces/apps/pods/client/client.yaml", pod.to_string().into_bytes());
+    let plan = Fixture::serve(tree).proposals("NET012").remove(0);
+    let steps = plan["steps"].to_string();
+    assert!(plan["kind"] != "Runbook" && steps.contains("10.12.0.100") && steps.contains("osd-5"), "{plan:#}");
+    let runbook = Fixture::serve(without_whereabouts(STORY)).run("fix NET012 --dry-run");
+    assert!(runbook.says("when whereabouts runs on every node") && !runbook.says("range_start"), "{runbook:?}");
+}
+
+#[test]
+fn new_limit_is_the_only_question() {
+    for (name, code, answer) in [
+        ("range-exhausted", "NET009", "range_end=192.168.201.99"),
+        ("open-files-outgrow-mds-cache", "CEPH001", "limit=6Gi"),
+    ] {
+        let plan = Fixture::serve(capture(name)).proposals(&format!("{code} --set {answer}")).remove(0);
+        assert!(plan["steps"][0]["changes"].to_string().contains(answer.split_once('=').unwrap().1), "{plan:#}");
+    }
 }

@@ -311,8 +311,9 @@ fn a_default_route_stays_while_it_is_not_known_whether_data_is() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_monitor_restarts_while_addresses_may_be_given_twice() {
     let why = "fix NET012 on rook-ceph/ceph-public before any restart";
-    refuses(super::tree("story1-nad-default-route"), "NET007", why);
-    let shared = with("NET008-new-cluster", NETWORKS, "ceph-public", |nad| {
+    refuses(super::cures::without_whereabouts("story1-nad-default-route"), "NET007", why);
+    let mut shared = super::cures::without_whereabouts("NET008-new-cluster");
+    edit_in(&mut shared, NETWORKS, "ceph-public", |nad| {
         let config = nad["spec"]["config"].as_str().unwrap().to_owned();
         let config = config.replace("whereabouts", "host-local").replace("\"range\"", "\"subnet\"");
         nad["spec"]["config"] = config.into();
@@ -429,7 +430,7 @@ fn what_restarts_wait_for_is_seen() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_remedy_is_auto_where_the_fix_has_a_plan() {
     let cases = [
-        ("story1-nad-default-route", "NET007", false),
+        ("story1-nad-default-route", "NET007", true),
         (NEW, "NET007", true),
         ("NET007-ceph-not-asked", "NET007", false),
         ("NET008-new-cluster", "NET008", true),

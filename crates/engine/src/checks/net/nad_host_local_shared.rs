@@ -1,13 +1,14 @@
 use std::collections::BTreeSet;
 
 use super::address_given_twice::{Doubles, doubles, hosts, is_among, shared};
+use super::support::shared_ipam::{converted, runs_whereabouts};
 use super::{daemon_rows, multus_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::networks::StorageNetwork;
 use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Settled, both};
+use crate::facts::{Facts, Gap, Settled, both, optional};
 use crate::lang::clauses;
 use crate::objects::ceph::Osd;
 use crate::objects::kube::Pod;
@@ -31,15 +32,15 @@ check! {
     /// `kubectl -n rook-ceph get pods -o yaml | grep -A3 net1`, or `ceph osd dump`: two OSDs with the same address.
     ///
     /// # Fix
-    /// Right away, if two pods share an address: delete one of them, so that it gets the next address. For a permanent
-    /// fix: switch the NAD to whereabouts with a range above what is in use, then restart the daemons one failure
-    /// domain at a time.
+    /// Switch the NAD to whereabouts, which must run on every node, with a range above the addresses in use. Running
+    /// pods keep their addresses. Of two pods with the same address, delete one, so that it gets a new one.
     ///
     /// # References
     /// containernetworking/plugins: host-local; Rook: CRDs/Cluster/network-providers, "IPAM"; whereabouts.
     "NET012" "nad-host-local-shared" Net,
     needs: [
         Discovery, CephClusters, NetworkAttachments, MonPods, MgrPods, MdsPods, RgwPods, OsdPods, OsdDump, Objects,
+        DaemonSets, Nodes,
     ],
     breaks: StorageNetwork,
 }
@@ -59,10 +60,31 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let osds: &[Osd] = dump.map_or(&[], |dump| &dump.osds);
     let suspects = shared(osds, None);
     rows.sort_by_key(|row| !is_among(row, &suspects));
-    let opened =
-        facts.each(rows.into_iter().filter(|row| row.is_well()), |facts, row| facts.pod(&row.ns, &row.name))?;
-    let findings = local.iter().map(|(network, nodes)| finding(network, *nodes, &doubles(network, &opened.seen), osds));
+    let opened = facts.each(rows.into_iter().filter(|row| row.is_well()), |facts, row| facts.pod(&row.ns, &row.name));
+    let (opened, remedies) = both(opened, facts.each(&local, |facts, (network, _)| replace_ipam(facts, network)))?;
+    let findings = remedies
+        .seen
+        .into_iter()
+        .map(|((network, nodes), remedy)| finding(network, *nodes, &doubles(network, &opened.seen), osds, remedy));
     Ok(Answered::judged(findings.collect()).blind(opened.blind))
+}
+
+/// No pod of the network starts on a node without whereabouts.
+fn replace_ipam(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Remedy, Gap> {
+    let config = network.attachment.map_or(Ok(None), |nad| converted(facts, network, &nad.spec.config));
+    let (runs, config) = both(optional(runs_whereabouts(facts)), optional(config))?;
+    let change = say!("change the NAD's ipam to whereabouts, with a range above the addresses in use");
+    let summary = match runs {
+        Some(true) => change,
+        _ => say!("make sure that whereabouts runs on every node; then {}", change),
+    };
+    let mut remedy = network.changed(Remedy::proved(summary), config.flatten().as_deref());
+    remedy.edit_steps(|steps| {
+        for step in steps.iter_mut().filter(|it| runs != Some(true) && !it.only_reads()) {
+            *step = step.clone().when("when whereabouts runs on every node");
+        }
+    });
+    Ok(remedy)
 }
 
 /// Whether several nodes hand out the addresses of this network, each for itself.
@@ -80,7 +102,13 @@ fn nodes_on(network: &StorageNetwork<'_>, rows: &[&PodRow]) -> usize {
     placed.map(|row| &row.node).collect::<BTreeSet<_>>().len()
 }
 
-fn finding(network: &StorageNetwork<'_>, nodes: usize, doubles: &Doubles<'_>, osds: &[Osd]) -> Finding {
+fn finding(
+    network: &StorageNetwork<'_>,
+    nodes: usize,
+    doubles: &Doubles<'_>,
+    osds: &[Osd],
+    mut remedy: Remedy,
+) -> Finding {
     let (full, ipam) = (network.name(), network.config("ipam.type", "host-local"));
     let Some((address, pods)) = doubles.first_key_value() else {
         let summary = say!(
@@ -89,10 +117,8 @@ fn finding(network: &StorageNetwork<'_>, nodes: usize, doubles: &Doubles<'_>, os
             full,
             nodes
         );
-        let remedy = Remedy::proved(say!(
-            "change the NAD's ipam to whereabouts, with a range above the addresses in use; daemons pick it up when they restart"
-        ));
-        return network.finding(Severity::Warning, summary, network.changed(remedy, None)).evidence([ipam]);
+        remedy.summary = say!("{}; daemons pick it up when they restart", remedy.summary);
+        return network.finding(Severity::Warning, summary, remedy).evidence([ipam]);
     };
     let who = |pod: &&Pod| say!("{} on {}", pod.metadata.name, pod.spec.node_name);
     let summary = say!(
@@ -105,9 +131,9 @@ fn finding(network: &StorageNetwork<'_>, nodes: usize, doubles: &Doubles<'_>, os
     );
     let of = |pod: &Pod| osds.iter().find(|osd| daemon_place(pod) == Some(Place::daemon("osd", osd.osd)));
     let down = pods.iter().find(|pod| of(pod).is_some_and(|osd| osd.up == 0)).or(pods.last());
-    let remedy = Remedy::proved(say!(
-        "delete the pod whose daemon is down (for an OSD, after ceph osd ok-to-stop), so that it gets a new address; then change the NAD's ipam to whereabouts with a range above the addresses in use, and restart the daemons one failure domain at a time"
-    )).steps(down.map(|pod| delete(pod)));
+    remedy.summary =
+        say!("{}; then delete the pod whose daemon is down, so that it gets a new address", remedy.summary);
+    let remedy = remedy.steps(down.map(|pod| delete(pod)));
     let all = || doubles.iter().flat_map(|(address, pods)| pods.iter().map(move |pod| (address.to_string(), *pod)));
     let status =
         all().map(|(address, pod)| Evidence::field(&ObjectRef::pod(pod), NETWORK_STATUS, format!("{full} {address}")));
@@ -117,7 +143,7 @@ fn finding(network: &StorageNetwork<'_>, nodes: usize, doubles: &Doubles<'_>, os
         Some(Evidence::ceph("osd dump", format!("osd.{} {up} {address}", osd.osd)))
     });
     network
-        .finding(Severity::Critical, summary, network.changed(remedy, None))
+        .finding(Severity::Critical, summary, remedy)
         .at(all().filter_map(|(_, pod)| daemon_place(pod)))
         .evidence([ipam])
         .evidence(status)

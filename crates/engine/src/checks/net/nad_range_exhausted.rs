@@ -8,6 +8,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::common::networks::{StorageNetwork, change_nad, storage_networks};
 use crate::checks::common::sandbox::{Blame, Failure, attachments, failures};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::json_text::{Part, replaced};
 use crate::objects::multus::NetworkAttachment;
 use crate::{plural, say};
 
@@ -164,11 +165,25 @@ fn release() -> Remedy {
 }
 
 fn widen(network: Option<&NetworkAttachment>) -> Remedy {
-    let words = say!(
-        "free the allocations of pods that are gone, or widen the NAD's range within its subnet; stuck pods retry automatically, and running ones keep their addresses"
-    );
+    let config = network.and_then(|nad| with_open_end(&nad.spec.config));
+    let words = match config {
+        Some(_) => say!(
+            "free the allocations of pods that are gone, or raise range_end in the NAD, over addresses of its subnet that no host uses; stuck pods retry automatically, and running ones keep their addresses"
+        ),
+        None => say!(
+            "free the allocations of pods that are gone, or widen the NAD's range within its subnet; stuck pods retry automatically, and running ones keep their addresses"
+        ),
+    };
     match network {
-        Some(nad) => change_nad(Remedy::proved(words), &nad.metadata.namespace, &nad.metadata.name, None),
+        Some(nad) => change_nad(Remedy::proved(words), &nad.metadata.namespace, &nad.metadata.name, config.as_deref()),
         None => Remedy::advice(words),
     }
+}
+
+/// The configuration with a placeholder for `range_end`: only the network's owner knows which addresses are free.
+fn with_open_end(config: &str) -> Option<String> {
+    let root = Part::parse(config)?;
+    let ipam = root.get("ipam").or_else(|| root.get("plugins")?.parts.first()?.get("ipam"))?;
+    let end = ipam.get("range_end")?;
+    Some(replaced(config, vec![(end.value.clone(), r#""<range_end>""#.to_owned())]))
 }

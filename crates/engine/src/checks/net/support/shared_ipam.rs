@@ -13,19 +13,21 @@ use crate::objects::multus::{Ipam, step};
 
 /// The configuration with whereabouts. `None` unless that runs on every node, and has room above the addresses in use.
 pub(crate) fn converted(facts: &Facts<'_>, network: &StorageNetwork<'_>, config: &str) -> Result<Option<String>, Gap> {
-    let ((sets, nodes), cluster) = (both(facts.daemon_sets(), facts.nodes())?, facts.cluster()?);
-    let runs = sets
-        .iter()
-        .filter(|it| it.metadata.name.contains("whereabouts"))
-        .any(|it| it.status.number_ready as usize >= nodes.len());
-    if !runs {
+    if !runs_whereabouts(facts)? {
         return Ok(None);
     }
-    let pods = |ns: &str| facts.list::<Pod>(Some(ns), Select::all());
-    let (own, operators) = both(pods(&cluster.ns), pods(&cluster.operator_ns))?;
-    let users = own.iter().chain(operators).filter_map(|pod| Some((&pod.metadata.uid, network.interface_of(pod)?)));
+    // The pods of any namespace may use the network.
+    let pods = facts.list::<Pod>(None, Select::all())?;
+    let users = pods.iter().filter_map(|pod| Some((&pod.metadata.uid, network.interface_of(pod)?)));
     let used = BTreeSet::from_iter(users.flat_map(|(uid, it)| it.addresses().map(|ip| (ip, uid)).collect::<Vec<_>>()));
     Ok(with_whereabouts(config, used.last().map(|(ip, _)| *ip), used.len()))
+}
+
+/// Whether it is ready on every node.
+pub(crate) fn runs_whereabouts(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let (sets, nodes) = both(facts.daemon_sets(), facts.nodes())?;
+    let mut sets = sets.iter().filter(|it| it.metadata.name.contains("whereabouts"));
+    Ok(sets.any(|it| it.status.number_ready as usize >= nodes.len()))
 }
 
 fn with_whereabouts(config: &str, highest: Option<IpAddr>, pods: usize) -> Option<String> {
