@@ -289,16 +289,19 @@ fn host_local_is_replaced_above_the_addresses_of_all_namespaces_and_only_where_w
     let steps = plan["steps"].to_string();
     assert!(plan["kind"] != "Runbook" && steps.contains("10.12.0.100") && steps.contains("osd-5"), "{plan:#}");
     let runbook = Fixture::serve(without_whereabouts(STORY)).run("fix NET012 --dry-run");
-    assert!(runbook.says("when whereabouts runs on every node") && !runbook.says("range_start"), "{runbook:?}");
+    assert!(
+        runbook.says("when whereabouts runs on every node") && !runbook.says("  Plan") && !runbook.says("range_start"),
+        "{runbook:?}"
+    );
 }
 
 #[test]
-fn new_limit_is_the_only_question() {
-    for (name, code, answer) in [
-        ("range-exhausted", "NET009", "range_end=192.168.201.99"),
-        ("open-files-outgrow-mds-cache", "CEPH001", "limit=6Gi"),
-    ] {
-        let plan = Fixture::serve(capture(name)).proposals(&format!("{code} --set {answer}")).remove(0);
-        assert!(plan["steps"][0]["changes"].to_string().contains(answer.split_once('=').unwrap().1), "{plan:#}");
+fn end_of_a_range_is_the_only_question_and_must_be_in_its_subnet() {
+    let fixture = Fixture::serve(capture("range-exhausted"));
+    let plan = fixture.proposals("NET009 --set range_end=192.168.30.99").remove(0);
+    assert!(plan["steps"][0]["changes"].to_string().contains("192.168.30.99"), "{plan:#}");
+    for end in ["99", "192.168.201.99"] {
+        let ran = fixture.run(&format!("fix NET009 --yes --set range_end={end}"));
+        assert!(ran.code != Some(0) && fixture.double.writes().is_empty(), "{ran:?}");
     }
 }

@@ -7,7 +7,7 @@ use crate::check::Text;
 use crate::checks::ceph::support::pool_users::users;
 use crate::checks::common::operator::rook_version;
 use crate::checks::common::quantity;
-use crate::facts::{self, Facts, Gap, Select, both, kinds, optional};
+use crate::facts::{self, Fact, Facts, Gap, Select, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;
 use crate::objects::object_bucket::BucketClaim;
@@ -81,6 +81,7 @@ fn pool_limits(facts: &Facts<'_>, is_reconciled: impl Fn(&str) -> bool + Sync) -
     };
     let relaxed = Vec::from_iter(pools.into_iter().flatten().filter(is_relaxed).map(|it| it.pool_name.as_str()));
     let has_limits = || owners.seen.iter().any(|(_, whole)| whole.is_some_and(|it| has_limit(&it["spec"])));
+    gaps.retain(|it| !matches!(it.fact, Fact::List { kind, .. } if kind == kinds::STORAGE_CLASS));
     let is_unknown = !gaps.is_empty() || !owners.blind.is_empty() || (pools.is_none() && has_limits());
     Ok(match relaxed.is_empty() {
         false => Some(say!(

@@ -45,7 +45,7 @@ messages:
   cure: Raise the memory limit in spec.metadataServer.resources of the CephFilesystem; Rook derives mds_cache_memory_limit from it. Restart clients that MDS_CLIENT_RECALL names.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<limit>"}}}}}'''}
+  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
   seen: '[WRN] MDS_CACHE_OVERSIZED: 1 MDSs report oversized cache'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-late-release

@@ -130,10 +130,13 @@ fn finding(
         clauses(pods.iter().map(who))
     );
     let of = |pod: &Pod| osds.iter().find(|osd| daemon_place(pod) == Some(Place::daemon("osd", osd.osd)));
-    let down = pods.iter().find(|pod| of(pod).is_some_and(|osd| osd.up == 0)).or(pods.last());
-    remedy.summary =
-        say!("{}; then delete the pod whose daemon is down, so that it gets a new address", remedy.summary);
-    let remedy = remedy.steps(down.map(|pod| delete(pod)));
+    let is_down = |pod: &&&Pod| of(pod).is_some_and(|osd| osd.up == 0);
+    let deleted = doubles.values().filter_map(|pods| pods.iter().find(is_down).or(pods.last()));
+    // With host-local a new pod may get another address that is in use.
+    let is_patched = remedy.steps.iter().any(|it| it.acts_now() && it.edited().is_none());
+    let deletions = deleted.map(|pod| if is_patched { delete(pod) } else { delete(pod).after_that() });
+    remedy.summary = say!("{}; then delete one pod of each pair, so that it gets a new address", remedy.summary);
+    let remedy = remedy.steps(deletions);
     let all = || doubles.iter().flat_map(|(address, pods)| pods.iter().map(move |pod| (address.to_string(), *pod)));
     let status =
         all().map(|(address, pod)| Evidence::field(&ObjectRef::pod(pod), NETWORK_STATUS, format!("{full} {address}")));

@@ -10,6 +10,7 @@ use crate::checks::common::sandbox::{Blame, Failure, attachments, failures};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::json_text::{Part, replaced};
 use crate::objects::multus::NetworkAttachment;
+use crate::objects::multus::{Ipam, step};
 use crate::{plural, say};
 
 check! {
@@ -185,5 +186,7 @@ fn with_open_end(config: &str) -> Option<String> {
     let root = Part::parse(config)?;
     let ipam = root.get("ipam").or_else(|| root.get("plugins")?.parts.first()?.get("ipam"))?;
     let end = ipam.get("range_end")?;
-    Some(replaced(config, vec![(end.value.clone(), r#""<range_end>""#.to_owned())]))
+    let [span] = <[_; 1]>::try_from(serde_json::from_str::<Ipam>(ipam.text(config)).ok()?.spans()).ok()?;
+    let has_room = step(span.last, 1)? < span.subnet.broadcast();
+    has_room.then(|| replaced(config, vec![(end.value.clone(), r#""<range_end>""#.to_owned())]))
 }

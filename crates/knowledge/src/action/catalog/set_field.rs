@@ -23,6 +23,18 @@ action! {
 
 const OPERATOR_CONFIG: &str = "rook-ceph-operator-config";
 
+/// whereabouts ignores a `range_end` outside its range, and then assigns the whole subnet.
+fn has_bad_range_end(config: &serde_json::Value) -> bool {
+    let config: serde_json::Value = config.as_str().and_then(|it| serde_json::from_str(it).ok()).unwrap_or_default();
+    [&config["ipam"], &config["plugins"][0]["ipam"]].into_iter().any(|ipam| {
+        let range = ipam["range"].as_str().and_then(|it| it.rsplit('-').next()?.parse::<ipnet::IpNet>().ok());
+        let end = ipam["range_end"].as_str().filter(|it| !it.starts_with('<'));
+        end.is_some_and(|end| {
+            !end.parse::<std::net::IpAddr>().is_ok_and(|end| range.is_some_and(|it| it.contains(&end)))
+        })
+    })
+}
+
 fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     let Mutation::Edit(object, edit @ (Edit::Merge(_) | Edit::JsonPatch(_) | Edit::Container { .. })) = write else {
         return None;
@@ -43,6 +55,9 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     for (path, after) in &fields {
         fields::class(&object.kind, path, after, is_rollback)?;
         is_applied &= may_apply(object, path, is_rollback)?;
+        if object.kind == Kind::NetworkAttachment && has_bad_range_end(after) {
+            return None;
+        }
     }
     let restarts_plugins = fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
     // Ceph raises `min_size` with the size, which someone may have lowered to let I/O continue.

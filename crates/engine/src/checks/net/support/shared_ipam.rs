@@ -17,7 +17,11 @@ pub(crate) fn converted(facts: &Facts<'_>, network: &StorageNetwork<'_>, config:
         return Ok(None);
     }
     // The pods of any namespace may use the network.
-    let pods = facts.list::<Pod>(None, Select::all())?;
+    let aside = facts.fresh();
+    let pods = aside.list::<Pod>(None, Select::all())?;
+    if !aside.flaws().is_empty() {
+        return Ok(None);
+    }
     let users = pods.iter().filter_map(|pod| Some((&pod.metadata.uid, network.interface_of(pod)?)));
     let used = BTreeSet::from_iter(users.flat_map(|(uid, it)| it.addresses().map(|ip| (ip, uid)).collect::<Vec<_>>()));
     Ok(with_whereabouts(config, used.last().map(|(ip, _)| *ip), used.len()))
