@@ -49,6 +49,7 @@ static CHECKS: &[&Check] = &[
 pub fn program() -> Command {
     let mut command = Command::new(PROGRAM);
     command.env_clear().env("LANG", "C.UTF-8").env("COLUMNS", "80").env("HOME", "/nonexistent");
+    command.envs(std::env::vars().filter(|(name, _)| name.starts_with("MIMALLOC_")));
     command
 }
 

@@ -69,6 +69,7 @@ mod scenarios;
 mod screens;
 mod secret_fixtures;
 mod serve;
+mod stuck;
 mod suite;
 mod support;
 mod suppress;

@@ -1,7 +1,8 @@
 //! Whether a subject is current, in progress or failed.
 //!
 //! One function per kind judges the subject's own state. What is unfinished is in progress until its deadline, or until an error has
-//! lasted 15 seconds. [`status`] then looks at what it needs: an error means nothing while that is still in progress.
+//! lasted 15 seconds. [`status`] then asks who works on it: an obstacle counts as such an error. Last it looks at what the subject
+//! needs: an error means nothing while that is still in progress.
 
 mod buckets;
 mod ceph;
@@ -10,13 +11,15 @@ pub(crate) mod message;
 mod pods;
 mod resources;
 mod volumes;
+mod waits;
 mod workloads;
 
 use jiff::{SignedDuration, Timestamp};
 
 use self::error::Error;
+use self::waits::Wait;
 use crate::check::{Evidence, Text};
-use crate::facts::{Facts, Gap, Unknown, Why, kinds};
+use crate::facts::{Facts, Gap, Unknown, Why, kinds, optional};
 use crate::needs::{follow, path, services};
 use crate::reads::{Reads, is_unrecorded};
 use crate::subject::{Subject, metadata};
@@ -27,6 +30,7 @@ pub(crate) use ceph::repeated_starts;
 pub(crate) use error::is_driver_error;
 pub(crate) use resources::{READY, only_fails_over, reconcile};
 pub(crate) use volumes::pvc_events;
+pub(crate) use waits::{Obstacle, PVC_PROTECTION};
 
 /// From the best to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,15 +50,17 @@ pub struct Status {
     /// When it became current, or stopped being so.
     pub since: Option<Timestamp>,
     pub error: Option<Evidence>,
-    /// What it needs, if that keeps it in progress.
+    /// Who works on it, or what it needs, if that keeps it in progress.
     pub waits_for: Option<Subject>,
+    /// Why it can never finish.
+    pub(crate) obstacle: Option<Obstacle>,
     /// Nothing that it needs accounts for its failure: it crashes, say.
     is_own_fault: bool,
 }
 
 impl Status {
     fn new(phase: Phase, state: Text, since: Option<Timestamp>) -> Self {
-        Self { phase, state, since, error: None, waits_for: None, is_own_fault: false }
+        Self { phase, state, since, error: None, waits_for: None, obstacle: None, is_own_fault: false }
     }
 
     fn current(state: &str, since: Option<Timestamp>) -> Self {
@@ -98,12 +104,24 @@ impl Status {
 pub fn status(facts: &Facts<'_>, subject: &Subject) -> Result<Status, Gap> {
     let facts = &facts.fresh();
     let own = own(facts, subject, status)?;
+    let is_unfinished = [Phase::InProgress, Phase::Failed].contains(&own.phase);
+    let own = match if is_unfinished { optional(waits::of(facts, subject))?.flatten() } else { None } {
+        Some(Wait::Blocked(obstacle, evidence)) if !time::is_within(facts, own.since, time::FIRST_RETRIES) => Status {
+            since: own.since,
+            obstacle: Some(obstacle),
+            ..Status::failed(own.state, own.error.or(Some(evidence)))
+        },
+        Some(Wait::For(worker)) if own.phase == Phase::InProgress => Status { waits_for: Some(worker), ..own },
+        _ => own,
+    };
     Ok(match own.phase {
         Phase::Failed if !own.is_own_fault => match awaited(facts, subject, &own)? {
             None => own,
             waits_for => Status { phase: Phase::InProgress, waits_for, ..own },
         },
-        Phase::InProgress if is_unanswered(facts, subject, &own)? => Status { phase: Phase::Failed, ..own },
+        Phase::InProgress if is_unanswered(facts, subject, &own)? => {
+            Status { phase: Phase::Failed, waits_for: None, ..own }
+        }
         _ => own,
     })
 }

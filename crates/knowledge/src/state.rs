@@ -155,12 +155,12 @@ states! {
     Heartbeats: Near, "quick heartbeats", [OsdHeard, StorageNetwork, NodeUp, Ovs], anywhere [Paths];
     Placeable: Thing, "room for every replica of a pool", [OsdsMade, OsdThere, Disks], anywhere [Claims];
     Data: Cluster, "data that can be read and written", [
-        Placeable, OsdsMade, StorageNetwork,
+        Placeable, OsdsMade, StorageNetwork, Quorum,
     ], anywhere [OsdThere, OsdHeard, Paths];
-    Requests: Thing, "requests that are served in time", [Heartbeats, StorageNetwork, Data], anywhere [OsdHeard, Paths];
+    Requests: Thing, "requests that are served in time", [Heartbeats, StorageNetwork, Data, Quorum], anywhere [OsdHeard, Paths];
     Replicas: Cluster, "every replica of the data", [Placeable, OsdsMade, Space], anywhere [OsdThere, OsdHeard, OsdMap];
     // Data services, and how the cluster progresses.
-    Mds: Thing, "an active MDS", [PodStarts, PodLives, Quorum, Data];
+    Mds: Thing, "an active MDS", [PodStarts, PodLives, Quorum, Data, Paths];
     Modules: Cluster, "the mgr modules", [Mgr];
     Certificate: Thing, "a valid certificate", [];
     // Multisite components are created in sequence.
@@ -168,7 +168,7 @@ states! {
     ZoneGroup: Thing, "a zone group that has been created", [Realm];
     Zone: Thing, "a zone that has been created", [ZoneGroup];
     Service: Thing, "a working gateway or mirror", [
-        Certificate, PodStarts, PodLives, OperatorRuns, Quorum, MonsMade, OsdsMade, Data, Attachment,
+        Certificate, PodStarts, PodLives, OperatorRuns, Quorum, MonsMade, OsdsMade, Data, Attachment, Paths,
     ];
     Files: Thing, "files that are not all changed at once", [];
     Bucket: Thing, "a bucket used only by its OBC", [];

@@ -163,3 +163,13 @@ advertised-host-in-old-obc: {truth: 'advertiseEndpoint has a new name, the old o
 advertised-host-in-old-pod: {truth: 'The operator was restarted after a change of advertiseEndpoint, but not the client.', roots: [CEPH023], says: [uploader, s3-new], remedy: BUCKET_HOST}
 client-profile-removed: {truth: The ClientProfile was deleted. That of a subvolume group is left., roots: [CSI009], says: [ClientProfile rook-ceph does not exist], remedy: Keep the StorageClass}
 worn-disk-slows-writes: {truth: The disk of osd.2 takes two writes a second., roots: [NODE020], says: [its disk is slow]}
+finished-job-holds-claim: {truth: The pod of a finished Job keeps a deleted PVC., roots: [CSI020], says: [finished pods, export]}
+object-user-in-app-namespace: {truth: A user in an application's namespace has no clusterNamespace., roots: [OPR017], remedy: clusterNamespace}
+cephfs-class-with-discard: {truth: CephFS refuses the mount option discard., roots: [CSI011], reason: setting-rejected, says: [mountOptions], evidence: discard}
+restored-volume-has-no-data: {truth: A restored PV names a subvolume that was deleted., roots: [CSI011], reason: volume-missing, evidence: does not exist}
+rolling-update-on-rwo-volume: {truth: The old pod keeps the volume until the new one is Ready., roots: [CSI012], remedy: Recreate}
+driver-without-snapshotter: {truth: The Driver has snapshotPolicy none., roots: [CSI017], remedy: snapshotPolicy}
+second-claim-takes-the-bucket: {truth: A second OBC has taken the bucket., roots: [CEPH020], says: [staging], remedy: link the bucket back}
+node-with-gateway-cut-off: {truth: 'node1 forwards nothing. It runs a mon, an OSD, the MDS and the gateway.', roots: [NET027], says: [node1]}
+mon-on-slow-disk: {truth: The disk of mon.b takes one write a second., roots: [NODE020], says: [mon.b on node1 is slow]}
+ip-forwarding-disabled: {truth: 'node2 does not forward. CEPH023 is a consequence, but is not linked.', roots: [NET027, CEPH023], reason: ip-forwarding-disabled}

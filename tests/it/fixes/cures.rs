@@ -195,7 +195,7 @@ fn fix_is_not_verified_while_what_worked_before_cannot_be_read() {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
-fn step_before_that_of_a_person_is_applied_and_is_not_called_verified() {
+fn duplicate_address_ends_with_one_confirmation() {
     let fixture = Fixture::of("story1b-nad-host-local-duplicates");
     // The double lets an OSD stop only while all PGs are clean.
     fixture.double.change(|cluster| {
@@ -209,12 +209,11 @@ fn step_before_that_of_a_person_is_applied_and_is_not_called_verified() {
     });
     let ran = fixture.typed("fix NET012 --timeout 60s", "y\nq\nq\n");
     let made = fixture.changes_made();
-    assert!(made.len() == 1 && made[0].contains("pods/rook-ceph-osd-5-"), "{made:?} {ran:?}");
-    assert!(ran.says("the fix is not complete yet") && ran.says("stopped before step 3"), "{ran:?}");
-    assert!(!ran.says("fixed and verified"), "{ran:?}");
-    let id = ran.stdout.split_once("not complete yet (").unwrap().1.split_once(')').unwrap().0;
-    let finished = fixture.run(&format!("fix finish {id} --yes"));
-    assert!(finished.code != Some(0) && finished.says("--set done=1"), "{finished:?}");
+    assert!(
+        made.len() == 2 && made[0].contains("/ceph-public") && made[1].contains("pods/rook-ceph-osd-5-"),
+        "{made:?}"
+    );
+    assert!(ran.code == Some(0) && ran.says("fixed and verified"), "{ran:?}");
 }
 
 #[test]

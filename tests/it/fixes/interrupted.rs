@@ -143,3 +143,17 @@ fn a_timeout_ends_the_pause() {
     assert!(ran.code == Some(4) && ran.says("--timeout has expired"), "{ran:?}");
     assert!(fixture.changes_made().last().unwrap().contains("unset-group noout"), "{ran:?}");
 }
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn step_before_that_of_a_person_is_applied_and_is_not_called_verified() {
+    let (fixture, arguments) = with_remedy(&[PATCH, "kubectl -n {ns} edit cephcluster {cluster}"]);
+    let ran = fixture.typed(&format!("{} --timeout 60s", arguments.replace(" --yes", "")), "y\nq\nq\nq\n");
+    let made = fixture.changes_made();
+    assert!(made.len() == 1 && made[0].contains("cephclusters/rook-ceph"), "{made:?} {ran:?}");
+    assert!(ran.says("the fix is not complete yet") && ran.says("stopped before step 2"), "{ran:?}");
+    assert!(!ran.says("fixed and verified"), "{ran:?}");
+    let id = ran.stdout.split_once("not complete yet (").unwrap().1.split_once(')').unwrap().0;
+    let finished = fixture.run(&format!("fix finish {id} --yes"));
+    assert!(finished.code != Some(0) && finished.says("--set done=1"), "{finished:?}");
+}

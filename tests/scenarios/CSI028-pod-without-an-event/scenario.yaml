@@ -7,7 +7,7 @@ add:
     kind: Pod
     metadata: {name: reader, namespace: apps, creationTimestamp: "2024-07-09T07:51:40Z"}
     spec:
-      nodeName: birch-w3
+      nodeName: birch-w1
       containers: [{name: reader, image: "example.org/reader:1"}]
       volumes: [{name: data, persistentVolumeClaim: {claimName: data-postgres-0}}]
     status:

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Placed;
 use super::explain::Analyses;
 use crate::check::Source;
-use crate::check::{Finding, Place, Severity};
+use crate::check::{Finding, FixKind, Place, Severity};
 use crate::lang::{Arg, listed};
-use crate::reading::has_cure;
+use crate::reading::{has_cure, only_looks};
 use crate::say;
 
-/// Two that are alike may be chance.
+/// Two that are alike may be chance, unless they are root causes with the same explanation.
 const MANY: usize = 3;
 /// Names of others in a summary, and evidence of a finding.
 const NAMED: usize = 6;
@@ -92,7 +92,13 @@ pub(super) fn incidents(
             let causes = findings[at].causes.iter().map(|(cause, _)| stands_for[*cause]).collect();
             alike.entry((keys.get(&findings[at].id), causes)).or_default().push(at);
         }
-        for mut alike in alike.into_values().filter(|alike| alike.len() >= MANY) {
+        let is_one = |alike: &Vec<usize>| match alike[..] {
+            [one, other] => {
+                findings[one].is_root() && have_same_reason(&findings[one].finding, &findings[other].finding)
+            }
+            _ => alike.len() >= MANY,
+        };
+        for mut alike in Vec::from_iter(alike.into_values().filter(is_one)) {
             // The first is one that has an explanation; else the first by name, which outlives the order of pods.
             alike.sort_by_cached_key(|&at| (!findings[at].finding.has_reason, findings[at].id.clone()));
             alike.iter().for_each(|&at| stands_for[at] = alike[0]);
@@ -115,6 +121,17 @@ pub(super) fn incidents(
     }
 
     without_the_others(findings, &stands_for)
+}
+
+/// Two stores, or two nodes that are down, are two faults. Each also keeps its own finding if `fix` has something to do there.
+fn have_same_reason(one: &Finding, other: &Finding) -> bool {
+    let has_own_cure = one.remedy.commands != other.remedy.commands && !only_looks(&one.remedy);
+    let has_store =
+        |it: &Finding| it.at.iter().any(|it| ["mon", "osd"].iter().any(|kind| it.as_daemon(kind).is_some()));
+    let is_of_node = one.objects.first().is_some_and(|it| it.kind == "Node") && one.remedy.is_proved;
+    (&one.explanation.reason, &one.detail) == (&other.explanation.reason, &other.detail)
+        && one.remedy.fix != FixKind::Auto
+        && !(has_own_cure || has_store(one) || has_store(other) || is_of_node)
 }
 
 /// What a root cause is, where it is, and what fixes it.

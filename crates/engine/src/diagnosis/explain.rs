@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Outcome, Placed, Status};
-use crate::check::{Confidence, Finding, RuledOut, Severity};
+use crate::check::{Confidence, Finding, Severity};
 use crate::configuration::Comparison;
 use crate::facts::Facts;
 use crate::facts::kinds;
@@ -12,9 +12,6 @@ use crate::shell::Command;
 use crate::state::State;
 use crate::subject::of_finding::subjects;
 use crate::{changes, say};
-
-/// Checks that are named as ruled out.
-const NAMED: usize = 5;
 
 /// The candidates of each finding, by its id.
 pub(super) type Analyses = BTreeMap<String, Analysis>;
@@ -60,13 +57,11 @@ pub(super) fn roots(
 pub(super) fn doubts(findings: &mut [Placed], outcomes: &[Outcome]) {
     for placed in findings.iter_mut().filter(|it| it.is_root() && it.finding.explanation.confidence < Confidence::High)
     {
-        let sound = sound(placed.state(), outcomes);
         if is_unprobed(placed.state(), outcomes) {
             placed.finding.remedy.edit_steps(|steps| steps.push(Command::reads("kubectl rookdoctor probe")));
         }
         let Finding { summary, explanation, .. } = &mut placed.finding;
         if explanation.confidence == Confidence::Low {
-            explanation.ruled_out.splice(..0, sound);
             *summary = say!("{}; {}", *summary, Confidence::Low.text());
         }
     }
@@ -94,24 +89,6 @@ fn best_root(findings: &[Placed], at: usize) -> &Placed {
     }
     let roots = seen.into_iter().map(|at| &findings[at]).filter(|placed| placed.causes.is_empty());
     roots.max_by_key(|placed| placed.finding.explanation.confidence).unwrap_or(&findings[at])
-}
-
-/// The checks of what a state depends on that have passed.
-fn sound(state: State, outcomes: &[Outcome]) -> Option<RuledOut> {
-    let of = |state: State| outcomes.iter().filter(move |outcome| outcome.check.state == state);
-    let has_passed = |state: &State| {
-        of(*state).any(|it| it.status == Status::Passed)
-            && of(*state).all(|it| matches!(it.status, Status::Passed | Status::NotApplicable))
-    };
-    let sound = state.rests_on().iter().map(|(lower, _)| *lower).filter(has_passed);
-    let passed = sound.flat_map(of).filter(|outcome| outcome.status == Status::Passed);
-    let passed: Vec<&str> = passed.map(|outcome| outcome.check.name).collect();
-    let (named, more) =
-        (passed.iter().take(NAMED).copied().collect::<Vec<_>>().join(", "), passed.len().saturating_sub(NAMED));
-    (!passed.is_empty()).then(|| RuledOut {
-        cause: if more == 0 { say!("{}", named) } else { say!("{} and {} more", named, more) },
-        because: say!("these checks passed"),
-    })
 }
 
 impl Placed {

@@ -9,10 +9,10 @@ use crate::components::daemons::{daemon_of, deployment_name, pods_of_daemon, pod
 use crate::components::operator::OPERATOR;
 use crate::components::pods::{bound_to, is_lost};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
+use crate::facts::{Facts, Gap, Kind, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, Deployment, PersistentVolume, Pod};
 use crate::objects::object_bucket::BucketClaim;
-use crate::objects::rook::{BlockPool, ObjectStore, ObjectZone, ObjectZoneGroup};
+use crate::objects::rook::{BlockPool, ObjectStore, ObjectZone, ObjectZoneGroup, StoreUser};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::reads::Reads;
 use crate::subject::{Subject, metadata};
@@ -137,6 +137,12 @@ fn of_pod(facts: &Facts<'_>, pod: &Pod, reads: &mut Reads) -> Vec<Subject> {
     }
     let buckets = reads.take(obcs(facts, ns)).into_iter().flatten().filter(|it| pod.uses_secret(&it.metadata.name));
     all.extend(buckets.map(|it| Subject::of::<BucketClaim>(&it.metadata)));
+    let users = reads.take(optional(facts.fresh().list::<StoreUser>(None, Select::all()))).flatten();
+    let has_secret = |it: &&StoreUser| {
+        let store = it.spec["store"].as_str().unwrap_or_default();
+        it.metadata.namespace == *ns && pod.uses_secret(&format!("rook-ceph-object-user-{store}-{}", it.metadata.name))
+    };
+    all.extend(users.into_iter().flatten().filter(has_secret).map(|it| Subject::of::<StoreUser>(&it.metadata)));
     all
 }
 

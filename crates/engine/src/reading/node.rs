@@ -5,6 +5,7 @@
 mod daemons;
 mod lost;
 mod networks;
+mod sysctls;
 mod volumes;
 
 use super::candidate::{Candidate, Cause, Proximity};
@@ -40,6 +41,7 @@ fn rules(state: State) -> &'static [Rule] {
         State::OsdRuns => &[daemons::device, daemons::space, daemons::killed, networks::listener],
         State::OsdHeard => &[daemons::device],
         State::MonRuns | State::MonStore | State::MonAddress => &[networks::listener, daemons::space, daemons::killed],
+        State::Paths => &[sysctls::compare],
         State::NodeUp => &[lost::removal],
         State::NodeRoom => &[daemons::free_space],
         State::PodLives | State::Multus => &[daemons::killed, networks::listener],
@@ -53,7 +55,8 @@ fn rules(state: State) -> &'static [Rule] {
 
 /// Whether the node can say more although the check has proved its finding.
 pub(super) fn is_inspected_anyway(state: State) -> bool {
-    [State::Attached, State::MonAddress, State::OsdRuns, State::OsdHeard, State::Clock, State::NodeUp].contains(&state)
+    [State::Attached, State::MonAddress, State::OsdRuns, State::OsdHeard, State::Clock, State::NodeUp, State::Paths]
+        .contains(&state)
 }
 
 pub(super) fn inspect(

@@ -1,11 +1,13 @@
-//! Evidence that needs no rule: the last error of the deepest failed pod on a path, and how that pod differs from healthy peers.
+//! Evidence that needs no rule: the last error of the deepest failed pod on a path, and how that pod, or a volume, differs from healthy peers.
 
 mod properties;
+mod volumes;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use self::properties::{Properties, differences};
+use super::names;
 use super::observations::{has_ended, is_an_application, last_run, lately};
 use crate::check::{Evidence, Finding, ObjectRef};
 use crate::checks::common::log_levels::{is_fault, is_routine};
@@ -30,6 +32,12 @@ const LINES: usize = 2;
 /// What cannot be read is left out.
 pub(super) fn evidence(facts: &Facts<'_>, state: State, finding: &Finding, reads: &mut Reads) -> Vec<Evidence> {
     let facts = &facts.fresh();
+    let error = finding.evidence.first().filter(|_| [State::Bound, State::Mounted].contains(&state));
+    let of_volume = error.and_then(|it| reads.take(volumes::compare(facts, &names::meant(facts, finding, it)))?);
+    of_pod(facts, state, finding, reads).into_iter().chain(of_volume).collect()
+}
+
+fn of_pod(facts: &Facts<'_>, state: State, finding: &Finding, reads: &mut Reads) -> Vec<Evidence> {
     let Some(pod) = failed_pod(facts, &subjects(state, finding), reads) else { return Vec::new() };
     let rows = healthy_peers(facts, pod, finding, reads).unwrap_or_default();
     let mut evidence = errors(facts, pod, rows.first().copied(), reads).unwrap_or_default();

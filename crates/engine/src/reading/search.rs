@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::candidate::{Candidate, Proximity};
+use super::candidate::{Candidate, Proximity, Specificity};
 use super::faults::{behind_trace, is_fault};
 use super::observations::{self, Observation};
 use super::{
-    Analysis, Depth, Found, crashes, deaths, effective, nearer, node, of_message, of_release, only_looks, peers,
-    references, removed, scheduler, silence, stale_token, state,
+    Analysis, Depth, Found, crashes, deaths, effective, missing_volume, nearer, node, of_message, of_release,
+    only_looks, own_volumes, peers, references, rejected, removed, scheduler, silence, stale_token, state,
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
@@ -17,6 +17,7 @@ use crate::knowledge::{self, Versions};
 use crate::objects::kube::Pod;
 use crate::reads::Reads;
 use crate::state::State;
+use crate::subject::of_finding::subjects;
 
 pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<Analysis, Gap> {
     let (check, finding) = found;
@@ -37,7 +38,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let (backend, around) = nearby?;
     let said: Vec<&Observation> = backend.iter().chain(&quoted).chain(&around).collect();
     let inspected = node::inspect(facts, state(check, finding), finding, &said);
-    let ((), inspected) = both(add(facts, finding, said.into_iter(), &versions, &mut analysis), inspected)?;
+    let ((), inspected) = both(add(facts, finding, said.iter().copied(), &versions, &mut analysis), inspected)?;
     add(facts, finding, inspected.messages.iter(), &versions, &mut analysis)?;
     analysis.others.extend(inspected.candidates);
     (analysis.measured, analysis.by_hand, analysis.recovery) =
@@ -63,6 +64,13 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     if analysis.best().rank.confidence < Confidence::High {
         analysis.others.extend(references::candidates(facts, finding, analysis.best())?);
         analysis.others.extend(removed::candidates(facts, finding, analysis.best())?);
+    }
+    if analysis.best().rank.specificity < Specificity::Check {
+        let state = state(check, finding);
+        let setting = rejected::candidate(facts, &subjects(state, finding), finding, &said);
+        let volume =
+            if state == State::Mounted { missing_volume::add(facts, finding, &said, &mut analysis) } else { Ok(()) };
+        analysis.others.extend(both(setting, volume)?.0);
     }
     analysis.others.extend(stale_token::candidate(facts, finding)?);
     analysis.others.extend(deaths::candidate(facts, &around)?);
@@ -121,6 +129,7 @@ fn around(facts: &Facts<'_>, (check, finding): &Found, quoted: &[Observation]) -
     let (mut said, referenced) =
         both(observations::about(facts, check, finding), nearer::of_named_logs(facts, finding, quoted))?;
     said.extend(if referenced.is_empty() { nearer::of_named_logs(facts, finding, &said)? } else { referenced });
+    own_volumes::retain(&facts.fresh(), finding, &mut said)?;
     Ok(said)
 }
 

@@ -154,7 +154,7 @@ pub(super) fn daemons(facts: &Facts<'_>, kind: &str, of_part: OfPart) -> Result<
     })
 }
 
-/// They are in progress while they peer or recover for OSDs that are starting.
+/// They are in progress while they peer or recover for OSDs that are starting, or for a split or merge.
 pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
     let (ceph, health) = both(facts.ceph_status(), facts.ceph_health())?;
     let is_unhealthy =
@@ -170,6 +170,15 @@ pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
     // "remapped" alone lasts until the mons have published the PG's temporary mapping.
     let is_soon_active =
         |it: &&PgState| it.state_name == "remapped" || it.has_any(&["active", "peering", "activating", "unknown"]);
+    let is_settling = |it: &&PgState| {
+        (is_soon_active(it) || it.has_any(&["premerge"])) && !it.has_any(&["undersized", "inconsistent", "stale"])
+    };
+    if unhealthy.iter().all(is_settling)
+        && ceph.osdmap.num_up_osds == ceph.osdmap.num_osds
+        && optional(are_resized(facts))? == Some(true)
+    {
+        return Ok(Status::new(Phase::InProgress, state, None));
+    }
     let is_stuck_since_before = health.checks.values().flat_map(|it| it.details()).any(|line| {
         let stuck = line.split_once("stuck undersized for ").and_then(|(_, rest)| rest.split_once(", current state "));
         stuck.is_some_and(|(age, state)| !is_new_age(age) && !state.contains("backfill") && !state.contains("recover"))
@@ -191,6 +200,19 @@ pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
         && unhealthy.iter().all(|it| is_soon_active(it) && !it.has_any(&["inconsistent"]))
         && tree.osds().all(|it| it.reweight > 0.0 || it.is_down() && it.crush_weight == 0.0);
     Ok(if recovers { Status::new(Phase::InProgress, state, osds.since) } else { Status::failed(state, None) })
+}
+
+/// Whether a split or merge makes progress, and Ceph complains of no PG of another pool.
+fn are_resized(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let (map, health) = both(facts.osdmap_settings(), facts.ceph_health())?;
+    let pools = Vec::from_iter(map.resized_pools().map(|it| format!("pg {it}.")));
+    let codes = ["PG_AVAILABILITY", "PG_DEGRADED", "PG_DAMAGED"].iter().filter_map(|it| health.checks.get(*it));
+    let is_explained = |detail: &str| {
+        pools.iter().any(|it| detail.starts_with(it)) && !detail.ends_with("[]") && !detail.contains("state activating")
+    };
+    Ok(!pools.is_empty()
+        && time::is_young(facts, map.modified())
+        && codes.flat_map(|it| it.details()).all(is_explained))
 }
 
 pub(super) fn pool(facts: &Facts<'_>, pool: &Pool, of_part: OfPart) -> Result<Status, Gap> {

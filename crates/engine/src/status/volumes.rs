@@ -5,7 +5,7 @@ use super::{Phase, Status};
 use crate::check::{Evidence, ObjectRef};
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
-use crate::objects::kube::{Claim, Event, Meta, Pod, VolumeAttachment};
+use crate::objects::kube::{Claim, Event, Meta, PersistentVolume, Pod, VolumeAttachment};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::subject::Subject;
 use crate::{say, time};
@@ -16,9 +16,7 @@ pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
     let Claim { metadata: meta, spec, status } = pvc;
     let written = |path: &[&str]| meta.written_by(path).and_then(|it| it.time).max(meta.creation_timestamp);
     match status.phase.as_str() {
-        _ if meta.deletion_timestamp.is_some() => {
-            Ok(Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::RECONCILE, None))
-        }
+        _ if meta.deletion_timestamp.is_some() => Ok(terminating(facts, &ObjectRef::of::<Claim>(meta), meta)),
         "Bound" => {
             let is_resized = spec.resources.requests.get("storage") != status.capacity.get("storage");
             let error = if is_resized { Error::of_events(facts, meta, facts.resize_events()?) } else { None };
@@ -59,6 +57,13 @@ pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
     }
 }
 
+fn terminating(facts: &Facts<'_>, object: &ObjectRef, meta: &Meta) -> Status {
+    let status = Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::RECONCILE, None);
+    let finalizers = format!("nothing has removed its finalizers ({})", meta.finalizers.join(", "));
+    let error = (status.phase == Phase::Failed).then(|| Evidence::field(object, "metadata.finalizers", finalizers));
+    Status { error, ..status }
+}
+
 pub(crate) fn pvc_events<'s>(facts: &Facts<'s>, pvc: &Meta) -> Result<&'s [Event], Gap> {
     let about = format!("involvedObject.kind=PersistentVolumeClaim,involvedObject.name={}", pvc.name);
     facts.list(Some(&pvc.namespace), Select::field(about))
@@ -72,7 +77,11 @@ pub(super) fn pv(facts: &Facts<'_>, pv: &VolumeRow) -> Result<Status, Gap> {
         {
             (Some(error), state) => Status::unfinished(facts, state, error.evidence.at, time::POD_START, Some(error)),
             (None, "Failed") => Status::failed(say!("{}", pv.status), None),
-            (None, "Terminating" | "Pending") => Status::new(Phase::InProgress, say!("{}", pv.status), None),
+            (None, "Terminating") => match facts.object::<PersistentVolume>("", &pv.name)? {
+                Some(it) => terminating(facts, &ObjectRef::of::<PersistentVolume>(&it.metadata), &it.metadata),
+                None => Status::not_found(),
+            },
+            (None, "Pending") => Status::new(Phase::InProgress, say!("{}", pv.status), None),
             (None, state) => Status::current(state, None),
         },
     )
@@ -126,9 +135,9 @@ pub(super) fn snapshot(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> Status {
 pub(super) fn is_request(facts: &Facts<'_>, subject: &Subject) -> Result<bool, Gap> {
     let Subject::Object { kind, ns, name } = subject else { return Ok(false) };
     Ok(match kind.kind {
-        "PersistentVolumeClaim" => facts
-            .object::<Claim>(ns, name)?
-            .is_some_and(|it| it.status.phase == "Pending" && it.spec.data_source.name.is_empty()),
+        "PersistentVolumeClaim" => facts.object::<Claim>(ns, name)?.is_some_and(|it| {
+            it.status.phase == "Pending" && it.spec.data_source.name.is_empty() && it.spec.volume_name.is_empty()
+        }),
         "Pod" if *ns != facts.cluster()?.ns => facts
             .object::<Pod>(ns, name)?
             .is_some_and(|it| it.is_starting() && !it.has_sandbox() && it.claims().next().is_some()),

@@ -13,13 +13,14 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-pub use self::daemons::{OsdLatency, Process};
+pub use self::daemons::{MonLatency, OsdLatency, Process};
 pub use self::gateway::{BucketStats, BucketUsage, HttpResult, ObjectUser, Quota};
 pub use self::history::{SettingChange, SettingKind};
 pub use self::mounts::{Mount, MountState};
 pub use self::osdmap::{ClassUsage, OsdMapSettings};
 use super::tables::PodRow;
 use super::{Fact, Facts, Gap, inspect};
+use crate::objects::kube::Pod;
 
 /// The time limit of a query.
 pub const SECONDS: u32 = 8;
@@ -35,6 +36,9 @@ pub(super) const ADDRESSES: &str = "addresses";
 pub(super) const BUCKET: &str = "bucket";
 pub(super) const OBJECT_USER: &str = "object-user";
 pub(super) const ENDPOINT: &str = "endpoint";
+pub(super) const MON_LATENCY: &str = "mon-latency";
+pub(super) const VOLUME: &str = "volume";
+pub(super) const SYSCTLS: &str = "sysctls";
 
 /// Defines `client`, which replaces its shell by a Ceph client. One that catches SIGTERM is killed a second later.
 const CLIENT: &str = r#"client() { exec timeout --foreground -k 1 0 "$@"; }; "#;
@@ -44,6 +48,9 @@ const AS_ADMIN: &str = r#"unset CEPH_ARGS; admin() { client "$@" --format json -
 const LIST_CSI_USERS: &str = r#"require ceph python3; admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([{"entity": it["entity"], "caps": it["caps"]} for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("client.csi-")], sys.stdout)'"#;
 const READ_IMAGE: &str =
     r#"set -e; info=$(admin rbd info "$1"); status=$(admin rbd status "$1"); printf '%s,%s' "${info%?}" "${status#?}""#;
+/// Both programs exit with ENOENT.
+const FIND_VOLUME: &str = r#"case $1 in rbd:*) it=$(admin rbd info "${1#*:}" 2>/dev/null);; *) set -f; IFS=/; set -- ${1#*:}; unset IFS; it=$(admin ceph fs subvolume getpath "$1" "$3" "$2" 2>/dev/null);; esac; case $? in 0) echo true;; 2) echo false;; *) exit 1;; esac"#;
+const LIST_SYSCTLS: &str = r#"require cat; printf {; for key in ipv4/ip_forward ipv4/conf/all/rp_filter ipv4/conf/all/arp_ignore ipv4/tcp_mtu_probing ipv4/tcp_syncookies ipv6/conf/all/forwarding ipv6/conf/all/disable_ipv6 bridge/bridge-nf-call-iptables core/somaxconn netfilter/nf_conntrack_max; do value=$(exec cat /proc/sys/net/$key 2>/dev/null) && printf '%s"net/%s":%s' "$comma" $key $value && comma=,; done; echo }"#;
 const LIST_ADDRESSES: &str = r#"require cat paste sort; set -ef; trie=$(exec cat /proc/net/fib_trie); printf [; for word in $trie; do case $word in *.*) address=$word;; /*) length=$word;; LOCAL) [ $length != /32 ] || echo "\"$address\"";; esac; done | sort -u | paste -sd ,; echo ]"#;
 
 /// The command line of a query, and its name in a bundle; `None` for a command of the admin socket. `subject` is its argument.
@@ -57,6 +64,9 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         MOUNTS => inspect::compact(mounts::READ),
         BUCKET => [CLIENT, gateway::AS_GATEWAY, gateway::READ_BUCKET].concat(),
         OBJECT_USER => [CLIENT, gateway::AS_GATEWAY, gateway::READ_USER].concat(),
+        MON_LATENCY => daemons::TIME_MON.to_owned(),
+        VOLUME => [CLIENT, AS_ADMIN, FIND_VOLUME].concat(),
+        SYSCTLS => LIST_SYSCTLS.to_owned(),
         ADDRESSES => LIST_ADDRESSES.to_owned(),
         ENDPOINT => gateway::REQUEST.to_owned(),
         OLDEST_OSDMAP => osdmap::READ_OLDEST.to_owned(),
@@ -122,6 +132,24 @@ impl<'s> Facts<'s> {
     #[doc(hidden)]
     pub fn osd_latencies(&self) -> Result<&'s [OsdLatency], Gap> {
         self.query_mon::<Vec<OsdLatency>>(OSD_LATENCIES, "").map(Vec::as_slice)
+    }
+
+    /// `spec` is `rbd:pool/image`, `rbd:pool/namespace/image` or `cephfs:filesystem/group/subvolume`.
+    #[doc(hidden)]
+    pub fn volume_exists(&self, spec: &str) -> Result<bool, Gap> {
+        self.query_mon(VOLUME, spec).copied()
+    }
+
+    #[doc(hidden)]
+    pub fn mon_latency(&self, pod: &PodRow, id: &str) -> Result<&'s MonLatency, Gap> {
+        self.query(pod, "mon", MON_LATENCY, id)
+    }
+
+    /// Some of the kernel's network settings, by their path below `/proc/sys`. The pod must be on the host network.
+    #[doc(hidden)]
+    pub fn sysctls(&self, pod: &Pod, container: &str) -> Result<&'s BTreeMap<String, i64>, Gap> {
+        let (ns, pod) = (pod.metadata.namespace.clone(), pod.metadata.name.clone());
+        self.get(Fact::Socket { ns, pod, container: container.into(), daemon: String::new(), command: SYSCTLS })
     }
 
     /// The process of the daemon `kind.id`.

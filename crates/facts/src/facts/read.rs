@@ -298,6 +298,15 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         }
         (Fact::Socket { command: query::ENDPOINT, .. }, Answer::Text(text)) => view::<query::HttpResult>(value(&text)?),
         (Fact::Socket { command: query::ADDRESSES, .. }, Answer::Text(text)) => view::<Vec<String>>(value(&text)?),
+        (Fact::Socket { command: query::MON_LATENCY, .. }, Answer::Text(text)) => {
+            view::<query::MonLatency>(value(&text)?)
+        }
+        (Fact::Socket { command: query::VOLUME, .. }, Answer::Text(text)) => {
+            Ok(Box::new(serde_json::from_slice::<bool>(&text).map_err(|error| error.to_string())?))
+        }
+        (Fact::Socket { command: query::SYSCTLS, .. }, Answer::Text(text)) => {
+            view::<std::collections::BTreeMap<String, i64>>(value(&text)?)
+        }
         (Fact::Socket { command, .. }, Answer::Text(text)) => sample(command, &text),
         (Fact::Inspect { inspection: Inspection::Network { .. }, .. }, Answer::Text(text)) => {
             Ok(Box::new(Seen::parse(&text).map_err(|why| why.to_string())?))

@@ -80,7 +80,8 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-current-state-unknown-last-acting
   says: 'current state unknown, last acting []'
-  means: no OSD was found for this PG; no OSD is up yet, or the CRUSH rule of the pool requires a device class or failure domain that has none
+  refuted_by: ['Ceph no osdmap.num_up_osds']
+  means: no OSD was found for this PG; the CRUSH rule of the pool may require a device class or failure domain that has none
   cure: If OSDs are up, compare spec.deviceClass and spec.failureDomain of the pool with `ceph osd tree`. If none fits, correct a new pool; for one with data bring its OSDs back instead. Without any OSD, look at the prepare jobs first. With OSDs and a correct rule, fail over to another mgr.
   look: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.failureDomain']
   run:

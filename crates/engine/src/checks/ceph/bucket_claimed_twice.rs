@@ -2,11 +2,12 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
+use super::support::bucket_owner;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::{OPERATOR, operator_log};
-use crate::facts::{Facts, Gap, LogLine, Select, kinds, optional};
+use crate::facts::{Facts, Gap, LogLine, Select, both, kinds, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 
@@ -16,17 +17,19 @@ check! {
     ///
     /// # What it looks at
     /// ObjectBucketClaims that name the same bucket in the same StorageClass, when the operator's log shows that one of
-    /// them is denied access to the bucket (`AccessDenied`).
+    /// them is denied access to the bucket (`AccessDenied`). Also OBCs whose last request in a gateway's log got 403,
+    /// while another OBC names their bucket, or `radosgw-admin bucket stats` shows another owner.
     ///
     /// # Why it matters
-    /// A bucket belongs to the user of the OBC that created it. The other OBC's user gets no permissions: its
-    /// application is denied, and the operator keeps retrying its settings.
+    /// A bucket belongs to one user, and Rook may link it to that of the OBC that it reconciles last. The other OBC's
+    /// application is denied.
     ///
     /// # Confirm by hand
     /// `kubectl get obc -A -o custom-columns=NS:.metadata.namespace,NAME:.metadata.name,BUCKET:.spec.bucketName`
     ///
     /// # Fix
-    /// Create a new OBC with its own `bucketName` for the application that is denied access. Delete neither of the two:
+    /// Create a new OBC with its own `bucketName` for the second application, and link the bucket back
+    /// to the first one's user if it was taken. Delete neither of the two:
     /// with the reclaim policy `Delete`, Rook deletes the bucket and its data with either OBC, whichever created it.
     ///
     /// # References
@@ -41,15 +44,23 @@ const CURRENT: SignedDuration = SignedDuration::from_mins(40);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let claims = facts.list::<BucketClaim>(None, Select::all())?;
+    let taken = if claims.is_empty() { Ok(Vec::new()) } else { bucket_owner::findings(facts, claims) };
+    let (mut findings, taken) = both(rejected(facts, claims), taken)?;
+    findings.retain(|it| taken.iter().all(|other| other.objects[0] != it.objects[0]));
+    Ok(Answered::judged([findings, taken].concat()))
+}
+
+/// The OBCs whose settings the operator cannot apply.
+fn rejected(facts: &Facts<'_>, claims: &[BucketClaim]) -> Result<Vec<Finding>, Gap> {
     let mut by_bucket: BTreeMap<(&str, &str), Vec<&BucketClaim>> = BTreeMap::new();
     for claim in claims.iter().filter(|claim| !claim.spec.bucket_name.is_empty()) {
         by_bucket.entry((&claim.spec.storage_class_name, &claim.spec.bucket_name)).or_default().push(claim);
     }
     by_bucket.retain(|_, claims| claims.len() > 1);
     if by_bucket.is_empty() {
-        return Ok(Answered::passed());
+        return Ok(Vec::new());
     }
-    let Some((pod, log)) = operator_log(facts)? else { return Ok(Answered::passed()) };
+    let Some((pod, log)) = operator_log(facts)? else { return Ok(Vec::new()) };
     let findings = by_bucket.into_iter().filter_map(|((_, bucket), claims)| {
         let refused = |line: &&LogLine| {
             let is_current = line.at.is_some() && !older(facts, line.at, CURRENT);
@@ -64,7 +75,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let evidence = Evidence::log(&pod.ns, &pod.name, OPERATOR, line);
         Some(finding(facts, bucket, claims[loser], claims[(loser + 1) % claims.len()], evidence))
     });
-    Ok(Answered::judged(findings.collect::<Result<_, Gap>>()?))
+    findings.collect()
 }
 
 fn finding(

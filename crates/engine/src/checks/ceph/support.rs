@@ -1,6 +1,7 @@
 //! Code for this area's checks that is not itself a check.
 
 pub(crate) mod bad_replica;
+pub(crate) mod bucket_owner;
 pub(crate) mod crowded;
 pub(crate) mod dashboard_services;
 pub(crate) mod dns_name;

@@ -6,7 +6,7 @@ use super::support::{by_hand, kernel_client, mount_options, old_address, rbd_ima
 use super::{ceph_classes, driver_object, filesystem};
 use crate::activity::is_mount_error_over;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Support};
 use crate::checks::common::csi_plugins::is_ceph_driver;
 use crate::checks::common::failed;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
@@ -274,26 +274,37 @@ pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s Storag
         let mut bound = volumes.iter().filter(|it| pvcs.contains(&it.claim));
         bound.find_map(|it| classes.get(it.storage_class.as_str()).copied())
     };
-    let waiting =
-        pods.iter().filter(|it| !it.has_sandbox() && time::is_within(facts, it.unready_since(), time::RECOVERY));
-    Ok(waiting.filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
+    let mut waiting = Vec::from_iter(pods.iter().filter(|it| !it.has_sandbox()));
+    waiting.sort_by_key(|it| std::cmp::Reverse(it.unready_since()));
+    Ok(waiting.into_iter().filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
 }
 
-/// Those of them that have failed within the two minutes in which a mount that hangs has no Event.
+/// Those of them that have failed without an Event: a mount that hangs has none for two minutes, and the one about a volume in use
+/// on another node expires.
 fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let pods = known(mounting(facts).settled()?, gaps).unwrap_or_default();
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
     gaps.extend(read.blind);
-    let silent = read
-        .seen
-        .into_iter()
-        .filter(|(_, it)| it.phase == Phase::Failed && it.error.is_none() && time::is_young(facts, it.since));
-    let findings = silent.map(|((pod, class), status)| {
+    let failed = read.seen.into_iter().filter(|(_, it)| {
+        it.obstacle.is_some() || (it.phase == Phase::Failed && it.error.is_none() && time::is_young(facts, it.since))
+    });
+    let findings = facts.each(failed, |facts, ((pod, class), status)| {
         let (object, node) = (ObjectRef::pod(pod), &pod.spec.node_name);
         let summary = say!("{} on {} waits for its Ceph volume", object, node);
         let remedy = Remedy::open(say!("test the path from {} to Ceph", node));
-        let finding = Finding { summary, remedy, ..failed::finding(object, status) };
-        finding.also([driver_object(&class.provisioner)]).also(class_objects([class])).at([Place::node(node)])
-    });
-    Ok(findings.collect())
+        let finding = Finding { summary, remedy, ..failed::finding(object, status.clone()) };
+        let finding = finding.also([driver_object(&class.provisioner)]).also(class_objects([*class]));
+        let finding = finding.at([Place::node(node)]);
+        let Some(held) = status.error.as_ref().filter(|_| status.obstacle.is_some()) else { return Ok(finding) };
+        let is_held = |row: &&VolumeRow| {
+            let own = row.claim.split_once('/').filter(|(ns, _)| *ns == pod.metadata.namespace);
+            own.is_some_and(|(_, pvc)| words(&held.excerpt).any(|it| it == pvc) && pod.claims().any(|it| it == pvc))
+        };
+        let rows = Vec::from_iter(facts.volumes()?.iter().filter(is_held));
+        let summary = say!("{}: {}", finding.summary, held.excerpt);
+        let remedy = Remedy::proved(say!("find out why that pod stays: the access mode allows one node at a time"));
+        let finding = Finding { summary, remedy, support: Support::Observed, ..finding };
+        used_twice::explain(facts, pod, &rows, finding.at(rows.iter().map(|it| Place::Volume(it.claim.clone()))))
+    })?;
+    Ok(findings.seen.into_iter().map(|(_, finding)| finding).collect())
 }

@@ -1,5 +1,4 @@
 use crate::products::version::image_version;
-use crate::time;
 
 use super::claim_place;
 use super::snapshot_failing::snapshots;
@@ -8,7 +7,6 @@ use super::support::snapshots_unserved;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::is_young;
-use crate::checks::common::age::older;
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::{about, name_some};
 use crate::checks::common::pods::{crashing, last_words};
@@ -17,6 +15,8 @@ use crate::objects::kube::{Event, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
 use crate::shell::Command;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 check! {
     /// # What it finds
@@ -165,9 +165,10 @@ fn nobody_looks(facts: &Facts<'_>, remedy: Remedy) -> Result<Option<Finding>, Ga
     let all = snapshots(facts)?;
     let made = |it: &VolumeSnapshot| it.metadata.creation_timestamp;
     let last_served = all.iter().filter(|it| it.status.is_some()).filter_map(made).max();
-    let left = || {
-        all.iter().filter(|it| is_untouched(it) && older(facts, made(it), time::RECONCILE) && made(it) > last_served)
-    };
+    let untouched = all.iter().filter(|it| is_untouched(it) && made(it) > last_served);
+    let subject = |it: &&VolumeSnapshot| Subject::of::<VolumeSnapshot>(&it.metadata);
+    let failed = status::select(facts, Phase::Failed, untouched, subject, &mut Vec::new())?;
+    let left = || failed.iter().copied();
     let mut objects: Vec<ObjectRef> = left().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
     let names = name_some(&objects, 0);
     let summary = say!(

@@ -13,8 +13,8 @@ use crate::lang;
 use crate::objects::kube::VolumeAttachment;
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::reads::Reads;
-use crate::say;
 use crate::subject::Subject;
+use crate::{say, status};
 
 const DELETED: &str = "deleted";
 const RESIZED: &str = "resized";
@@ -26,8 +26,8 @@ check! {
     /// # What it looks at
     /// VolumeFailedDelete and VolumeResizeFailed events from the last fifteen minutes, for Ceph CSI volumes that still
     /// exist unbound (Released or Failed), and for PVCs whose capacity is still not what they request; the kubelet
-    /// reports such events on the pod that uses the volume. PVCs that were deleted more than fifteen minutes ago and
-    /// still exist, with the pods that reference them. Failing snapshots report their reason in the VolumeSnapshot's
+    /// reports such events on the pod that uses the volume. Deleted PVCs that a pod keeps, if nothing is about to
+    /// delete that pod; deleted PVCs and PVs that any finalizer has kept for fifteen minutes. Failing snapshots report their reason in the VolumeSnapshot's
     /// status; a failing clone is a PVC that stays Pending, which CSI010 reports. Also PVCs that are Lost, PVs that
     /// are Failed, and VolumeAttachments whose deletion fails.
     ///
@@ -85,6 +85,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let pvc = (!row.claim.is_empty()).then(|| row.claim.clone());
             is_left.then_some(Failing { object, driver, class, event, claim: pvc })
         });
+        // An image keeps its watcher for some seconds after its last use.
+        let pv = |name: &str| Subject::object(kinds::PERSISTENT_VOLUME, "", name);
+        let new = facts.each(deletes.keys(), |facts, (_, name)| status::is_in_progress(facts, &pv(name)))?.seen;
+        let failing = failing.filter(|it| !new.iter().any(|((_, name), is_new)| *is_new && *name == it.object.name));
         for finding in by_cause(facts.cluster()?, failing, DELETED) {
             findings.push(match finding.evidence.clone().as_slice() {
                 [only] => rbd_image::explain(facts, &finding.objects[0].name.clone(), &only.excerpt, finding)?,
@@ -125,11 +129,9 @@ fn unfinished(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>
         let named = reads.take(pvcs_named(facts, &row.name)).into_iter().flatten();
         all.extend(named.filter(|it| it.spec.volume_name == row.volume).map(|it| Subject::of::<Claim>(&it.metadata)));
     }
-    let pvs = reads
-        .take(facts.volumes())
-        .into_iter()
-        .flatten()
-        .filter(|it| it.status == "Failed" && is_own(&it.storage_class));
+    let has_pvc = |pv: &VolumeRow| facts.claims().is_ok_and(|all| all.iter().any(|it| it.volume == pv.name));
+    let is_left = |pv: &&VolumeRow| pv.status == "Failed" || (pv.status == "Terminating" && !has_pvc(pv));
+    let pvs = reads.take(facts.volumes()).into_iter().flatten().filter(|it| is_own(&it.storage_class)).filter(is_left);
     all.extend(pvs.take(SHOWN).map(|it| Subject::object(kinds::PERSISTENT_VOLUME, "", &it.name)));
     if reads.take(facts.attachments()).is_some_and(|rows| (1..=ATTACHMENTS).contains(&rows.len())) {
         let attachments = reads.take(facts.list::<VolumeAttachment>(None, Select::all())).into_iter().flatten();

@@ -119,7 +119,9 @@ fn placed(
     finding: Finding,
 ) -> Result<Finding, Gap> {
     let nodes: Vec<&str> = [fault.node].into_iter().chain(fault.peer).collect();
-    let pods = facts.osd_pods()?.iter().chain(facts.mon_pods()?).filter(|row| nodes.contains(&row.node.as_str()));
+    let services: [_; 2] = both(optional(facts.fresh().mds_pods()), optional(facts.fresh().rgw_pods()))?.into();
+    let pods = facts.osd_pods()?.iter().chain(facts.mon_pods()?).chain(services.into_iter().flatten().flatten());
+    let pods = pods.filter(|row| nodes.contains(&row.node.as_str()));
     let targets = endpoints.iter().filter(|it| nodes.contains(&it.node)).map(|it| it.daemon.clone());
     let finding = finding.at(pods.filter_map(daemon_of).chain(targets)).at(nodes.iter().copied().map(Place::node));
     Ok(finding.evidence(fault.failures.iter().take(3).map(measured)))

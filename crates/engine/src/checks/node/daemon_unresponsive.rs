@@ -1,3 +1,4 @@
+use super::support::slow_mons::slow_mons;
 use super::support::slow_osds::slow_osds;
 use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
@@ -14,12 +15,13 @@ use crate::state::State;
 
 check! {
     /// # What it finds
-    /// An OSD, mon or MDS is frozen, or an OSD is much slower than its peers.
+    /// An OSD, mon or MDS is frozen, or a mon or an OSD is slow.
     ///
     /// # What it looks at
     /// Only when I/O or an S3 request hangs, ops are slow, or Ceph misses a daemon whose pod runs: whether the admin sockets of up to eight OSDs, mons
     /// and MDSs each answer within three seconds. While clients write: each OSD's commit latency against the median of its device class. One
-    /// that takes 100 ms and ten times as long is sampled again, with its load, its CPU throttling and its heartbeats.
+    /// that takes 100 ms and ten times as long is sampled again, with its load, its CPU throttling and its heartbeats. Always: whether a
+    /// mon keeps `mon_status` waiting for two seconds, and how long a write to its store then takes.
     ///
     /// # Why it matters
     /// A frozen process keeps its ports open and its pod Ready, so it looks like a network fault. One slow OSD slows most volumes.
@@ -28,7 +30,7 @@ check! {
     /// `ceph osd perf`, and in the pod `ceph daemon <name> version`.
     ///
     /// # Fix
-    /// Delete the pod of a frozen daemon. Check the disk and the CPU limit of a slow OSD.
+    /// Delete the pod of a frozen daemon. Check the disk and the CPU limit of a slow mon or OSD.
     ///
     /// # References
     /// Ceph: "Troubleshooting OSDs", OSDs are slow or unresponsive.
@@ -77,8 +79,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable("the daemons were not inspected"));
     }
-    let (suspects, slow) = both(suspects(facts), optional(slow_osds(&facts.fresh(), false)))?;
-    let Some(suspects) = suspects else { return Ok(Answered::judged(slow.unwrap_or_default())) };
+    let slow = both(optional(slow_osds(&facts.fresh(), false)), optional(slow_mons(&facts.fresh())));
+    let (suspects, (slow, mons)) = both(suspects(facts), slow)?;
+    let mons = mons.unwrap_or_default();
+    let Some(suspects) = suspects else { return Ok(Answered::judged([slow.unwrap_or_default(), mons].concat())) };
     let nodes = facts.nodes()?;
     let mut daemons = Vec::new();
     for (kind, rows) in [("osd", facts.osd_pods()?), ("mon", facts.mon_pods()?), ("mds", facts.mds_pods()?)] {
@@ -101,7 +105,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let slow = slow.settled().ok().and_then(|it| known(it, &mut processes.blind));
     let is_inspected = !processes.seen.is_empty() || slow.is_some();
     let peers = processes.seen.iter().filter(|(_, it)| it.responds).count();
-    let silent = processes.seen.iter().filter(|(_, it)| !it.responds && peers > 0);
+    // The socket of a slow mon may still be busy with the request that measured it.
+    let is_slow = |kind: &str, id: &str| mons.iter().any(|it| it.at.contains(&Place::daemon(kind, id)));
+    let silent = processes.seen.iter().filter(|((_, kind, id), it)| !it.responds && peers > 0 && !is_slow(kind, id));
     let tree = optional(facts.fresh().osd_tree())?;
     let is_up = |name: String| tree.iter().flat_map(|it| it.osds()).any(|it| it.name == name && !it.is_down());
     let findings = silent.map(|((row, kind, id), _)| match frozen(row, kind, id, peers) {
@@ -109,7 +115,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         finding if is_up(format!("{kind}.{id}")) => finding.denies(State::OsdHeard).lacks(Some(&[])),
         finding => finding,
     });
-    let findings = findings.chain(slow.into_iter().flatten());
+    let findings = findings.chain(slow.into_iter().flatten()).chain(mons.iter().cloned());
     Ok(inspections::result(findings.collect(), processes.blind, is_inspected, "the daemons were not inspected"))
 }
 

@@ -9,6 +9,7 @@ pub(crate) mod old_pod;
 pub(crate) mod other_chart;
 pub(crate) mod requests;
 pub(crate) mod scheduler;
+pub(crate) mod slow_mons;
 pub(crate) mod slow_osds;
 pub(crate) mod source;
 pub(crate) mod unreachable;

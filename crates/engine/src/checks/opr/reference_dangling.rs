@@ -1,5 +1,6 @@
 use serde_json::{Value, json};
 
+use super::support::other_namespace;
 use crate::activity::recovering;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
@@ -16,7 +17,8 @@ check! {
     ///
     /// # What it looks at
     /// Object users, subvolume groups and RADOS namespaces that are not Ready: whether the store, filesystem or pool that each names
-    /// exists. It needs no error message.
+    /// exists. Also resources that were never reconciled, as their namespace has no CephCluster, and object users whose store does not
+    /// allow their namespace. It needs no error message.
     ///
     /// # Why it matters
     /// The operator waits forever, and applications wait for a Secret or a volume.
@@ -26,7 +28,8 @@ check! {
     ///
     /// # Fix
     /// Create the missing resource. Recreating the other deletes it first, and Rook may then delete what it has in
-    /// Ceph: only if it has never been Ready, recreate it with the right name.
+    /// Ceph: only if it has never been Ready, recreate it with the right name. A resource belongs in the namespace of its CephCluster;
+    /// an object user elsewhere needs `clusterNamespace`, and its namespace in `allowUsersInNamespaces` of the store.
     ///
     /// # References
     /// Rook: CRDs/specification.
@@ -39,11 +42,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable("an external cluster has pools without resources"));
     }
-    let ((users, groups), namespaces) = both(
+    let mut gaps = Vec::new();
+    let ((users, groups), (namespaces, elsewhere)) = both(
         both(dangling(facts, |it: &StoreUser| &it.spec), dangling(facts, |it: &SubvolumeGroup| &it.spec)),
-        dangling(facts, |it: &RadosNamespace| &it.spec),
+        both(dangling(facts, |it: &RadosNamespace| &it.spec), other_namespace::findings(facts, &mut gaps)),
     )?;
-    Ok(Answered::judged([users, groups, namespaces].concat()))
+    Ok(Answered::judged([users, groups, namespaces, elsewhere].concat()).blind(gaps))
 }
 
 /// The objects of kind `S` that name something that does not exist.

@@ -3,5 +3,6 @@
 pub(crate) mod collector;
 pub(crate) mod failed_modules;
 pub(crate) mod multisite;
+pub(crate) mod other_namespace;
 pub(crate) mod restore;
 pub(crate) mod stuck_finalizer;

@@ -10,8 +10,8 @@ use crate::checks::common::shared_ports;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
-use crate::say;
 use crate::shell::Command;
+use crate::{say, time};
 
 check! {
     /// # What it finds
@@ -53,7 +53,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let rows = stuck.iter().filter_map(|id| osds.get(id)?.rows.first()).take(READ);
     let logs = facts.each(rows, |facts, row| facts.log(&row.ns, &row.name, "osd"))?;
     let mut silent: BTreeMap<i64, Vec<(Silence<'_>, Evidence)>> = BTreeMap::new();
-    for said in logs.seen.iter().flat_map(|(row, log)| silences(row, log)) {
+    let all = logs.seen.iter().flat_map(|(row, log)| silences(row, log));
+    // An OSD repeats it every second.
+    for said in all.filter(|(_, it)| !time::older(facts, it.at, time::RECOVERY)) {
         silent.entry(said.0.osd).or_default().push(said);
     }
     if silent.is_empty() {

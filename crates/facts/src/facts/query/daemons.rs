@@ -18,6 +18,43 @@ except (socket.timeout, BlockingIOError):
     responds = False
 json.dump({"responds": responds}, sys.stdout)' "$1""#;
 
+/// `mon_status` needs the lock that a mon holds while it writes to its store. Only a slow answer prolongs the sample.
+pub(super) const TIME_MON: &str = r#"exec python3 -I -S -c '
+import json, socket, sys, time
+def ask(seconds, **command):
+    client = socket.socket(socket.AF_UNIX)
+    client.settimeout(seconds)
+    client.connect("/run/ceph/ceph-mon.%s.asok" % sys.argv[1])
+    client.sendall(json.dumps(command).encode() + bytes(1))
+    return json.loads(b"".join(iter(lambda: client.recv(65536), b""))[4:])
+def writes(seconds):
+    return ask(seconds, prefix="perf dump", logger="rocksdb")["rocksdb"]["submit_sync_latency"]
+began, waits, result = time.time(), [], {}
+before = writes(3)
+try:
+    while len(waits) < 3 or (max(waits) > 0.5 and time.time() - began < 3.5):
+        waits.append(0)
+        start = time.time()
+        try: ask(began + 6.5 - start, prefix="mon_status")
+        finally: waits[-1] = time.time() - start
+        time.sleep(0.1 if max(waits) > 0.5 else 0.01)
+    after = writes(0.5)
+    count = after["avgcount"] - before["avgcount"]
+    if count: result["write_seconds"] = (after["sum"] - before["sum"]) / count
+except socket.timeout:
+    pass
+json.dump(dict(result, blocked_seconds=sum(it for it in waits if it > 0.1)), sys.stdout)' "$1""#;
+
+/// A sample of a few seconds.
+#[derive(Clone, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct MonLatency {
+    /// How long the mon kept requests waiting.
+    pub blocked_seconds: f64,
+    /// The average of the writes to its store, if it finished one.
+    pub write_seconds: Option<f64>,
+}
+
 #[derive(Clone, Debug, Deserialize)]
 #[non_exhaustive]
 pub struct Process {

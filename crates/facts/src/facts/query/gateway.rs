@@ -27,6 +27,9 @@ pub struct HttpResult {
 pub struct BucketStats {
     pub bucket: String,
     pub bucket_quota: Quota,
+    /// Empty in the list of a user's buckets.
+    #[serde(default)]
+    pub owner: String,
     /// By category.
     usage: BTreeMap<String, BucketUsage>,
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use jiff::Timestamp;
 use serde::Deserialize;
 
 use crate::facts::{CephCommand, Fact, Facts, Gap};
@@ -18,6 +19,43 @@ pub struct OsdMapSettings {
     /// Only from `ceph report`, as is the next.
     pub osd_sum_by_class: BTreeMap<String, ClassUsage>,
     osdmap_first_committed: Option<u64>,
+    epoch: u64,
+    modified: String,
+    pools: Vec<PoolPgs>,
+}
+
+impl OsdMapSettings {
+    pub fn modified(&self) -> Option<Timestamp> {
+        self.modified.parse().ok()
+    }
+
+    /// The pools whose PGs were split, merged or moved for that in the last epochs.
+    pub fn resized_pools(&self) -> impl Iterator<Item = i64> {
+        const EPOCHS: u64 = 10;
+        let is_recent =
+            |epoch: &str| epoch.parse().is_ok_and(|it: u64| it > 0 && self.epoch.saturating_sub(it) <= EPOCHS);
+        let resized = self.pools.iter().filter(move |it| {
+            let has_target = it.pg_num != it.pg_num_target || it.pg_placement_num != it.pg_placement_num_target;
+            let is_moved = has_target && is_recent(&it.last_change) && it.last_change != it.snap_epoch.to_string();
+            is_moved || is_recent(&it.last_force_op_resend_prenautilus)
+        });
+        resized.map(|it| it.pool)
+    }
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+struct PoolPgs {
+    pool: i64,
+    pg_num: u32,
+    pg_num_target: u32,
+    pg_placement_num: u32,
+    pg_placement_num_target: u32,
+    last_change: String,
+    /// A snapshot changes the pool too.
+    snap_epoch: u64,
+    /// Every split and merge sets it.
+    last_force_op_resend_prenautilus: String,
 }
 
 #[derive(Debug, Deserialize)]

@@ -1,23 +1,20 @@
 //! Claims and volumes that were deleted and stay, and who keeps them.
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
+use crate::checks::common::failed;
 use crate::checks::csi::{claim_place, delete_pods, retain};
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Select, Unknown, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, PersistentVolume, Pod};
-use crate::say;
 use crate::shell::Command;
+use crate::status::{PVC_PROTECTION, Phase, status};
+use crate::subject::Subject;
+use crate::{say, time};
 
-/// A pod that ends may take some minutes.
-const ENDING: SignedDuration = SignedDuration::from_mins(15);
-/// Someone who deletes a PVC before its pods usually deletes them too.
-const IN_USE: SignedDuration = SignedDuration::from_hours(1);
-/// Kubernetes takes it off when no pod refers to the PVC any more, not even one that has ended.
-const BY_PODS: &str = "kubernetes.io/pvc-protection";
 /// The snapshot controller removes it once the snapshot is created.
 const BY_SNAPSHOTS: &str = "snapshot.storage.kubernetes.io/pvc-as-source-protection";
 
@@ -57,15 +54,19 @@ pub(crate) fn findings(
     let of_pvcs = of_pvcs.filter_map(|row| volumes.iter().find(|volume| volume.name == row.volume));
     let pvcs = facts.each(of_pvcs, |facts, volume| {
         let Some((ns, name)) = volume.claim.split_once('/') else { return Ok(None) };
-        let is_old = |pvc: &&Claim| older(facts, pvc.metadata.deletion_timestamp, ENDING);
-        let Some(pvc) = facts.object::<Claim>(ns, name)?.filter(is_old) else { return Ok(None) };
-        Ok(finding(facts, pvc, volume, &Keepers::of(facts.list(Some(ns), Select::all())?, name)))
+        let Some(pvc) = facts.object::<Claim>(ns, name)? else { return Ok(None) };
+        let status = status(facts, &Subject::of::<Claim>(&pvc.metadata))?;
+        if status.phase != Phase::Failed {
+            return Ok(None);
+        }
+        let found = finding(pvc, volume, &Keepers::of(facts.list(Some(ns), Select::all())?, name));
+        Ok(found.or_else(|| Some(failed::finding(ObjectRef::of::<Claim>(&pvc.metadata), status))))
     });
     let is_bound = |volume: &VolumeRow| rows.iter().any(|row| row.volume == volume.name && row.status == "Bound");
     let bound = volumes.iter().filter(|row| is_deleted(&row.status, &row.storage_class) && is_bound(row));
     let volumes = facts.each(bound, |facts, row| {
         let since = facts.object::<PersistentVolume>("", &row.name)?.and_then(|it| it.metadata.deletion_timestamp);
-        Ok(since.filter(|_| older(facts, since, ENDING)).map(|since| deleted_volume(row, since)))
+        Ok(since.filter(|_| older(facts, since, time::FIRST_RETRIES)).map(|since| deleted_volume(row, since)))
     });
     let (pvcs, volumes) = both(pvcs, volumes)?;
     gaps.extend(pvcs.blind.into_iter().chain(volumes.blind));
@@ -90,7 +91,7 @@ fn deleted_volume(row: &VolumeRow, since: Timestamp) -> Finding {
         .evidence([Evidence::field(&object, "metadata.deletionTimestamp", since)])
 }
 
-fn finding(facts: &Facts<'_>, pvc: &Claim, volume: &VolumeRow, keepers: &Keepers<'_>) -> Option<Finding> {
+fn finding(pvc: &Claim, volume: &VolumeRow, keepers: &Keepers<'_>) -> Option<Finding> {
     let meta = &pvc.metadata;
     let (ns, name) = (&meta.namespace, &meta.name);
     let object = ObjectRef::of::<Claim>(meta);
@@ -98,15 +99,14 @@ fn finding(facts: &Facts<'_>, pvc: &Claim, volume: &VolumeRow, keepers: &Keepers
     let retain = retain(&volume.name);
     let is_kept_by = |finalizer: &str| meta.finalizers.iter().any(|it| it == finalizer);
     let Keepers { ended, running, waiting } = keepers;
-    let is_in_use = !running.is_empty() && (!waiting.is_empty() || older(facts, meta.deletion_timestamp, IN_USE));
-    let (summary, remedy) = if is_kept_by(BY_PODS) && running.is_empty() && !ended.is_empty() {
+    let (summary, remedy) = if is_kept_by(PVC_PROTECTION) && running.is_empty() && !ended.is_empty() {
         let names: Vec<&str> = ended.iter().map(|pod| pod.metadata.name.as_str()).collect();
         let summary = say!("{} is stuck in Terminating: finished pods still reference it ({})", object, named(ended));
         let remedy = Remedy::proved(say!("If anyone still needs the data, set the reclaim policy of its volume to Retain (the first command): the PVC is removed as soon as these pods are deleted. With ttlSecondsAfterFinished in their spec, jobs clean up their pods automatically").then_losing(say!("unless the reclaim policy is Retain, the data is deleted with the volume, so check that first"), say!("Delete these pods, or the jobs that created them")))
         .step(retain)
         .step(delete_pods(ns, names));
         (summary, remedy)
-    } else if is_kept_by(BY_PODS) && is_in_use {
+    } else if is_kept_by(PVC_PROTECTION) && !running.is_empty() {
         let summary = say!(
             "{} was deleted while in use by pods ({}): its data is deleted when they exit",
             object,

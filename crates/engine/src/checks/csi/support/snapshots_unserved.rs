@@ -3,7 +3,6 @@
 use serde_json::json;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::findings::grouped;
 use crate::checks::common::operator::configure;
@@ -13,6 +12,8 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Claim;
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
+use crate::status::{Obstacle, status};
+use crate::subject::Subject;
 
 /// Snapshots of one driver that are named.
 const NAMED: usize = 3;
@@ -21,12 +22,10 @@ const NAMED: usize = 3;
 /// driver exists.
 pub(crate) fn findings(facts: &Facts<'_>, controllers: &[Plugin<'_>]) -> Result<Vec<Finding>, Gap> {
     let all = if controllers.is_empty() { &[] } else { snapshots(facts)? };
-    let waiting = all.iter().filter(|it| {
-        let is_wanted =
-            !it.spec.source.persistent_volume_claim_name.is_empty() && it.metadata.deletion_timestamp.is_none();
-        is_wanted && !it.is_ready() && !is_young(facts, it.metadata.creation_timestamp)
-    });
-    let sources = facts.each(waiting, |facts, it| {
+    let sources = facts.each(all.iter().filter(|it| !it.is_ready()), |facts, it| {
+        if status(facts, &Subject::of::<VolumeSnapshot>(&it.metadata))?.obstacle != Some(Obstacle::NoSnapshotter) {
+            return Ok(None);
+        }
         let pvc = facts.object::<Claim>(&it.metadata.namespace, &it.spec.source.persistent_volume_claim_name);
         let (pvc, classes) = both(pvc, facts.storage_classes())?;
         Ok(pvc.and_then(|pvc| classes.iter().find(|class| class.metadata.name == pvc.spec.storage_class_name)))

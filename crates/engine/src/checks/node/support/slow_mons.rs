@@ -1,0 +1,57 @@
+//! Mons that keep requests waiting for seconds. Every change of a map waits for each mon in the quorum.
+
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::facts::query::MonLatency;
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap};
+use crate::state::State;
+use crate::{say, time};
+
+/// Of a sample of three to six seconds.
+const BLOCKED_SECONDS: f64 = 2.0;
+const STALLED_SECONDS: f64 = 3.0;
+/// Slow even for a hard disk.
+const WRITE_SECONDS: f64 = 0.5;
+
+/// A mon that cannot be asked is left out.
+pub(crate) fn slow_mons(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    let settled = facts.mon_pods()?.iter().filter(|row| row.is_well() && !row.has_started_within(time::POD_START));
+    let mons =
+        settled.filter_map(|row| Some((row, row.daemon_id("rook-ceph-mon-").filter(|it| !it.contains("canary"))?)));
+    let read = facts.each(mons, |facts, (row, id)| facts.mon_latency(row, id))?;
+    let slow = read.seen.into_iter().filter(|(_, it)| it.blocked_seconds >= BLOCKED_SECONDS);
+    Ok(slow.map(|((row, id), latency)| finding(facts, row, id, latency)).collect())
+}
+
+fn finding(facts: &Facts<'_>, row: &PodRow, id: &str, latency: &MonLatency) -> Finding {
+    let (name, node) = (format!("mon.{id}"), &row.node);
+    let write = latency.write_seconds.filter(|it| *it >= WRITE_SECONDS).map(|it| format!("{it:.1} s"));
+    let (summary, remedy) = match &write {
+        Some(write) => (
+            say!("{} on {} is slow: its disk takes {} for each write to its store", name, node, write),
+            say!("find out what keeps the disk of its store on {} busy, or give the store a faster disk", node),
+        ),
+        None => (
+            say!("{} on {} is slow: it takes seconds to answer", name, node),
+            say!("check the disk of its store on {}, and its CPU limit", node),
+        ),
+    };
+    let blocked = Evidence::socket(&name, format!("waited {:.1} s", latency.blocked_seconds));
+    let written = write.map(|it| Evidence::socket(&name, format!("rocksdb.submit_sync_latency: {it}")));
+    let is_out = facts.ceph_status().is_ok_and(|it| it.quorum_names.iter().all(|other| other != id));
+    let object = ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-mon-{id}"));
+    // One short pause, with a fast disk, explains nothing else.
+    let stalls =
+        latency.blocked_seconds >= STALLED_SECONDS && latency.write_seconds.is_none_or(|it| it >= WRITE_SECONDS);
+    let (severity, state) = match (stalls, is_out) {
+        (false, _) => (Severity::Warning, State::Advised),
+        (true, false) => (Severity::Critical, State::Quorum),
+        (true, true) => (Severity::Critical, State::MonStore),
+    };
+    Finding::new(severity, object, summary, Remedy::proved(remedy))
+        .at([Place::daemon("mon", id), Place::node(node)])
+        .denies(state)
+        .lacks(Some(&[]))
+        .evidence(written)
+        .evidence([blocked])
+}

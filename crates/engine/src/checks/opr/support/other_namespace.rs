@@ -1,0 +1,76 @@
+//! Resources outside the cluster's namespace that the operator can never reconcile.
+
+use crate::check::{Finding, ObjectRef, Remedy};
+use crate::facts::{Facts, Gap, Kind, Select, Unknown, Why, kinds};
+use crate::reads::Reads;
+use crate::say;
+use crate::status::{Obstacle, Status, status};
+use crate::subject::Subject;
+use crate::subject::metadata::{self, Listed};
+
+/// Those that people apply together with an application.
+const KINDS: [Kind; 7] = [
+    kinds::STORE_USER,
+    kinds::CEPH_CLIENT,
+    kinds::SUBVOLUME_GROUP,
+    kinds::RADOS_NAMESPACE,
+    kinds::BLOCK_POOL,
+    kinds::FILESYSTEM,
+    kinds::OBJECT_STORE,
+];
+const SHOWN: usize = 8;
+
+/// What a role or a bundle does not show of other namespaces is left out.
+pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
+    let (facts, mut reads) = (&facts.fresh(), Reads::default());
+    let ns = &facts.cluster()?.ns;
+    let lists =
+        KINDS.map(|kind| (kind, reads.take(metadata::select(facts, kind, None, Select::all())).unwrap_or_default()));
+    gaps.extend(reads.failed.drain(..).filter(|it| !matches!(it.why, Why::Forbidden(_) | Why::NotCaptured)));
+    let all = || lists.iter().flat_map(|(kind, all)| all.iter().map(move |it| (*kind, it)));
+    let unreconciled = all().filter(|(kind, it)| {
+        let is_new = |phase: &str| phase.is_empty() || (*kind == kinds::STORE_USER && phase != "Ready");
+        it.meta.namespace != *ns && it.meta.deletion_timestamp.is_none() && it.phase.is_some_and(is_new)
+    });
+    let findings = unreconciled.take(SHOWN).filter_map(|(kind, Listed { meta, spec, .. })| {
+        let status = reads.take(status(facts, &Subject::object(kind, &meta.namespace, &meta.name)))?;
+        let named = |wanted: Kind, name| all().filter(move |(kind, it)| *kind == wanted && it.meta.name == name);
+        let has_namesake = named(kind, meta.name.as_str()).any(|(_, it)| it.meta.namespace != meta.namespace);
+        let store = spec.and_then(|it| it["store"].as_str());
+        let has_store = store.is_none_or(|it| named(kinds::OBJECT_STORE, it).any(|(_, it)| it.meta.namespace == *ns));
+        let is_for_here = has_store && spec.and_then(|it| it["clusterNamespace"].as_str()).is_none_or(|it| it == ns);
+        let finding = finding(ns, ObjectRef::new(kind, &meta.namespace, &meta.name), status)?;
+        let remedy = match (has_namesake, is_for_here) {
+            (true, _) => Remedy::proved(say!(
+                "find out what it was meant for. One in another namespace has the same name, so in that cluster this one would take over what the other has in Ceph"
+            )),
+            (false, false) => Remedy::proved(say!("find out which CephCluster it was meant for")),
+            (false, true) => return Some(finding),
+        };
+        Some(Finding { remedy, ..finding })
+    });
+    let findings = findings.collect();
+    reads.finish(findings)
+}
+
+fn finding(ns: &str, object: ObjectRef, Status { obstacle, error, since, .. }: Status) -> Option<Finding> {
+    let own = &object.namespace;
+    let allow = say!(
+        "add {} to spec.allowUsersInNamespaces of the CephObjectStore, if those who may create users there may have any capability in it",
+        own
+    );
+    let (summary, remedy) = match obstacle? {
+        Obstacle::NamespaceNotAllowed => {
+            (say!("{} gets no Secret: its store allows no users in namespace {}", object, own), Remedy::proved(allow))
+        }
+        _ if object.kind == kinds::STORE_USER.kind => (
+            say!("{} gets no Secret: Rook looks for its CephCluster in a namespace that has none", object),
+            Remedy::proved(say!("set its spec.clusterNamespace to {}, and {}", ns, allow)),
+        ),
+        _ => (
+            say!("Rook ignores {}: its namespace has no CephCluster", object),
+            Remedy::proved(say!("create it in namespace {}, unless {} is about to get its own CephCluster", ns, own)),
+        ),
+    };
+    Some(Finding::warning(object, summary, remedy).since(since).evidence(error))
+}
