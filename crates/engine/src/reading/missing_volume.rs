@@ -13,12 +13,12 @@ use crate::say;
 pub(super) fn add(
     facts: &Facts<'_>,
     finding: &Finding,
-    said: &[&Observation],
+    messages: &[&Observation],
     analysis: &mut Analysis,
 ) -> Result<(), Gap> {
     let misses =
         |it: &&&Observation| ["not found", "does not exist", "No such file"].iter().any(|end| it.text().contains(end));
-    let Some(error) = said.iter().find(misses) else { return Ok(()) };
+    let Some(error) = messages.iter().find(misses) else { return Ok(()) };
     let Some(name) = names::meant(facts, finding, &error.evidence).remove("pv") else { return Ok(()) };
     let Some(pv) = optional(facts.object::<PersistentVolume>("", &name))?.flatten() else { return Ok(()) };
     let Some((kind, spec)) = spec(pv, &facts.cluster()?.ns) else { return Ok(()) };
@@ -26,7 +26,7 @@ pub(super) fn add(
     let (noun, command) =
         if kind == "rbd" { ("image", "rbd info") } else { ("subvolume", "ceph fs subvolume getpath") };
     let cause = say!("{} {} of its PV does not exist in Ceph", noun, own);
-    let logged = said.iter().find(|it| it.is_of_log() && it.text().contains(&format!("'{own}' does not exist")));
+    let logged = messages.iter().find(|it| it.is_of_log() && it.text().contains(&format!("'{own}' does not exist")));
     let (evidence, confidence) = match (optional(facts.volume_exists(&format!("{kind}:{spec}")))?, logged) {
         (Some(true), _) => {
             analysis.rule_out(Some(RuledOut { cause, because: say!("{} finds it", command) }));

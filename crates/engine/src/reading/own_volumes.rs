@@ -12,10 +12,10 @@ const UUID: usize = 36;
 const OPENED: usize = 4;
 
 /// Drops the lines that name only other volumes: by the name of the PV, or by the ID of the driver.
-pub(super) fn retain(facts: &Facts<'_>, finding: &Finding, said: &mut Vec<Observation>) -> Result<(), Gap> {
+pub(super) fn retain(facts: &Facts<'_>, finding: &Finding, messages: &mut Vec<Observation>) -> Result<(), Gap> {
     let is_own = |pvc: &str| finding.at.contains(&Place::Volume(pvc.to_owned()));
     let is_about_volumes = finding.at.iter().any(|it| matches!(it, Place::Volume(_)));
-    if !is_about_volumes || !said.iter().any(|it| it.is_of_log() && uuids(it.text()).next().is_some()) {
+    if !is_about_volumes || !messages.iter().any(|it| it.is_of_log() && uuids(it.text()).next().is_some()) {
         return Ok(());
     }
     let Some(rows) = optional(facts.volumes())? else { return Ok(()) };
@@ -28,7 +28,7 @@ pub(super) fn retain(facts: &Facts<'_>, finding: &Finding, said: &mut Vec<Observ
     let texts = texts.chain(finding.evidence.iter().map(|it| &it.excerpt));
     let own: BTreeSet<&str> = texts.flat_map(|it| uuids(it)).collect();
     let has_all_handles = !rows.is_empty() && handles.len() == rows.len();
-    said.retain(|it| {
+    messages.retain(|it| {
         let text = it.text();
         let names_pv = text.match_indices("pvc-").any(|(at, _)| text[at + 4..].get(..UUID).is_some_and(is_uuid));
         let names_volume = names_pv || (has_all_handles && text.contains("Req-ID: 0001-"));

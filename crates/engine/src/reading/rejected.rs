@@ -1,17 +1,15 @@
 //! A word that an error rejects, looked up in the settings on the path of the failing object.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::candidate::{Candidate, Cause};
 use super::observations::Observation;
-use crate::action::{Mutation, Object};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Kind, kinds};
 use crate::lang::listed;
 use crate::needs::path;
 use crate::reads::Reads;
 use crate::say;
-use crate::shell::Command;
 use crate::subject::Subject;
 
 const KINDS: [Kind; 7] = [
@@ -29,7 +27,6 @@ const REACH: usize = 4;
 
 /// A field that holds the word.
 struct Holder<'s> {
-    kind: Kind,
     object: ObjectRef,
     keys: Vec<&'s str>,
     value: &'s Value,
@@ -39,10 +36,10 @@ pub(super) fn candidate(
     facts: &Facts<'_>,
     subjects: &[Subject],
     finding: &Finding,
-    said: &[&Observation],
+    messages: &[&Observation],
 ) -> Result<Option<Candidate>, Gap> {
     // A log is more trustworthy than an Event in an application's namespace.
-    let (logs, others): (Vec<&Observation>, Vec<&Observation>) = said.iter().partition(|it| it.is_of_log());
+    let (logs, others): (Vec<&Observation>, Vec<&Observation>) = messages.iter().partition(|it| it.is_of_log());
     let errors = logs.into_iter().chain(others).filter(|it| !it.is_aside && it.evidence.source().is_message());
     let errors = Vec::from_iter(errors.map(|it| (it, rejected_words(it.text()))).filter(|(_, it)| !it.is_empty()));
     // An error that the check has not seen may be about anything.
@@ -57,7 +54,7 @@ pub(super) fn candidate(
         let Some(whole) = reads.take(facts.whole(kind, &object.namespace, &object.name)).flatten() else { continue };
         for key in ["spec", "parameters", "mountOptions"] {
             leaves(vec![key], &whole[key], &mut |keys, value| {
-                fields.push(Holder { kind, object: object.clone(), keys, value })
+                fields.push(Holder { object: object.clone(), keys, value })
             });
         }
     }
@@ -71,8 +68,16 @@ pub(super) fn candidate(
 
 fn explain(error: &Observation, word: &str, holders: &[&Holder<'_>]) -> Candidate {
     let fields = || listed(holders.iter().map(|it| say!("{} of {}", it.keys.join("."), it.object)));
-    let remedy = Remedy::guided(say!("remove or correct {} in {}", word, fields()));
-    let remedy = Box::new(remedy.steps(holders.iter().filter_map(|it| it.without(word))));
+    let advice = say!("remove or correct {} in {}", word, fields());
+    // `spec.csi` of a PV is immutable.
+    let advice = match holders.iter().any(|it| it.keys.starts_with(&["spec", "csi"])) {
+        true => say!(
+            "{}. Do not delete a PV to change it: unless its reclaim policy is Retain, its data is deleted too",
+            advice
+        ),
+        false => advice,
+    };
+    let remedy = Box::new(Remedy::guided(advice));
     let cause =
         Cause::Rule { id: "setting-rejected", cause: say!("{} is rejected, which is in {}", word, fields()), remedy };
     let mut candidate = Candidate::specific(cause, error.evidence.clone(), Confidence::Medium, error.proximity);
@@ -92,16 +97,6 @@ impl Holder<'_> {
         is_parameter
             || (!self.keys.iter().any(is_name)
                 && values.iter().filter_map(Value::as_str).any(|it| has_option(it, word)))
-    }
-
-    /// The patch that takes a mount option out. Other fields are immutable, or need a value that only the user knows.
-    fn without(&self, word: &str) -> Option<Command> {
-        let options = self.value.as_array().filter(|_| self.keys.last() == Some(&"mountOptions"))?;
-        let is_it = |it: &str| !it.contains(',') && has_option(it, word);
-        let rest = Vec::from_iter(options.iter().filter(|it| !it.as_str().is_some_and(is_it)));
-        let patch = self.keys.iter().rev().fold(json!(rest), |inner, key| json!({*key: inner}));
-        let object = Object::new(&self.kind.resource(), &self.object.namespace, &self.object.name);
-        (rest.len() < options.len()).then(|| Mutation::patch(object, patch).into())
     }
 }
 

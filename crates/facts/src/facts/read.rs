@@ -1,5 +1,7 @@
 //! Parses answers, once, when they arrive, and hands them out by type.
 
+mod queries;
+
 use std::any::Any;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -15,7 +17,7 @@ use super::inspect::Inspection;
 use super::inspect::network::Seen;
 use super::inspect::node::NodeOutput;
 use super::kinds::{self, strip_nulls};
-use super::query::{self, usage};
+use super::query;
 use super::tables::{self, FromRow};
 use super::{Answer, Fact, Facts, Gap, Kind, PodRowTable, Row, Select, View};
 use crate::decode::{decoded, is_page};
@@ -278,65 +280,12 @@ pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
         (Fact::OkToStop { .. }, Answer::Text(text)) => view::<ceph::OkToStop>(value(&text)?),
         (Fact::Ceph { command, .. }, Answer::Text(text)) => command.parse(&text),
         (Fact::Socket { command: "ops", .. }, Answer::Text(text)) => view::<ceph::MonOps>(value(&text)?),
-        (Fact::Socket { command: query::CSI_USERS, .. }, Answer::Text(text)) => {
-            view::<Vec<query::CephUser>>(value(&text)?)
-        }
-        (Fact::Socket { command: query::MOUNTS, .. }, Answer::Text(text)) => {
-            Ok(Box::new(query::Mount::parse_all(&text)?))
-        }
-        (Fact::Socket { command: query::BUCKET, .. }, Answer::Text(text)) => view::<query::BucketStats>(value(&text)?),
-        (Fact::Socket { command: query::IMAGE, .. }, Answer::Text(text)) => view::<query::RbdImage>(value(&text)?),
-        (Fact::Socket { command: query::OSD_LATENCIES, .. }, Answer::Text(text)) => {
-            view::<Vec<query::OsdLatency>>(value(&text)?)
-        }
-        (Fact::Socket { command: query::HISTORY, .. }, Answer::Text(text)) => {
-            view::<Vec<query::SettingChange>>(value(&text)?)
-        }
-        (Fact::Socket { command: query::PROCESS, .. }, Answer::Text(text)) => view::<query::Process>(value(&text)?),
-        (Fact::Socket { command: query::OBJECT_USER, .. }, Answer::Text(text)) => {
-            view::<query::ObjectUser>(value(&text)?)
-        }
-        (Fact::Socket { command: query::ENDPOINT, .. }, Answer::Text(text)) => view::<query::HttpResult>(value(&text)?),
-        (Fact::Socket { command: query::ADDRESSES, .. }, Answer::Text(text)) => view::<Vec<String>>(value(&text)?),
-        (Fact::Socket { command: query::MON_LATENCY, .. }, Answer::Text(text)) => {
-            view::<query::MonLatency>(value(&text)?)
-        }
-        (Fact::Socket { command: query::VOLUME, .. }, Answer::Text(text)) => {
-            Ok(Box::new(serde_json::from_slice::<bool>(&text).map_err(|error| error.to_string())?))
-        }
-        (Fact::Socket { command: query::SYSCTLS, .. }, Answer::Text(text)) => {
-            view::<std::collections::BTreeMap<String, i64>>(value(&text)?)
-        }
-        (Fact::Socket { command, .. }, Answer::Text(text)) => sample(command, &text),
+        (Fact::Socket { command, .. }, Answer::Text(text)) => queries::parse(command, &text),
         (Fact::Inspect { inspection: Inspection::Network { .. }, .. }, Answer::Text(text)) => {
             Ok(Box::new(Seen::parse(&text).map_err(|why| why.to_string())?))
         }
         (Fact::Inspect { .. }, Answer::Text(text)) => Ok(Box::new(NodeOutput::parse(&text)?)),
         (_, answer) => Err(format!("the source answered with {answer:.40?}")),
-    }
-}
-
-fn sample(query: &str, text: &[u8]) -> Result<Parsed, String> {
-    let value = value(text)?;
-    match query {
-        usage::OSD_PERF => {
-            let all =
-                value.pointer("/osdstats/osd_perf_infos").and_then(Value::as_array).ok_or("the answer has no OSDs")?;
-            let all = all.iter().map(
-                |it| serde_json::json!({"id": it["id"], "commit_latency_ms": it["perf_stats"]["commit_latency_ms"]}),
-            );
-            view::<Vec<query::OsdLatency>>(all.collect())
-        }
-        query::OLDEST_OSDMAP => view::<[u64; 1]>(value),
-        usage::DF => view::<usage::Df>(value),
-        usage::POOL_STATS => view::<Vec<usage::PoolIo>>(value),
-        usage::RBD_IO => view::<Vec<usage::ImageIo>>(value),
-        usage::CEPHFS_IO => view::<Vec<usage::CephFsClient>>(value),
-        usage::OSD_SAMPLE => view::<Vec<usage::OsdSample>>(value),
-        usage::THROTTLING => view::<[f64; 2]>(value),
-        usage::SPACE => view::<usage::SpaceSample>(value),
-        usage::BUCKETS => view::<Vec<query::BucketStats>>(value),
-        _ => view::<ceph::MonStatus>(value),
     }
 }
 

@@ -154,20 +154,7 @@ pub fn of_field(path: &[String], old: Option<&Value>, new: &Value) -> Option<Haz
         of_field(&[path, std::slice::from_ref(&key)].concat(), old.map(|it| child(it, &key)), child(new, &key))
     });
     let own = Safeguard::at(path).filter(|it| !new.is_object() && !it.is_kept(old.map(text).as_deref(), &text(new)));
-    let derived = [(raises_min_size(path, old, new), StopIo), (unprotects_mount(path, old, new), LoosenSecurity)];
-    below
-        .chain(own.map(|it| it.hazard))
-        .chain(derived.into_iter().filter_map(|(is, hazard)| is.then_some(hazard)))
-        .min()
-}
-
-fn unprotects_mount(path: &[String], old: Option<&Value>, new: &Value) -> bool {
-    const PROTECTIONS: [&str; 7] = ["ro", "noexec", "nosuid", "nodev", "context", "secure", "sync"];
-    let has = |options: &Value, option: &str| {
-        options.to_string().split(|c: char| !c.is_alphanumeric()).any(|it| it == option)
-    };
-    path.last().is_some_and(|it| it.eq_ignore_ascii_case("mountOptions"))
-        && PROTECTIONS.iter().any(|it| old.is_some_and(|old| has(old, it)) && !has(new, it))
+    below.chain(own.map(|it| it.hazard)).chain(raises_min_size(path, old, new).then_some(Hazard::StopIo)).min()
 }
 
 /// Ceph raises `min_size` to 2 with a `size` of 3 or more, and I/O waits until the second replica exists.
