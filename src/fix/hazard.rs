@@ -12,6 +12,7 @@ use serde_json::Value;
 use super::propose::Origin;
 use super::{Act, Object, Plan, Risk, pause};
 use crate::check::Text;
+use crate::checks::common::quantity;
 use crate::clean::clean;
 use crate::facts::{Facts, kinds};
 use crate::objects::rook::CephCluster;
@@ -189,6 +190,7 @@ fn patch(
                 ));
             }
             Class::CephImage => None,
+            _ if !is_rollback && lowers_limit(&field.path, field.before, field.after)? => Some(Harm::StopIo),
             _ => fields::hazard(&kind, &object.name, &field.path, Some(&old), field.after),
         };
         match (harm, class) {
@@ -200,6 +202,18 @@ fn patch(
         }
     }
     Ok(())
+}
+
+/// Whether a new memory limit is lower than the old. An error if it is none that a daemon could run with, such as `8` for `8Gi`.
+fn lowers_limit(path: &[String], before: &Value, after: &Value) -> Result<bool, Text> {
+    const LEAST: f64 = 16.0 * 1024.0 * 1024.0;
+    if !path.ends_with(&["limits".into(), "memory".into()]) || after.is_null() {
+        return Ok(false);
+    }
+    let [old, new] = [before, after].map(|it| quantity::bytes(&quantity::text(it)));
+    let new = new.filter(|it| *it >= LEAST);
+    let new = new.ok_or_else(|| say!("{} is no memory limit to run with: give it a unit, such as Gi", after))?;
+    Ok(old.is_some_and(|old| new < old))
 }
 
 /// No name of [`Accept`] says that I/O may stop.
@@ -239,5 +253,18 @@ fn ceph(plan: &mut Plan, change: &CephChange, inverse: Option<&CephChange>) {
         (_, Some(_), _) => plan.add_hazard(Accept::OverrideSetting, effect),
         (.., Flag { .. } | Application { .. } | Joinable(_)) => {}
         _ => plan.disrupts(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn answered_memory_limit_is_compared_with_the_current_one() {
+        let path = ["resources", "limits", "memory"].map(String::from);
+        let lowers = |new: &str| lowers_limit(&path, &"4Gi".into(), &new.into()).ok();
+        assert_eq!(["8Gi", "4096Mi", "2Gi"].map(lowers), [Some(false), Some(false), Some(true)]);
+        assert_eq!(["8", "8000m", "much"].map(lowers), [None; 3]);
     }
 }

@@ -66,27 +66,34 @@ fn may_plan(check: &Check, finding: &Finding, command: &Command) -> bool {
 
 /// Of the steps that a person must start, the next that `fix` can apply with one confirmation.
 pub(crate) fn next_part(placed: &Placed, steps: &[RemedyStep], done: usize) -> Vec<RemedyStep> {
-    // Only a whole plan is sure to end a pause.
-    if steps.iter().any(|step| step.command.operations().iter().any(|it| it.pauses() || it.ends_maintenance())) {
-        return Vec::new();
-    }
     let is_typed = |step: &RemedyStep| {
         let (check, finding) = (placed.check, &placed.finding);
         let alone = procedure_of(finding, std::slice::from_ref(&step.command), |it| may_plan(check, finding, it));
         step.command.placeholders().is_empty() && alone.steps().any(|it| !it.is_manual)
     };
-    let mut part: Vec<RemedyStep> = Vec::new();
-    for step in steps.iter().skip_while(|it| it.number <= done || !is_typed(it)) {
+    first_part(steps, done, is_typed).to_vec()
+}
+
+/// A plan ends every pause that it begins. So a pause that spans a person's step is that person's, with all steps in it.
+fn first_part(steps: &[RemedyStep], done: usize, is_typed: impl Fn(&RemedyStep) -> bool) -> &[RemedyStep] {
+    let is_paused_before = |at: usize| {
+        let (taken, _) = steps.split_at(at);
+        let mut pauses = taken.iter().filter(|step| step.command.operations().iter().any(Operation::pauses));
+        pauses.any(|pause| !taken.iter().any(|it| it.resumes(pause)))
+    };
+    let is_whole = |part: &[RemedyStep]| {
+        let mut ends = part.iter().filter(|step| step.command.operations().iter().any(Operation::ends_maintenance));
         // A read between two changes, or a condition, is for a person to judge.
-        let is_next = |last: &RemedyStep| {
-            step.number == last.number + 1 && (step.command.acts_now() || step.command.is_continuation())
+        let follows = |pair: &[RemedyStep]| {
+            pair[1].number == pair[0].number + 1 && (pair[1].command.acts_now() || pair[1].command.is_continuation())
         };
-        if !is_typed(step) || !part.last().is_none_or(is_next) {
-            break;
-        }
-        part.push(step.clone());
-    }
-    part
+        part.iter().all(&is_typed)
+            && part.windows(2).all(follows)
+            && ends.all(|end| part.iter().any(|pause| end.resumes(pause)))
+    };
+    let starts = (0..steps.len()).filter(|&at| steps[at].number > done && !is_paused_before(at));
+    let mut parts = starts.flat_map(|start| (start + 1..=steps.len()).rev().map(move |end| start..end));
+    parts.find(|it| !is_paused_before(it.end) && is_whole(&steps[it.clone()])).map_or(&[], |it| &steps[it])
 }
 
 /// The procedure for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
@@ -208,7 +215,7 @@ fn unanswered(command: &Command, answered: &Command, answers: &Answers) -> Optio
 #[cfg(test)]
 mod tests {
     use rookdoctor_knowledge::action::{Mutation, Object};
-    use rookdoctor_knowledge::operation::number_placeholder;
+    use rookdoctor_knowledge::operation::{Edit, number_placeholder};
     use serde_json::json;
 
     use super::*;
@@ -241,6 +248,26 @@ mod tests {
         assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1 --all")]), "invalid node");
         assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1")]), "0 manual, 1 typed");
         assert_eq!(resolved(&options, &[("choice", "2")]), "1 manual, 0 typed");
+    }
+
+    #[test]
+    fn a_part_has_a_whole_pause_or_lies_outside_it() {
+        let parts = |names: &str| {
+            let command = |name| match name {
+                '[' => Mutation::Edit(Object::node("w1"), Edit::Cordon(true)).into(),
+                ']' => Mutation::uncordon("w1").into(),
+                'h' => Command::disrupts("reboot").on("w1"),
+                _ => Mutation::patch(Object::node("w1"), json!({"metadata": {"labels": {"a": "b"}}})).into(),
+            };
+            let steps = Procedure::new(&Vec::from_iter(names.chars().map(command)), |_| true).select(&[]);
+            let part = first_part(&steps, 0, |it| !it.command.writes().is_empty());
+            Vec::from_iter(part.iter().map(|it| it.number))
+        };
+        assert_eq!(parts("p[h]"), [1]);
+        assert_eq!(parts("[p]h"), [1, 2, 3]);
+        assert_eq!(parts("[ph]p"), [5]);
+        assert_eq!(parts("]ph"), [2]);
+        assert!(parts("[php]").is_empty() && parts("[ph").is_empty());
     }
 
     #[test]
