@@ -208,3 +208,53 @@ fn new_snapshot_is_stuck_at_once_only_without_a_controller() {
         );
     }
 }
+
+/// The checks that lack data.
+fn unknown(tree: Tree) -> Vec<&'static str> {
+    let outcomes = support::run(&support::bundle(tree)).outcomes;
+    outcomes.iter().filter(|it| !it.blind.is_empty()).map(|it| it.check.code).collect()
+}
+
+#[test]
+fn mon_whose_sample_fails_is_not_healthy_unless_its_image_lacks_the_program() {
+    for (status, is_unknown) in [(1, true), (127, false)] {
+        let tree = with_file(tree(HEALTHY), &format!("{MON}/inspect_mon-latency-a.rc"), status.into());
+        assert_eq!(unknown(tree).contains(&"NODE020"), is_unknown, "{status}");
+    }
+}
+
+#[test]
+fn deleted_pvc_is_not_healthy_if_its_holder_cannot_be_read() {
+    let mut held = capture("finished-job-holds-claim");
+    let known = unknown(held.clone());
+    held.write("namespaces/default/batch/jobs/export.yaml", b"{".to_vec());
+    assert!(unknown(held.clone()).len() > known.len());
+    assert_roots(held, "");
+}
+
+#[test]
+fn volume_that_a_ready_node_keeps_is_found_after_its_event_has_expired() {
+    let no_events = json!({"apiVersion": "v1", "kind": "EventList", "items": []});
+    let tree = with_file(capture("rolling-update-on-rwo-volume"), "namespaces/default/core/events.yaml", no_events);
+    let tree = with_pods(tree, "charts-", |it| {
+        if it["status"]["phase"] == "Running" {
+            it["status"]["phase"] = "Succeeded".into();
+        } else {
+            it["metadata"]["creationTimestamp"] = "2026-12-31T13:00:00Z".into();
+            it["status"]["conditions"] = json!([]);
+        }
+    });
+    assert_roots(tree, "where no pod uses it");
+}
+
+#[test]
+fn disks_that_are_damaged_on_several_nodes_at_once_are_kept() {
+    let message = r#"ceph_abort_msg("block checksum mismatch: expected 1, got 2  in db/000020.sst offset 0 size 9")"#;
+    for (osds, is_shared) in [(1, false), (4, true)] {
+        let crash = |id| json!({"crash": {"pod": format!("rook-ceph-osd-{id}-*"), "since": "30m", "message": message}});
+        let crash = Value::from_iter((0..osds).map(crash));
+        let findings = support::run(&support::bundle(after(tree(HEALTHY), crash))).findings;
+        let remedies = Vec::from_iter(findings.iter().map(|it| it.finding.remedy.summary.english()));
+        assert_eq!(remedies.iter().any(|it| it.starts_with("keep every disk")), is_shared, "{remedies:?}");
+    }
+}

@@ -54,13 +54,15 @@ pub struct Status {
     pub waits_for: Option<Subject>,
     /// Why it can never finish.
     pub(crate) obstacle: Option<Obstacle>,
+    /// The read that failed, if it is not known whether anybody works on it.
+    pub(crate) gap: Option<Unknown>,
     /// Nothing that it needs accounts for its failure: it crashes, say.
     is_own_fault: bool,
 }
 
 impl Status {
     fn new(phase: Phase, state: Text, since: Option<Timestamp>) -> Self {
-        Self { phase, state, since, error: None, waits_for: None, obstacle: None, is_own_fault: false }
+        Self { phase, state, since, error: None, waits_for: None, obstacle: None, gap: None, is_own_fault: false }
     }
 
     fn current(state: &str, since: Option<Timestamp>) -> Self {
@@ -105,13 +107,19 @@ pub fn status(facts: &Facts<'_>, subject: &Subject) -> Result<Status, Gap> {
     let facts = &facts.fresh();
     let own = own(facts, subject, status)?;
     let is_unfinished = [Phase::InProgress, Phase::Failed].contains(&own.phase);
-    let own = match if is_unfinished { optional(waits::of(facts, subject))?.flatten() } else { None } {
-        Some(Wait::Blocked(obstacle, evidence)) if !time::is_within(facts, own.since, time::FIRST_RETRIES) => Status {
+    let (wait, gap) = match if is_unfinished { waits::of(facts, subject) } else { Ok(None) } {
+        Err(Gap::Unknown(unknown)) => (None, Some(unknown).filter(|it| !is_unrecorded(it))),
+        read => (optional(read)?.flatten(), None),
+    };
+    let is_overdue = !time::is_within(facts, own.since, time::FIRST_RETRIES);
+    let own = match wait {
+        Some(Wait::Blocked(obstacle, evidence)) if is_overdue => Status {
             since: own.since,
             obstacle: Some(obstacle),
             ..Status::failed(own.state, own.error.or(Some(evidence)))
         },
         Some(Wait::For(worker)) if own.phase == Phase::InProgress => Status { waits_for: Some(worker), ..own },
+        None if is_overdue && own.phase == Phase::InProgress => Status { gap, ..own },
         _ => own,
     };
     Ok(match own.phase {
@@ -135,7 +143,7 @@ pub(crate) fn select<T>(
     gaps: &mut Vec<Unknown>,
 ) -> Result<Vec<T>, Gap> {
     let read = facts.each(items, |facts, item| status(facts, &subject(item)))?;
-    gaps.extend(read.blind);
+    gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap.clone())));
     Ok(read.seen.into_iter().filter(|(_, it)| it.phase == phase).map(|(item, _)| item).collect())
 }
 

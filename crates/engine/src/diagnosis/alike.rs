@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Placed;
 use super::explain::Analyses;
 use crate::check::Source;
-use crate::check::{Finding, FixKind, Place, Severity};
+use crate::check::{Confidence, Finding, FixKind, Place, Severity};
 use crate::lang::{Arg, listed};
 use crate::reading::{has_cure, only_looks};
 use crate::say;
@@ -198,6 +198,15 @@ fn tell_once(findings: &mut [Placed], alike: &[usize]) {
         it.objects.extend(new);
         it.at.extend(other.at);
         it.since = [it.since, other.since].into_iter().flatten().min();
+    }
+    let count = |is: fn(&Place) -> bool| it.at.iter().filter(|it| is(it)).count();
+    let is_shared = count(|it| it.as_daemon("osd").is_some()) >= MANY && count(|it| it.as_node().is_some()) > 1;
+    if is_shared && it.summary.english().contains("damaged") {
+        it.explanation.confidence = it.explanation.confidence.min(Confidence::Medium);
+        it.remedy.summary = say!(
+            "keep every disk as it is: disks on several nodes seldom fail together. First find what they share, such as a power failure, a kernel or an image. After that: {}",
+            it.remedy.summary
+        );
     }
 }
 

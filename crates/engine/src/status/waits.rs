@@ -3,11 +3,11 @@
 use crate::check::{Evidence, ObjectRef};
 use crate::components::csi_plugins::{is_ceph_driver, plugins};
 use crate::components::operator::OPERATOR;
-use crate::facts::{Facts, Gap, Kind, Select, Settled, both, kinds, optional};
+use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, Why, both, kinds, optional};
 use crate::objects::kube::{Claim, Deployment, Meta, Pod};
 use crate::objects::rook::CephCluster;
 use crate::objects::snapshot::VolumeSnapshot;
-use crate::reads::is_unrecorded;
+use crate::reads::{complete, is_unrecorded};
 use crate::subject::{Subject, metadata};
 use crate::{references, time};
 
@@ -18,6 +18,8 @@ pub(crate) const PVC_PROTECTION: &str = "kubernetes.io/pvc-protection";
 pub(crate) enum Obstacle {
     /// A pod that nothing is about to delete keeps the PVC, or the volume on another node.
     Pod,
+    /// A Ready node keeps the volume, though no pod there uses it.
+    Attachment,
     NoSnapshotController,
     NoSnapshotter,
     NoCephCluster,
@@ -71,7 +73,7 @@ fn of_pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Option<Wait>, Gap> {
         return Ok(Some(Wait::For(namespace)));
     }
     let users = pods.iter().filter(|it| !it.spec.node_name.is_empty() && it.claims().any(|name| name == meta.name));
-    Ok(of_holders(&meta.name, &facts.each(users, |facts, pod| is_deleted_soon(facts, pod))?.seen))
+    Ok(of_holders(&meta.name, &complete(facts.each(users, |facts, pod| is_deleted_soon(facts, pod))?)?))
 }
 
 /// From the pods that hold a PVC, and whether each will release it.
@@ -83,7 +85,7 @@ fn of_holders(pvc: &str, holders: &[(&Pod, bool)]) -> Option<Wait> {
     Some(Wait::Blocked(Obstacle::Pod, Evidence::field(&ObjectRef::pod(pod), "spec.volumes", excerpt)))
 }
 
-/// A pod that will finish counts too, as it is not known yet who cleans it up. So does one whose Job may not be read.
+/// A pod that will finish counts too, as it is not known yet who cleans it up.
 fn is_deleted_soon(facts: &Facts<'_>, pod: &Pod) -> Result<bool, Gap> {
     let name = match pod.workload() {
         _ if is_leaving(facts, pod) => return Ok(true),
@@ -98,7 +100,10 @@ fn is_deleted_soon(facts: &Facts<'_>, pod: &Pod) -> Result<bool, Gap> {
         }
         // The garbage collector is on its way.
         Ok(None) => true,
-        Err(unknown) => !is_unrecorded(&unknown),
+        Err(unknown) if is_unrecorded(&unknown) => false,
+        // The roles of earlier versions cannot read Jobs, and the deadline still holds.
+        Err(Unknown { why: Why::Forbidden(_), .. }) => true,
+        Err(unknown) => return Err(Gap::Unknown(unknown)),
     })
 }
 
@@ -142,8 +147,16 @@ fn of_pod(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Wait>, Gap> {
     }
     let users = pods.iter().filter(|it| !has_finished(it) && it.claims().any(|name| name == pvc));
     let users = facts.each(users, |facts, it| Ok(is_leaving(facts, it) || will_finish(facts, it)?))?;
-    let detach = Wait::For(Subject::object(kinds::VOLUME_ATTACHMENT, "", &attachment.name));
-    Ok(of_holders(&pvc, &users.seen).or(Some(detach)))
+    if let Some(wait) = of_holders(&pvc, &complete(users)?) {
+        return Ok(Some(wait));
+    }
+    let is_ready = || facts.nodes().map(|all| all.iter().any(|it| it.name == attachment.node && it.is_ready()));
+    if time::older(facts, pod.unready_since(), time::STAGE) && is_ready()? {
+        let excerpt = format!("PVC {pvc} is still attached to {}, where no pod uses it", attachment.node);
+        let object = ObjectRef::new(kinds::VOLUME_ATTACHMENT, "", &attachment.name);
+        return Ok(Some(Wait::Blocked(Obstacle::Attachment, Evidence::field(&object, "status.attached", excerpt))));
+    }
+    Ok(Some(Wait::For(Subject::object(kinds::VOLUME_ATTACHMENT, "", &attachment.name))))
 }
 
 /// The snapshot controller writes the first status. Distributions may give it another name, or hide it.

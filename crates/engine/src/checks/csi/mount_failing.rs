@@ -17,7 +17,7 @@ use crate::knowledge::{self, Versions};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::reads::complete;
-use crate::status::{self, Phase};
+use crate::status::{self, Obstacle, Phase};
 use crate::subject::Subject;
 use crate::{say, time};
 
@@ -284,7 +284,7 @@ pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s Storag
 fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let pods = known(mounting(facts).settled()?, gaps).unwrap_or_default();
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
-    gaps.extend(read.blind);
+    gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap.clone())));
     let failed = read.seen.into_iter().filter(|(_, it)| {
         it.obstacle.is_some() || (it.phase == Phase::Failed && it.error.is_none() && time::is_young(facts, it.since))
     });
@@ -302,7 +302,12 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
         };
         let rows = Vec::from_iter(facts.volumes()?.iter().filter(is_held));
         let summary = say!("{}: {}", finding.summary, held.excerpt);
-        let remedy = Remedy::proved(say!("find out why that pod stays: the access mode allows one node at a time"));
+        let remedy = Remedy::proved(match status.obstacle {
+            Some(Obstacle::Attachment) => say!(
+                "stop whatever still holds the volume there, a mount or a process: it is then detached. Do not delete a VolumeAttachment while the volume may still be mounted"
+            ),
+            _ => say!("find out why that pod stays: the access mode allows one node at a time"),
+        });
         let finding = Finding { summary, remedy, support: Support::Observed, ..finding };
         used_twice::explain(facts, pod, &rows, finding.at(rows.iter().map(|it| Place::Volume(it.claim.clone()))))
     })?;

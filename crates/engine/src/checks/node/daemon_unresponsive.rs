@@ -81,8 +81,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let slow = both(optional(slow_osds(&facts.fresh(), false)), optional(slow_mons(&facts.fresh())));
     let (suspects, (slow, mons)) = both(suspects(facts), slow)?;
-    let mons = mons.unwrap_or_default();
-    let Some(suspects) = suspects else { return Ok(Answered::judged([slow.unwrap_or_default(), mons].concat())) };
+    let (mons, gaps) = mons.unwrap_or_default();
+    let Some(suspects) = suspects else {
+        return Ok(Answered::judged([slow.unwrap_or_default(), mons].concat()).blind(gaps));
+    };
     let nodes = facts.nodes()?;
     let mut daemons = Vec::new();
     for (kind, rows) in [("osd", facts.osd_pods()?), ("mon", facts.mon_pods()?), ("mds", facts.mds_pods()?)] {
@@ -115,8 +117,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         finding if is_up(format!("{kind}.{id}")) => finding.denies(State::OsdHeard).lacks(Some(&[])),
         finding => finding,
     });
-    let findings = findings.chain(slow.into_iter().flatten()).chain(mons.iter().cloned());
-    Ok(inspections::result(findings.collect(), processes.blind, is_inspected, "the daemons were not inspected"))
+    let findings = Vec::from_iter(findings.chain(slow.into_iter().flatten()).chain(mons.iter().cloned()));
+    // A frozen mon does not answer its sample either.
+    processes.blind.extend(gaps.into_iter().filter(|_| findings.is_empty()));
+    Ok(inspections::result(findings, processes.blind, is_inspected, "the daemons were not inspected"))
 }
 
 fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {

@@ -23,8 +23,9 @@ const NAMED: usize = 3;
 pub(crate) fn findings(facts: &Facts<'_>, controllers: &[Plugin<'_>]) -> Result<Vec<Finding>, Gap> {
     let all = if controllers.is_empty() { &[] } else { snapshots(facts)? };
     let sources = facts.each(all.iter().filter(|it| !it.is_ready()), |facts, it| {
-        if status(facts, &Subject::of::<VolumeSnapshot>(&it.metadata))?.obstacle != Some(Obstacle::NoSnapshotter) {
-            return Ok(None);
+        let status = status(facts, &Subject::of::<VolumeSnapshot>(&it.metadata))?;
+        if status.obstacle != Some(Obstacle::NoSnapshotter) {
+            return status.gap.map_or(Ok(None), |it| Err(Gap::Unknown(it)));
         }
         let pvc = facts.object::<Claim>(&it.metadata.namespace, &it.spec.source.persistent_volume_claim_name);
         let (pvc, classes) = both(pvc, facts.storage_classes())?;

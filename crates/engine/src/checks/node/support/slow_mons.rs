@@ -1,9 +1,11 @@
 //! Mons that keep requests waiting for seconds. Every change of a map waits for each mon in the quorum.
 
+use crate::activity::Replaced;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::checks::common::inspections::is_unavailable;
 use crate::facts::query::MonLatency;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, Unknown, Why, both, optional};
 use crate::state::State;
 use crate::{say, time};
 
@@ -13,14 +15,23 @@ const STALLED_SECONDS: f64 = 3.0;
 /// Slow even for a hard disk.
 const WRITE_SECONDS: f64 = 0.5;
 
-/// A mon that cannot be asked is left out.
-pub(crate) fn slow_mons(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let settled = facts.mon_pods()?.iter().filter(|row| row.is_well() && !row.has_started_within(time::POD_START));
+/// The findings, and the samples that failed. A mon that is starting, being replaced or on a lost node is left to other checks.
+pub(crate) fn slow_mons(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
+    let (rows, nodes) = both(facts.mon_pods(), optional(facts.nodes()))?;
+    let is_lost = |row: &PodRow| nodes.into_iter().flatten().any(|it| it.name == row.node && !it.is_ready());
+    let settled = rows.iter().filter(|row| row.is_well() && !row.has_started_within(time::POD_START) && !is_lost(row));
     let mons =
         settled.filter_map(|row| Some((row, row.daemon_id("rook-ceph-mon-").filter(|it| !it.contains("canary"))?)));
-    let read = facts.each(mons, |facts, (row, id)| facts.mon_latency(row, id))?;
-    let slow = read.seen.into_iter().filter(|(_, it)| it.blocked_seconds >= BLOCKED_SECONDS);
-    Ok(slow.map(|((row, id), latency)| finding(facts, row, id, latency)).collect())
+    let read = facts.each(mons, |facts, (row, id)| match facts.mon_latency(row, id) {
+        Err(Gap::Unknown(it))
+            if is_unavailable(&it.why) || it.why == Why::pod_is_gone() || Replaced::read(&facts.fresh())?.has(row) =>
+        {
+            Ok(None)
+        }
+        read => read.map(|it| Some(it).filter(|it| it.blocked_seconds >= BLOCKED_SECONDS)),
+    })?;
+    let slow = read.seen.into_iter().filter_map(|((row, id), latency)| Some(finding(facts, row, id, latency?)));
+    Ok((slow.collect(), read.blind))
 }
 
 fn finding(facts: &Facts<'_>, row: &PodRow, id: &str, latency: &MonLatency) -> Finding {

@@ -26,7 +26,6 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
     let ns = &facts.cluster()?.ns;
     let lists =
         KINDS.map(|kind| (kind, reads.take(metadata::select(facts, kind, None, Select::all())).unwrap_or_default()));
-    gaps.extend(reads.failed.drain(..).filter(|it| !matches!(it.why, Why::Forbidden(_) | Why::NotCaptured)));
     let all = || lists.iter().flat_map(|(kind, all)| all.iter().map(move |it| (*kind, it)));
     let unreconciled = all().filter(|(kind, it)| {
         let is_new = |phase: &str| phase.is_empty() || (*kind == kinds::STORE_USER && phase != "Ready");
@@ -34,6 +33,7 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
     });
     let findings = unreconciled.take(SHOWN).filter_map(|(kind, Listed { meta, spec, .. })| {
         let status = reads.take(status(facts, &Subject::object(kind, &meta.namespace, &meta.name)))?;
+        reads.failed.extend(status.gap.clone());
         let named = |wanted: Kind, name| all().filter(move |(kind, it)| *kind == wanted && it.meta.name == name);
         let has_namesake = named(kind, meta.name.as_str()).any(|(_, it)| it.meta.namespace != meta.namespace);
         let store = spec.and_then(|it| it["store"].as_str());
@@ -50,6 +50,7 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
         Some(Finding { remedy, ..finding })
     });
     let findings = findings.collect();
+    gaps.extend(reads.failed.drain(..).filter(|it| !matches!(it.why, Why::Forbidden(_) | Why::NotCaptured)));
     reads.finish(findings)
 }
 
