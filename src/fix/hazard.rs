@@ -206,14 +206,17 @@ fn patch(
 
 /// Whether a new memory limit is lower than the old. An error if it is none that a daemon could run with, such as `8` for `8Gi`.
 fn lowers_limit(path: &[String], before: &Value, after: &Value) -> Result<bool, Text> {
-    const LEAST: f64 = 16.0 * 1024.0 * 1024.0;
+    const MIB: f64 = 1024.0 * 1024.0;
+    const LEAST: f64 = 16.0 * MIB;
+    /// Where there was no limit, a daemon may well use this much.
+    const USUAL: f64 = 1024.0 * MIB;
     if !path.ends_with(&["limits".into(), "memory".into()]) || after.is_null() {
         return Ok(false);
     }
     let [old, new] = [before, after].map(|it| quantity::bytes(&quantity::text(it)));
     let new = new.filter(|it| *it >= LEAST);
     let new = new.ok_or_else(|| say!("{} is no memory limit to run with: give it a unit, such as Gi", after))?;
-    Ok(old.is_some_and(|old| new < old))
+    Ok(new < old.unwrap_or(USUAL))
 }
 
 /// No name of [`Accept`] says that I/O may stop.
@@ -266,5 +269,6 @@ mod tests {
         let lowers = |new: &str| lowers_limit(&path, &"4Gi".into(), &new.into()).ok();
         assert_eq!(["8Gi", "4096Mi", "2Gi"].map(lowers), [Some(false), Some(false), Some(true)]);
         assert_eq!(["8", "8000m", "much"].map(lowers), [None; 3]);
+        assert_eq!(lowers_limit(&path, &Value::Null, &"64Mi".into()).ok(), Some(true));
     }
 }

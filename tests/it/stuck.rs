@@ -143,6 +143,7 @@ fn bucket_is_not_taken_while_its_user_owns_it() {
 fn mon_is_slow_if_it_blocks_for_seconds() {
     for (sample, expected) in [
         (json!({"blocked_seconds": 0.7, "write_seconds": 0.6}), ""),
+        (json!({"blocked_seconds": 2.1, "write_seconds": 0.004}), ""),
         (json!({"blocked_seconds": 3.9, "write_seconds": 1.5}), "its disk takes 1.5 s"),
         (json!({"blocked_seconds": 6.5}), "takes seconds to answer"),
     ] {
@@ -232,19 +233,27 @@ fn deleted_pvc_is_not_healthy_if_its_holder_cannot_be_read() {
     assert_roots(held, "");
 }
 
-#[test]
-fn volume_that_a_ready_node_keeps_is_found_after_its_event_has_expired() {
+/// A pod that has waited for hours, without an Event, for the volume of a pod with this patch.
+fn long_wait(holder: Value) -> Tree {
     let no_events = json!({"apiVersion": "v1", "kind": "EventList", "items": []});
     let tree = with_file(capture("rolling-update-on-rwo-volume"), "namespaces/default/core/events.yaml", no_events);
-    let tree = with_pods(tree, "charts-", |it| {
-        if it["status"]["phase"] == "Running" {
-            it["status"]["phase"] = "Succeeded".into();
-        } else {
-            it["metadata"]["creationTimestamp"] = "2026-12-31T13:00:00Z".into();
-            it["status"]["conditions"] = json!([]);
-        }
-    });
-    assert_roots(tree, "where no pod uses it");
+    let old = json!({"metadata": {"creationTimestamp": "2026-12-31T13:00:00Z"}, "status": {"conditions": []}});
+    with_pods(tree, "charts-", |it| {
+        json_patch::merge(it, if it["status"]["phase"] == "Running" { &holder } else { &old })
+    })
+}
+
+#[test]
+fn wait_for_a_volume_does_not_end_with_its_event() {
+    let job = json!({"metadata": {"ownerReferences": null}, "spec": {"restartPolicy": "Never"}});
+    assert_roots(long_wait(job), "ReadWriteOnce and in use");
+    let unused = || long_wait(json!({"status": {"phase": "Succeeded"}}));
+    assert_roots(unused(), "where no pod uses it");
+    let path = "cluster-scoped-resources/storage.k8s.io/volumeattachments.yaml";
+    let mut all = objects(&unused(), path);
+    all.iter_mut().for_each(|it| it["metadata"]["deletionTimestamp"] = "2026-12-31T15:21:00Z".into());
+    let detaching = json!({"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachmentList", "items": all});
+    assert!(!roots(with_file(unused(), path, detaching)).contains("where no pod uses it"));
 }
 
 #[test]

@@ -94,9 +94,15 @@ impl Holder<'_> {
         };
         let values = self.value.as_array().map_or(std::slice::from_ref(self.value), Vec::as_slice);
         let is_parameter = matches!(self.keys[..], [.., "parameters" | "volumeAttributes", key] if key == word);
-        is_parameter
-            || (!self.keys.iter().any(is_name)
-                && values.iter().filter_map(Value::as_str).any(|it| has_option(it, word)))
+        let is_value =
+            !self.keys.iter().any(is_name) && values.iter().filter_map(Value::as_str).any(|it| has_option(it, word));
+        // To remove a setting that protects data is no cure.
+        let is_safeguard = self
+            .keys
+            .iter()
+            .chain([&word])
+            .any(|it| ["encrypt", "secur"].iter().any(|part| it.to_lowercase().contains(part)));
+        (is_parameter || is_value) && !is_safeguard
     }
 }
 
@@ -119,8 +125,13 @@ fn leaves<'v>(keys: Vec<&'v str>, value: &'v Value, found: &mut impl FnMut(Vec<&
 
 /// The words after `unknown` and the like, and those before `is not supported`.
 fn rejected_words(message: &str) -> Vec<&str> {
+    let clauses = message.split("\\n").flat_map(|it| it.split("; ")).flat_map(|it| it.split(", "));
+    clauses.flat_map(rejected_in_clause).collect()
+}
+
+fn rejected_in_clause(clause: &str) -> Vec<&str> {
     const BEFORE: [&str; 6] = ["unknown", "invalid", "unrecognized", "unrecognised", "unsupported", "illegal"];
-    let words = message.split("\\n").flat_map(str::split_whitespace);
+    let words = clause.split_whitespace();
     let words = Vec::from_iter(words.map(|it| it.trim_matches(|c: char| !c.is_ascii_alphanumeric())));
     let is =
         |at: usize, any: &[&str]| words.get(at).is_some_and(|word| any.iter().any(|it| word.eq_ignore_ascii_case(it)));
@@ -155,6 +166,7 @@ mod tests {
             (r#"invalid feature "journalling""#, "journalling", true),
             ("mounter rbd-fuse is not supported", "rbd-fuse", true),
             ("rpc error: code = Unknown desc = layering failed", "layering", false),
+            ("invalid passphrase, encrypted volume stays locked", "encrypted", false),
             ("invalid max_read for fuse session", "fuse", false),
             ("mount -o discard: Invalid argument, discard", "discard", false),
             ("unknown option fast, while running mount with -o discard", "discard", false),

@@ -4,7 +4,7 @@ use crate::check::{Evidence, ObjectRef};
 use crate::components::csi_plugins::{is_ceph_driver, plugins};
 use crate::components::operator::OPERATOR;
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, Why, both, kinds, optional};
-use crate::objects::kube::{Claim, Deployment, Meta, Pod};
+use crate::objects::kube::{Claim, Deployment, Meta, Pod, VolumeAttachment};
 use crate::objects::rook::CephCluster;
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::reads::{complete, is_unrecorded};
@@ -146,12 +146,17 @@ fn of_pod(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Wait>, Gap> {
         return Ok(None);
     }
     let users = pods.iter().filter(|it| !has_finished(it) && it.claims().any(|name| name == pvc));
-    let users = facts.each(users, |facts, it| Ok(is_leaving(facts, it) || will_finish(facts, it)?))?;
+    let is_overdue = time::older(facts, pod.unready_since(), time::STAGE);
+    let users = facts.each(users, |facts, it| Ok(is_leaving(facts, it) || (!is_overdue && will_finish(facts, it)?)))?;
     if let Some(wait) = of_holders(&pvc, &complete(users)?) {
         return Ok(Some(wait));
     }
     let is_ready = || facts.nodes().map(|all| all.iter().any(|it| it.name == attachment.node && it.is_ready()));
-    if time::older(facts, pod.unready_since(), time::STAGE) && is_ready()? {
+    let is_detaching = || {
+        let object = facts.object::<VolumeAttachment>("", &attachment.name);
+        object.map(|it| it.is_none_or(|it| time::is_young(facts, it.metadata.deletion_timestamp)))
+    };
+    if is_overdue && is_ready()? && !is_detaching()? {
         let excerpt = format!("PVC {pvc} is still attached to {}, where no pod uses it", attachment.node);
         let object = ObjectRef::new(kinds::VOLUME_ATTACHMENT, "", &attachment.name);
         return Ok(Some(Wait::Blocked(Obstacle::Attachment, Evidence::field(&object, "status.attached", excerpt))));

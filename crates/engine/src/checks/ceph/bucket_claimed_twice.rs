@@ -44,10 +44,10 @@ const CURRENT: SignedDuration = SignedDuration::from_mins(40);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let claims = facts.list::<BucketClaim>(None, Select::all())?;
-    let taken = if claims.is_empty() { Ok(Vec::new()) } else { bucket_owner::findings(facts, claims) };
-    let (mut findings, taken) = both(rejected(facts, claims), taken)?;
+    let taken = if claims.is_empty() { Ok(Default::default()) } else { bucket_owner::findings(facts, claims) };
+    let (mut findings, (taken, gaps)) = both(rejected(facts, claims), taken)?;
     findings.retain(|it| taken.iter().all(|other| other.objects[0] != it.objects[0]));
-    Ok(Answered::judged([findings, taken].concat()))
+    Ok(Answered::judged([findings, taken].concat()).blind(gaps))
 }
 
 /// The OBCs whose settings the operator cannot apply.

@@ -279,14 +279,24 @@ pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s Storag
     Ok(waiting.into_iter().filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
 }
 
+/// Whether a volume of the pod is attached nowhere, though its driver attaches others.
+fn lacks_attachment(pod: &Pod, class: &StorageClass, volumes: &[VolumeRow], attachments: &[AttachmentRow]) -> bool {
+    let pvcs = Vec::from_iter(pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)));
+    let mut own = volumes.iter().filter(|it| pvcs.contains(&it.claim) && it.storage_class == class.metadata.name);
+    attachments.iter().any(|it| it.attacher == class.provisioner)
+        && own.any(|volume| attachments.iter().all(|it| it.volume != volume.name))
+}
+
 /// Those of them that have failed without an Event: a mount that hangs has none for two minutes, and the one about a volume in use
 /// on another node expires.
 fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let pods = known(mounting(facts).settled()?, gaps).unwrap_or_default();
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
     gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap.clone())));
-    let failed = read.seen.into_iter().filter(|(_, it)| {
-        it.obstacle.is_some() || (it.phase == Phase::Failed && it.error.is_none() && time::is_young(facts, it.since))
+    let (volumes, attachments) = both(facts.volumes(), facts.attachments())?;
+    let failed = read.seen.into_iter().filter(|((pod, class), it)| {
+        let is_storage = || time::is_young(facts, it.since) || lacks_attachment(pod, class, volumes, attachments);
+        it.obstacle.is_some() || (it.phase == Phase::Failed && it.error.is_none() && is_storage())
     });
     let findings = facts.each(failed, |facts, ((pod, class), status)| {
         let (object, node) = (ObjectRef::pod(pod), &pod.spec.node_name);

@@ -30,9 +30,10 @@ def ask(seconds, **command):
 def writes(seconds):
     return ask(seconds, prefix="perf dump", logger="rocksdb")["rocksdb"]["submit_sync_latency"]
 began, waits, result = time.time(), [], {}
-before = writes(3)
+before = writes(5)
+waits.append(time.time() - began)
 try:
-    while len(waits) < 3 or (max(waits) > 0.5 and time.time() - began < 3.5):
+    while (len(waits) < 4 or max(waits) > 0.5) and time.time() - began < 3.5:
         waits.append(0)
         start = time.time()
         try: ask(began + 6.5 - start, prefix="mon_status")

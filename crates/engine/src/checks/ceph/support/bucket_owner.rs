@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::gateway_logs::{self, SAMPLE};
+use crate::checks::common::inspections::failed;
 use crate::checks::common::known::is_name;
 use crate::facts::access_log::Request;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, LogLine, both, optional};
+use crate::facts::{Facts, Gap, LogLine, Unknown, both, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::{say, time};
 
@@ -18,7 +19,8 @@ struct Denied<'s> {
     line: &'s LogLine,
 }
 
-pub(crate) fn findings<'s>(facts: &Facts<'s>, obcs: &'s [BucketClaim]) -> Result<Vec<Finding>, Gap> {
+/// The findings, and the reads of an owner that failed.
+pub(crate) fn findings<'s>(facts: &Facts<'s>, obcs: &'s [BucketClaim]) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let facts = &facts.fresh();
     let mut last: BTreeMap<&str, (&PodRow, &LogLine, u16)> = BTreeMap::new();
     for (gateway, line) in optional(gateway_logs::lines(facts))?.into_iter().flatten() {
@@ -33,7 +35,7 @@ pub(crate) fn findings<'s>(facts: &Facts<'s>, obcs: &'s [BucketClaim]) -> Result
         is_current.then_some((obc, Denied { user, gateway, line }))
     });
     let read = facts.each(denied.take(SAMPLE), |facts, (obc, denied)| finding(facts, obcs, obc, denied))?;
-    Ok(read.seen.into_iter().filter_map(|(_, finding)| finding).collect())
+    Ok((read.seen.into_iter().filter_map(|(_, finding)| finding).collect(), failed(read.blind).collect()))
 }
 
 /// Older versions of Rook do not append the UID.
@@ -94,7 +96,7 @@ fn finding(
             say!("{} gets 403: its bucket {} now belongs to S3 user {}", object, bucket, owner),
             say!("unless the bucket was handed over on purpose, {}, which ends the access of its new owner", link),
         ),
-        _ => return Ok(None),
+        _ => return facts.bucket_stats(denied.gateway, bucket).map(|_| None),
     };
     let Denied { gateway, line, .. } = denied;
     let owner = owner.map(|it| Evidence::field(&object, format!("owner of bucket {bucket}"), it));
