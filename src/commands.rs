@@ -9,6 +9,7 @@ mod examples;
 mod explain;
 mod fix;
 mod guard;
+mod illustrate;
 mod keys;
 mod manifests;
 mod mcp;

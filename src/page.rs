@@ -1,8 +1,12 @@
 //! Lines of a page: indented, wrapped to its width, painted.
 
+mod tree;
+
 use owo_colors::OwoColorize;
 use textwrap::core::{Word, display_width};
 use textwrap::{Options, WordSeparator, WordSplitter};
+
+pub(crate) use self::tree::Node;
 
 /// A text's meaning, which sets its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,16 +64,7 @@ impl Page {
 
     /// The rows that it takes on a terminal, which wraps long commands.
     pub(crate) fn rows(&self) -> usize {
-        self.rows_of(&self.text)
-    }
-
-    /// The rows from the last occurrence of a text on; all if there is none.
-    pub(crate) fn rows_after(&self, text: &str) -> usize {
-        self.rows_of(&self.text[self.text.rfind(text).unwrap_or(0)..])
-    }
-
-    fn rows_of(&self, text: &str) -> usize {
-        text.lines().map(|line| display_width(line).div_ceil(self.width.max(1)).max(1)).sum()
+        self.text.lines().map(|line| display_width(line).div_ceil(self.width.max(1)).max(1)).sum()
     }
 
     pub fn finish(self) -> String {
@@ -90,6 +85,11 @@ impl Page {
     /// Columns available in a paragraph of this many lines, allowing for early line breaks and for a readable line length.
     pub(crate) fn room(&self, lines: usize) -> usize {
         self.width.min(WIDE).saturating_sub(4).max(20) * lines - 8 * (lines - 1)
+    }
+
+    /// Whether a paragraph with this indent takes at most so many lines of a readable length.
+    pub(crate) fn fits(&self, text: &str, indent: usize, lines: usize) -> bool {
+        wrap(text, self.width.min(WIDE).saturating_sub(indent).max(20)).len() <= lines
     }
 
     /// The name of a part of the page.
@@ -214,6 +214,7 @@ pub fn ascii(page: &str) -> String {
             '✖' => text.push('X'),
             '▲' => text.push('!'),
             '→' => text.push('>'),
+            '←' => text.push('<'),
             '×' => text.push('x'),
             '█' => text.push('#'),
             '✔' => text.push('+'),

@@ -4,7 +4,9 @@
 
 mod ask;
 pub(crate) mod brief;
+mod consequences;
 pub(crate) mod degraded;
+pub(crate) mod diff;
 mod explanation;
 mod fill;
 pub(crate) mod headline;
@@ -15,6 +17,7 @@ pub mod junit;
 mod maintenance;
 pub mod markdown;
 mod need;
+mod next;
 pub mod prometheus;
 pub mod sarif;
 mod seen;
@@ -22,6 +25,7 @@ mod step;
 mod suppressed;
 pub(crate) mod tested;
 pub mod timeline;
+pub(crate) mod title;
 pub(crate) mod words;
 
 pub use self::tested::Tested;
@@ -165,6 +169,15 @@ pub struct Report {
     /// For the id of each finding, the purposes of its steps.
     #[serde(skip)]
     pub(crate) purposes: std::collections::BTreeMap<String, Vec<Option<crate::shell::Purpose>>>,
+    /// For the id of each finding, the parts of its summary.
+    #[serde(skip)]
+    pub(crate) summaries: std::collections::BTreeMap<String, title::Parts>,
+    /// What the fix of the first root cause changes.
+    #[serde(skip)]
+    pub(crate) diff: Option<diff::Diff>,
+    /// If its cause is not known: the tree from its object to the deepest one that has failed.
+    #[serde(skip)]
+    pub(crate) path: Vec<crate::page::Node>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]
@@ -474,7 +487,11 @@ impl Report {
     /// The root cause to act on first, and the command to run next.
     pub fn first_cause(&self) -> Option<(&Finding, String)> {
         let root = headline::first_root(self)?;
-        Some((root, headline::next_here(self, root)))
+        Some((root, next::command(self, root).unwrap_or_else(|| format!("kubectl rookdoctor explain {}", root.code))))
+    }
+
+    fn diff_of(&self, finding: &Finding) -> Option<&diff::Diff> {
+        self.diff.as_ref().filter(|_| self.root_causes.first() == Some(&finding.id))
     }
 
     /// How Ceph is, in a line of short parts.

@@ -1,5 +1,6 @@
 //! `why`: resolves the user's query to an existing object and follows it up to its root cause.
 
+pub(crate) mod branch;
 pub(crate) mod consumer;
 pub(crate) mod details;
 mod drain;

@@ -7,9 +7,9 @@ use super::{Answer, Observed, State, Verdict};
 use crate::clean::sentence;
 use crate::lang::{Lang, Text, listed};
 use crate::page::{Ink, Page};
+use crate::report::human::ending;
 use crate::report::human::format::severity;
 use crate::report::human::head::signs;
-use crate::report::human::{cause, last};
 use crate::report::{Report, brief};
 use crate::say;
 
@@ -42,7 +42,7 @@ pub(crate) fn one(answer: &Answer<'_>, observed: &Observed<'_>, width: usize) ->
         page.heading(&format!("{} · {} {}", title.told(lang), root.code, root.name));
         let (ink, mark) = severity(root.severity);
         page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Plain, &root.summary);
-        cause::brief_remedy(&mut page, report, root);
+        ending::fix(&mut page, report, root, "  → ", ending::ROWS);
     }
     if answer.verdict == Verdict::Stale {
         let advice = say!(
@@ -58,7 +58,7 @@ pub(crate) fn one(answer: &Answer<'_>, observed: &Observed<'_>, width: usize) ->
     }
     trends(&mut page, observed);
     if let Some(root) = answer.causes.first() {
-        last(&mut page, report, root);
+        ending::next(&mut page, report, root);
     }
     page.finish()
 }

@@ -43,6 +43,8 @@ pub(super) fn run(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Res
     }
     question.timeline = cli.choice.timeline || whole;
     question.is_brief = cli.output.output == Format::Human && !cli.output.verbose;
+    question.is_illustrated =
+        matches!(cli.output.output, Format::Human | Format::Markdown | Format::Html) && !cli.output.quiet;
     question.lang = cli.output.language(screen);
     let progress = Progress::start(screen);
     let asked = asking(cli, question, progress.clone(), *screen);

@@ -10,6 +10,7 @@ use jiff::Timestamp;
 use rookdoctor_knowledge::hazard::Hazard;
 
 use super::baseline::Baseline;
+use super::illustrate::illustrate;
 use super::opening::{Opened, Reach, is_there, scope};
 use super::progress::Progress;
 use crate::check::Check;
@@ -47,6 +48,8 @@ pub(super) struct Question {
     pub baseline: Option<Baseline>,
     /// Whether advice that can do harm is left to the runbook.
     pub is_brief: bool,
+    /// Whether a person reads the report, and gets a diff or a path with it.
+    pub is_illustrated: bool,
 }
 
 /// The result: one report per diagnosis.
@@ -69,6 +72,7 @@ impl Question {
             reach: Reach::of(&cli.source.connection),
             baseline: None,
             is_brief: false,
+            is_illustrated: false,
         })
     }
 
@@ -134,7 +138,12 @@ impl Question {
                 .named_by(again.clone())
                 .aimed(&aim)
         };
-        let reports = diagnoses.iter().map(report).collect();
+        let mut reports = Vec::from_iter(diagnoses.iter().map(report));
+        if self.is_illustrated && opened.pieces().is_none() {
+            for (diagnosis, report) in diagnoses.iter().zip(&mut reports) {
+                illustrate(source, diagnosis, report, self.scope.timeout.saturating_sub(started.elapsed())).await;
+            }
+        }
         Diagnosed { diagnoses, reports }
     }
 }

@@ -12,6 +12,7 @@ use super::explanation::{Alternative, Reason, RecentChange, RuledOut};
 use super::need::need;
 use super::seen::Seen;
 use super::suppressed::Decided;
+use super::title::Parts;
 use super::{
     ApiVersion, Cause, Check, CheckStatus, Clue, Cluster, Evidence, FailOn, Finding, Kind, Object, Overview, Recording,
     Remedy, Report, SourceKind, Stats, Step, Tool, Unseen, timeline,
@@ -88,6 +89,13 @@ impl Report {
             purposes: (0..diagnosis.findings.len())
                 .map(|at| (ids[at].clone(), steps(diagnosis, at, lang).map(|(_, step)| step.purpose()).collect()))
                 .collect(),
+            summaries: ids
+                .iter()
+                .cloned()
+                .zip(diagnosis.findings.iter().map(|it| Parts::of(&it.finding.summary, lang)))
+                .collect(),
+            diff: None,
+            path: Vec::new(),
         }
     }
 

@@ -8,6 +8,8 @@ use super::timeline::{Line, chosen, folded, label};
 use super::{CheckStatus, Document, Evidence, Finding, Report, Suppressions, Unread, Unused, headline};
 use crate::check::{Area, FixKind, Severity};
 use crate::lang::{Lang, Text, phrase};
+use crate::report::consequences::{self, Consequence};
+use crate::report::next;
 use crate::{pages, say};
 
 /// The whole document.
@@ -50,7 +52,7 @@ fn verdict(text: &mut String, report: &Report) {
     );
     let context = report.context.as_ref().map(|context| plain(&format!("{context} · "))).unwrap_or_default();
     let vitals: String = headline::vitals(report).iter().map(|sign| format!(" · {}", plain(sign))).collect();
-    line!(text, "# {}\n", plain(&headline::headline(report)));
+    line!(text, "# {}\n", plain(&headline::short(report)));
     line!(text, "{context}{}{vitals}\n", say!("{}: {}", name, report.verdict.text()).told(lang));
     let version = |name: &str, version: Option<&String>| version.map(|version| format!("{name} {}", plain(version)));
     let parts = [
@@ -64,8 +66,8 @@ fn verdict(text: &mut String, report: &Report) {
     for note in headline::degraded(report).iter().chain(&report.notes) {
         line!(text, "\n> {}", plain(note));
     }
-    if let Some(root) = headline::first_root(report) {
-        line!(text, "\n{}", say!("**Next:** {}", code(&headline::next_here(report, root))).told(lang));
+    if let Some(next) = headline::first_root(report).and_then(|root| next::command(report, root)) {
+        line!(text, "\n{}", say!("**Next:** {}", code(&next)).told(lang));
     }
 }
 
@@ -73,7 +75,8 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
     let lang = report.lang;
     let severity = root.severity.text();
     let state = root.since.map_or(severity.clone(), |since| say!("{}, {}", severity, root.began(&say!("{}", since))));
-    line!(text, "{}", say!("**{}** ({})", plain(&root.summary), state).told(lang));
+    let is_headline = headline::near(report, &root.summary) == headline::short(report);
+    line!(text, "{}", if is_headline { state } else { say!("**{}** ({})", plain(&root.summary), state) }.told(lang));
     if let Some(note) = root.expired_note() {
         line!(text, "\n{}", plain(&note.told(lang)));
     }
@@ -87,8 +90,13 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
         line!(text, "\n{}", open.told(lang));
     }
     line!(text, "\n{}", say!("**What to do:** {}", plain(&root.remedy.summary)).told(lang));
-    if root.remedy.fix == FixKind::Auto {
-        fenced(text, "sh", &headline::fix_command_here(report, root));
+    if let Some(diff) = report.diff_of(root) {
+        let lines =
+            diff.lines.iter().map(|it| format!("\n{} {}: {}", if it.is_added { '+' } else { '-' }, it.field, it.value));
+        fenced(text, "diff", &format!("@@ {} {} @@{}", diff.object, diff.parent, String::from_iter(lines)));
+    }
+    if root.remedy.fix == FixKind::Auto && next::has_runbook(report, root) {
+        fenced(text, "sh", &next::fix(report, root));
         line!(text, "\n{}", say!("or manually").told(lang));
     }
     if !root.remedy.commands.is_empty() {
@@ -103,11 +111,13 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
         line!(text, "\n**{}**\n", say!("How we know").told(lang));
         root.evidence.iter().for_each(|evidence| line!(text, "{}", quoted(evidence)));
     }
-    let below = report.below(root);
+    let below = consequences::all(report, root, &mut [root.id.as_str()].into());
     if !below.is_empty() {
         let explains = headline::follows(below.len());
         line!(text, "\n**{}**\n", explains.told(lang));
-        below.iter().for_each(|finding| line!(text, "- {} {}", finding.code, plain(&finding.summary)));
+        for Consequence { finding, depth, .. } in below {
+            line!(text, "{}- {} {}", "  ".repeat(depth - 1), finding.code, plain(&finding.summary));
+        }
     }
 }
 

@@ -8,7 +8,8 @@ use crate::lang::{Lang, Text, clauses, listed};
 use crate::page::{Ink, Page};
 use crate::report::human::format::severity;
 use crate::report::human::head::signs;
-use crate::report::human::{Look, cause, last};
+use crate::report::human::{Look, ending};
+use crate::report::title::Title;
 use crate::report::{Finding, Report, brief, headline};
 use crate::{plural, say};
 
@@ -45,9 +46,12 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
     }
     match (root, first.broken()) {
         (Some(root), _) => {
-            page.heading(&say!("WHAT TO DO").told(report.lang));
-            cause::brief_remedy(&mut page, report, root);
-            last(&mut page, report, root);
+            page.blank();
+            if own.is_none() {
+                let text = say!("the cluster itself is unhealthy: {}", Title::of(report, root).alone());
+                page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
+            }
+            ending::draw(&mut page, report, root, ending::ROWS);
         }
         (None, Some(link)) => unexplained(&mut page, report, link),
         (None, None) => {
@@ -55,7 +59,7 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
                 let text = say!("the cluster itself is unhealthy: {}", brief::gist(&root.summary, page.room(1)));
                 page.blank();
                 page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
-                last(&mut page, report, root);
+                ending::next(&mut page, report, root);
             }
         }
     }
@@ -69,7 +73,7 @@ fn head(page: &mut Page, report: &Report, volume: &Volume, root: Option<&Finding
         (Some(link), Some(root)) if link.state > State::Unknown => {
             let cause = headline::near(report, &root.summary);
             let text = if volume.works() { say!("works, but {}", cause).told(report.lang) } else { cause };
-            brief::brief(&text, page.room(3))
+            format!("{} ({})", brief::brief(&text, page.room(3)), root.code)
         }
         (Some(link), _) => told(link, &volume.name, report.lang),
     };

@@ -28,7 +28,7 @@ pub(super) struct Found {
 }
 
 impl Found {
-    fn of(subject: Subject) -> Self {
+    pub fn of(subject: Subject) -> Self {
         Self { label: label(&subject), subject: Some(subject), ..Self::default() }
     }
 

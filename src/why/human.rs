@@ -8,9 +8,11 @@ use super::{Answer, Subject};
 use crate::check::Confidence;
 use crate::clean;
 use crate::page::{Ink, Page};
+use crate::report::human::evidence::{self, Room};
 use crate::report::human::format::severity;
 use crate::report::human::head::signs;
-use crate::report::human::{Look, cause, last, last_of, unseen};
+use crate::report::human::{Look, cause, ending, tree, unseen};
+use crate::report::title::Title;
 use crate::report::words::count;
 use crate::report::{CheckStatus, Report, brief, headline};
 use crate::say;
@@ -27,8 +29,9 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         return page.finish();
     };
     let (ink, mark) = severity(answer.about.first().map_or(root.severity, |first| first.severity));
-    let summary = brief::with_reason(&root.summary, page.room(4));
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &format!("{}: {summary}", subject.title));
+    let Title { headline, notes } = Title::of(report, root);
+    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &format!("{}: {headline}", subject.title));
+    notes.iter().for_each(|note| page.hang(&[(Ink::Plain, "  ")], Ink::Plain, note));
     // A finding about something that it needs may not be the reason why it fails.
     let is_named = answer.about.iter().any(|it| subject.is_met_by(it));
     if let Some(it) = subject.conclusion.as_ref().filter(|it| !is_named && it.outcome != Outcome::Works) {
@@ -37,20 +40,17 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
     signs(&mut page, report);
     details::draw(&mut page, subject, report.lang, look.verbose);
     if answer.way.len() > 1 {
-        page.heading(&say!("WHAT LED TO WHAT").told(report.lang));
+        page.heading(&say!("Consequences").told(report.lang));
+        let steps = answer.way.iter().enumerate().skip(1);
+        let nodes = Vec::from_iter(steps.map(|(depth, step)| tree::node(&page, report, step, depth)));
+        page.tree("  ", &nodes);
     }
-    for (at, step) in answer.way.iter().enumerate().filter(|_| answer.way.len() > 1) {
-        let (ink, mark) = severity(step.severity);
-        let arrow = if at == 0 { "  " } else { "→ " };
-        let summary = brief::gist(&step.summary, page.room(1));
-        page.hang(&[(Ink::Dim, arrow), (ink, mark), (Ink::Plain, " ")], Ink::Plain, &summary);
-    }
-    if look.verbose || root.confidence < Confidence::High {
+    if look.verbose {
+        cause::details(&mut page, report, root, look);
+    } else if root.confidence < Confidence::High {
         page.blank();
-        cause::observed(&mut page, report, root, look);
+        evidence::brief(&mut page, report, root, Room { quotes: 2, quote_rows: 3, diff_lines: 6 }, &headline);
     }
-    page.heading(&cause::remedy_heading(root).told(report.lang));
-    cause::brief_remedy(&mut page, report, root);
     let others: Vec<_> = answer.about.iter().filter(|it| answer.way.iter().all(|step| step.id != it.id)).collect();
     if !others.is_empty() {
         page.heading(&say!("ALSO FOUND ABOUT IT").told(report.lang));
@@ -63,7 +63,12 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
     if others.len() > OTHERS && !look.verbose {
         page.line("  ", Ink::Dim, &say!("and {} more (-v)", others.len() - OTHERS).told(report.lang));
     }
-    last_of(&mut page, report, root, look.verbose);
+    if look.verbose {
+        ending::next(&mut page, report, root);
+    } else {
+        page.blank();
+        ending::draw(&mut page, report, root, ending::ROWS);
+    }
     page.finish()
 }
 
@@ -112,6 +117,6 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject, look: Look) {
         }
         let text = say!("the cluster itself is unhealthy: {}", brief::gist(&root.summary, page.room(1)));
         page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
-        last(page, report, root);
+        ending::next(page, report, root);
     }
 }

@@ -15,6 +15,7 @@ use crate::checks::common::namespaces::system_namespaces;
 use crate::facts::{Fact, Facts, Gap, OPEN_AT_MOST, Unknown, kinds};
 use crate::lang::phrase;
 use crate::needs::needs;
+use crate::page::Ink;
 use crate::say;
 use crate::status::{self, status};
 use crate::subject::Subject;
@@ -32,6 +33,17 @@ pub(super) enum Phase {
     InProgress,
     NotFound,
     Failed,
+}
+
+impl Phase {
+    pub fn mark(self) -> (Ink, &'static str) {
+        match self {
+            Self::Current => (Ink::Good, "✔"),
+            Self::Unknown => (Ink::Unknown, "?"),
+            Self::InProgress => (Ink::Info, "→"),
+            Self::NotFound | Self::Failed => (Ink::Critical, "✖"),
+        }
+    }
 }
 
 #[derive(Clone, Debug)]

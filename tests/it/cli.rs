@@ -248,7 +248,7 @@ fn lines_keep_to_the_width_and_commands_stay_whole() {
         for command in &commands {
             assert!(page.lines().any(|line| line.trim() == command.as_str()), "{command} at {width}");
         }
-        let is_command = |line: &str| commands.iter().any(|command| line.trim() == command.as_str());
+        let is_command = |line: &str| commands.iter().any(|it| line.trim_start_matches("Next").trim() == it.as_str());
         for line in page.lines().filter(|line| !is_command(line)) {
             assert!(textwrap::core::display_width(line) <= width, "{line} at {width}");
             assert_eq!(line, line.trim_end(), "trailing space");
@@ -274,32 +274,38 @@ fn every_finding_is_told_at_length() {
     }
 }
 
-/// Cause, fix and evidence fit 23 rows of 80 columns. A remedy is never cut, so the consequences may take a few more.
 #[test]
-#[cfg_attr(not(feature = "nightly"), ignore = "nightly")]
 fn the_first_screen_has_room_for_cause_and_cure() {
-    for (example, cause, next) in [
-        ("story5-kubeovn-after-reboot", "ash-w2", "fix OVN007"),
-        ("story7-mon-down-one", "agate-3 is cordoned", "fix NODE011"),
-        ("story4c-quorum-lost", "marl-1 is not Ready", "explain NODE001"),
-        ("story2-csiaddons-9070-pending", "port 9070", "explain CSI004"),
-        ("story4b-cold-start", "cold start", "explain NODE003"),
+    for (example, cause, part, next) in [
+        ("story5-kubeovn-after-reboot", "ash-w2", "└─ ▲ replicas are missing", "kubectl rookdoctor fix OVN007"),
+        (
+            "story7-mon-down-one",
+            "agate-3 is cordoned",
+            "- unschedulable: true  ← the fault",
+            "kubectl rookdoctor fix NODE011",
+        ),
+        ("story4c-quorum-lost", "marl-1 is not Ready", "✖ no quorum", "kubectl rookdoctor fix NODE001"),
+        (
+            "story2-csiaddons-9070-pending",
+            "port 9070",
+            "+ CSI_ENABLE_CSIADDONS: false",
+            "kubectl rookdoctor fix CSI004",
+        ),
+        ("story4b-cold-start", "cold start", "do not restore", "wait and check again"),
     ] {
-        let page = stdout(&run(&["--example", example]));
-        let rows = |text: &str| text.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
-        // Between these, a page that has scrolled repeats its cause.
-        let (body, last) = (page.rsplit_once("\n\n").unwrap().0, page.lines().last().unwrap());
-        let (head, all): (usize, usize) = (
-            rows(page.split("WHAT FOLLOWS").next().unwrap()),
-            rows(&format!("{body}\n\n{last}").replace(&format!(" --example {example}"), "")),
-        );
-        assert!(head <= 23 && all <= 30, "{head} and {all} rows:\n{page}");
-        assert!(page.lines().take(4).collect::<String>().contains(cause), "{page}");
-        // A page is about no cluster.
-        let again = if next.starts_with("fix") { format!(" --example {example}") } else { String::new() };
-        assert!(last.ends_with(&format!("Next: kubectl rookdoctor {next}{again}")), "{last}");
-        assert!(page.contains("WHAT TO DO") && page.contains("HOW WE KNOW"), "{page}");
+        let page = stdout(&program().env("COLUMNS", "80").args(["--example", example]).output().unwrap());
+        let rows: usize = page.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
+        assert!(rows <= 23, "{rows} rows:\n{page}");
+        assert!(page.lines().take(2).collect::<String>().contains(cause), "{page}");
+        assert!(page.contains(part) && page.contains(&format!("\nNext  {next}")), "{page}");
     }
+}
+
+#[test]
+fn path_is_drawn_where_the_cause_is_not_known() {
+    let capture = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/real/bucket-owner-key-replaced.tar.gz");
+    let page = stdout(&run(&["--bundle", capture]));
+    assert!(page.contains("What it needs\n  ✖ OBC default/photos") && page.contains("└─ ✔ "), "{page}");
 }
 
 #[test]

@@ -349,6 +349,21 @@ fn screens_are_real() {
     assert!(update || wrong.is_empty(), "other than what is printed now ({remedy}):\n{}", wrong.join("\n"));
 }
 
+/// The README's picture is the program's output on a terminal of 80 columns.
+#[test]
+fn picture_is_current() {
+    let mut program = Command::new(PROGRAM);
+    program.args(["--example", "nad-default-route", "--color", "always"]).env_clear();
+    let screen = program.envs([("COLUMNS", "80"), ("LANG", "C.UTF-8")]).output().unwrap().stdout;
+    let picture = anstyle_svg::Term::new().min_width_px(700).render_svg(&String::from_utf8(screen).unwrap());
+    assert!(picture.contains("fg-red") && picture.contains("NET007"), "{picture}");
+    let path = root().join("docs/screen.svg");
+    if std::env::var_os("UPDATE_SCREENS").is_some() {
+        fs::write(&path, &picture).unwrap();
+    }
+    assert!(fs::read_to_string(path).unwrap() == picture, "run UPDATE_SCREENS=1 cargo test --test it manual");
+}
+
 /// The link anchor that GitHub generates for a heading.
 fn anchor(heading: &str) -> String {
     let kept = |c: &char| c.is_alphanumeric() || matches!(c, ' ' | '-' | '_');

@@ -2,37 +2,56 @@
 
 use anstream::adapter::strip_str;
 use rookdoctor::check::Confidence;
+use rookdoctor::lang::Lang;
 use rookdoctor::report::Report;
 use rookdoctor::report::human::{Look, render};
 use rookdoctor::shell::Effect;
+use textwrap::core::display_width;
 
 use crate::scenarios::DIAGNOSES;
 use crate::support;
 
-#[test]
-fn a_small_terminal_shows_the_cause_and_a_next_step_that_fits_the_confidence() {
+/// The report and the screen at 80 columns of each scenario with a root cause.
+fn screens(lang: Lang) -> impl Iterator<Item = (Report, String)> {
     let run = support::run_of(&support::bundle(support::base("healthy-classic-podnet")));
-    for (_, diagnosis) in DIAGNOSES.iter() {
-        let report = Report::new(diagnosis, &run);
-        let Some((root, next)) = report.first_cause() else { continue };
-        let screen = strip_str(&render(&report, Look { width: 80, verbose: false, quiet: false })).to_string();
-        let mut rows = 1;
-        let mut visible = screen.lines().rev().take_while(|line| {
-            rows += line.chars().count().div_ceil(80).max(1);
-            rows <= 24
-        });
-        assert!(visible.any(|line| Some(line) == screen.lines().next()), "{screen}");
-        let is_on_host =
-            root.remedy.steps.iter().any(|it| it.declaration.host.is_some() && it.declaration.effect != Effect::Reads);
-        let first_change = root.remedy.steps.iter().map(|it| it.declaration.effect).find(|it| *it != Effect::Reads);
-        let is_guided = root.confidence == Confidence::High && first_change.is_some_and(|it| it != Effect::Destroys);
-        assert!(!next.contains("rookdoctor fix") || root.remedy.can_apply || is_on_host || is_guided, "{screen}");
-        if root.confidence < Confidence::High {
-            assert!(screen.find("WHAT WAS OBSERVED").unwrap() < screen.find("WHAT TO ").unwrap(), "{screen}");
-        }
+    let reports = DIAGNOSES.iter().map(move |(_, diagnosis)| Report::told(diagnosis, &run, &[], lang));
+    reports.filter(|it| it.first_cause().is_some()).map(|report| {
+        let screen = render(&report, Look { width: 80, verbose: false, quiet: false });
+        (report, screen)
+    })
+}
+
+#[test]
+fn screen_fits_a_small_terminal_and_its_headline_two_rows() {
+    const BOLD: &str = "\x1b[1m";
+    let mut wrong = Vec::new();
+    for (_, screen) in screens(Lang::English).chain(screens(Lang::Chinese)) {
+        let headline = 1 + screen.lines().skip(1).take_while(|it| it.starts_with(&format!("  {BOLD}"))).count();
+        let screen = strip_str(&screen).to_string();
+        let rows: usize = screen.lines().map(|line| display_width(line).div_ceil(80).max(1)).sum();
+        wrong.extend((rows > 24 || headline > 2).then_some(screen));
+    }
+    assert!(wrong.is_empty(), "{} screens:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+#[test]
+fn screen_ends_with_one_next_step_that_fits_the_confidence() {
+    for (report, screen) in screens(Lang::English) {
+        let (screen, (root, _)) = (strip_str(&screen).to_string(), report.first_cause().unwrap());
+        let [before, next] = screen.split("\nNext ").collect::<Vec<_>>()[..] else { panic!("{screen}") };
+        let next = next.trim_start();
+        assert!(before.contains("\nEvidence") && !next.contains("\n\n"), "{screen}");
+        assert!(
+            ["explain", "why", "-v"].iter().all(|it| !next.starts_with(&format!("kubectl rookdoctor {it}"))),
+            "{screen}"
+        );
+        let first_change = root.remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
+        let is_guided = root.confidence == Confidence::High
+            && first_change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some());
+        let applies = next.starts_with("kubectl rookdoctor fix") && !next.contains("--dry-run");
+        assert!(!applies || root.remedy.can_apply || is_guided, "{screen}");
         if root.confidence == Confidence::Low {
-            let only_reads = root.remedy.steps.iter().all(|it| it.declaration.effect == Effect::Reads);
-            assert!(only_reads && !next.contains("rookdoctor fix"), "{screen}");
+            assert!(first_change.is_none() && !next.starts_with("kubectl rookdoctor fix"), "{screen}");
         }
     }
 }

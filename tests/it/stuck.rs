@@ -140,6 +140,16 @@ fn bucket_is_not_taken_while_its_user_owns_it() {
 }
 
 #[test]
+fn bucket_whose_user_gets_403_is_not_healthy_if_its_owner_cannot_be_read() {
+    let path = "namespaces/default/objectbucket.io/objectbucketclaims.yaml";
+    let taken = capture("second-claim-takes-the-bucket");
+    let first = Vec::from_iter(objects(&taken, path).into_iter().filter(|it| it["metadata"]["name"] == "photos"));
+    let list = json!({"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucketClaimList", "items": first});
+    let tree = with_answer(with_file(taken, path, list), "rook-ceph-rgw", "rgw/inspect_bucket-photos", &json!("cut"));
+    assert!(unknown(tree).contains(&"CEPH020"));
+}
+
+#[test]
 fn mon_is_slow_if_it_blocks_for_seconds() {
     for (sample, expected) in [
         (json!({"blocked_seconds": 0.7, "write_seconds": 0.6}), ""),
@@ -149,6 +159,15 @@ fn mon_is_slow_if_it_blocks_for_seconds() {
     ] {
         assert_roots(with_file(tree(HEALTHY), &format!("{MON}/inspect_mon-latency-a.stdout"), sample), expected);
     }
+}
+
+#[test]
+fn slow_mon_explains_a_hang_but_no_fault_that_has_its_own_cause() {
+    let sample = json!({"blocked_seconds": 3.2});
+    let slow = |name| roots(with_answer(capture(name), "rook-ceph-mon-a", "mon/inspect_mon-latency-a", &sample));
+    let (hang, pool) = (slow("switch-port-mtu"), slow("pool-size-4"));
+    assert!(hang.contains("NODE020") && !hang.contains("OSD010"), "{hang}");
+    assert!(pool.contains("NODE020") && pool.contains("CEPH004"), "{pool}");
 }
 
 #[test]

@@ -98,8 +98,8 @@ fn a_claim_that_waits_is_explained_by_its_provisioner() {
     assert_eq!(unwell(&volumes[0]), ["pod!", "claim!", "provisioner!", "volume!"]);
     let page = page(&report, &volumes);
     assert!(
-        page.starts_with("✖ apps/data-ledger-0: host port 9070")
-            && page.contains("Next: kubectl rookdoctor fix CSI004"),
+        page.starts_with("✖ apps/data-ledger-0: pods compete for host port 9070")
+            && page.contains("Next  kubectl rookdoctor fix CSI004"),
         "{page}"
     );
 }
@@ -121,10 +121,7 @@ fn a_pod_that_waits_for_its_node_plugin_is_told_so() {
     let (report, volumes) = chain(scenario(WITHOUT_PLUGIN), "pod/postgres-0");
     assert_eq!(unwell(&volumes[0]), ["pod!", "node-plugin!", "image?"]);
     let page = page(&report, &volumes);
-    assert!(
-        page.starts_with("✖ apps/data-postgres-0: there is no node plugin") && page.contains("CSI001 driver-missing"),
-        "{page}"
-    );
+    assert!(page.starts_with("✖ apps/data-postgres-0: there is no node plugin") && page.contains("(CSI001)"), "{page}");
 }
 
 #[test]

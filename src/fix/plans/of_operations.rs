@@ -97,7 +97,7 @@ pub(super) fn edited(facts: &Facts<'_>, target: &Target, edit: &Edit, plan: &mut
 }
 
 /// The object with all its fields, or why it cannot be changed.
-fn read<'s>(facts: &Facts<'s>, object: &action::Object) -> Result<Result<(Kind, &'s Value), Text>, Gap> {
+pub(crate) fn read<'s>(facts: &Facts<'s>, object: &action::Object) -> Result<Result<(Kind, &'s Value), Text>, Gap> {
     let mut all = kinds::ALL.iter().chain(kinds::ON_DEMAND).copied();
     let Some(kind) = all.find(|it| action::Kind::named(&it.resource()) == object.kind) else {
         return Ok(Err(say!("this needs human judgment")));
@@ -171,7 +171,7 @@ fn may_stop(deployment: &str) -> Option<Condition> {
 }
 
 /// The object after an edit; `None` if the edit does not apply to it.
-fn applied(mut object: Value, edit: &Edit) -> Option<Value> {
+pub(crate) fn applied(mut object: Value, edit: &Edit) -> Option<Value> {
     match edit {
         Edit::Scale(replicas) => json_patch::merge(&mut object, &json!({"spec": {"replicas": replicas}})),
         Edit::Cordon(cordon) => {

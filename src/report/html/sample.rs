@@ -75,6 +75,9 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         stats: Stats { duration_ms: 0, requests: 0, retries: 0, bytes: 0, rounds: 0, exec_rung: None },
         lang: crate::lang::Lang::English,
         without_kubernetes: false,
+        summaries: Default::default(),
+        diff: None,
+        path: Vec::new(),
         purposes: Default::default(),
         again: String::new(),
     }

@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use super::{Part, words};
 use crate::check::Text;
 use crate::lang::clauses;
+use crate::report::next;
 use crate::report::words::{blindness, bytes, causes, counted, full_name, minute};
 use crate::report::{CheckStatus, Report, SourceKind, Verdict, headline};
 use crate::say;
@@ -24,7 +25,7 @@ pub(super) fn banner(parts: &[Part<'_>]) -> Markup {
     match parts {
         [part] => html! {
             div.banner.(words::verdict(part.report.verdict).class) {
-                h1 { (words::verdict(part.report.verdict).sign()) " " span.summary { (headline::headline(part.report)) } }
+                h1 { (words::verdict(part.report.verdict).sign()) " " span.summary { (headline::short(part.report)) } }
                 (summary(part))
             }
         },
@@ -36,7 +37,7 @@ pub(super) fn banner(parts: &[Part<'_>]) -> Markup {
                         li {
                             (words::verdict(part.report.verdict).badge()) " "
                             a href={ "#" (part.anchor("cluster")) } { (name(part.report)) }
-                            span.lead { " " (headline::headline(part.report)) }
+                            span.lead { " " (headline::short(part.report)) }
                         }
                     }
                 }
@@ -50,7 +51,7 @@ pub(super) fn of_several(part: &Part<'_>) -> Markup {
     let word = words::verdict(part.report.verdict);
     html! {
         div.banner.(word.class) {
-            h2 id=(part.anchor("cluster")) { (word.sign()) " " span.summary { (headline::headline(part.report)) } }
+            h2 id=(part.anchor("cluster")) { (word.sign()) " " span.summary { (headline::short(part.report)) } }
             (summary(part))
         }
     }
@@ -63,8 +64,16 @@ fn summary(part: &Part<'_>) -> Markup {
             (words::verdict(report.verdict).badge()) " " span.name { (name(report)) }
             @for sign in headline::vitals(report) { " · " (sign) }
         }
-        @if let Some(root) = headline::first_root(report) {
-            p.next { (told(&say!("Next: "))) code { (headline::next_here(report, root)) } }
+        @if let Some(next) = headline::first_root(report).and_then(|root| next::command(report, root)) {
+            p.next { (told(&say!("Next: "))) code { (next) } }
+        }
+        @if let Some(diff) = &report.diff {
+            p.note { (told(&say!("{}, with the fix", format!("{} {}", diff.object, diff.parent)))) }
+            pre {
+                @for line in &diff.lines {
+                    (if line.is_added { "+ " } else { "- " }) (line.field) ": " (line.value) "\n"
+                }
+            }
         }
         @for line in headline::degraded(report) {
             p.next { (line) }

@@ -1,48 +1,101 @@
-//! How a finding is known: quotations, and where each was read.
+//! How a finding is known: quotations, where each was read, and the configuration that its fix changes.
 
 use std::collections::BTreeSet;
-
-use textwrap::core::display_width;
 
 use super::Look;
 use crate::check::{Confidence, Source};
 use crate::page::{Ink, Page};
+use crate::report::diff::{Diff, Line};
+use crate::report::title::{abbreviated, without_ids};
 use crate::report::words::when;
 use crate::report::{Evidence, Finding, Report, brief, headline};
+use crate::say;
 
-/// Quotations of a finding that are shown without `-v`.
-const SHOWN: usize = 2;
-/// The same where the reader has to find or confirm the cause.
-const SHOWN_IN_DOUBT: usize = 4;
+/// How much is shown of a cause that is certain. Where the reader has to confirm or find it, there is more.
+#[derive(Clone, Copy)]
+pub(crate) struct Room {
+    pub quotes: usize,
+    pub quote_rows: usize,
+    pub diff_lines: usize,
+}
 
-/// The first of them, each cut to the relevant part: on the same line as its source, or the next.
-pub(super) fn brief(page: &mut Page, report: &Report, finding: &Finding, look: Look) {
-    // One event after the other of the same kind says no more.
-    let mut reasons = BTreeSet::new();
-    let reason = |one: &Evidence| match Source::parse(&one.from) {
-        Source::Event { reason, .. } => Some(reason.to_owned()),
-        _ => None,
+/// The diff, and the first quotations that add something to it and to the text `above`.
+pub(crate) fn brief(page: &mut Page, report: &Report, finding: &Finding, room: Room, above: &str) {
+    let lang = report.lang;
+    let confidence = Some(finding.confidence).filter(|it| *it > Confidence::Low).map(|it| it.text().told(lang));
+    let since = finding.since.map(|it| finding.began(&say!("{}", when(it, report))).told(lang));
+    let facts = [Some(finding.code.clone()), confidence, since].into_iter().flatten().map(|it| format!(" · {it}"));
+    page.heading_with(&say!("Evidence").told(lang), &String::from_iter(facts));
+    let diff = report.diff_of(finding);
+    let mut quotes = distinct(&finding.evidence);
+    quotes.retain(|it| diff.is_none_or(|diff| !diff.shows(&it.from, it.field.as_deref().unwrap_or_default())));
+    let is_new = |it: &&Evidence| {
+        // The record of a change ends with its author.
+        let words = it.excerpt.split(", by ").next().unwrap_or_default().trim_start_matches("… ");
+        words.split_whitespace().count() <= 3 || !above.contains(words)
     };
-    let all = alike(&finding.evidence, look);
-    let telling = all.iter().filter(|(one, _)| reason(one).is_none_or(|reason| reasons.insert(reason)));
-    let shown = if finding.confidence == Confidence::High { SHOWN } else { SHOWN_IN_DOUBT };
-    for (at, (one, _)) in telling.take(shown).enumerate() {
-        let from = headline::near(report, &from(one));
-        // The first one carries the cause; where that is not established, it is all that the reader has.
-        let room = match (at, finding.confidence) {
-            (0, Confidence::Low) => usize::MAX,
-            (0, Confidence::Medium) => page.room(4),
-            (_, Confidence::High) => page.room(2),
-            _ => page.room(3),
+    if diff.is_some() || quotes.iter().any(is_new) {
+        quotes.retain(is_new);
+    }
+    let extra = match finding.confidence {
+        Confidence::High => 0,
+        Confidence::Medium => 1,
+        Confidence::Low => 2,
+    };
+    let mut source = None;
+    for (at, one) in quotes.into_iter().take(room.quotes + extra - usize::from(diff.is_some())).enumerate() {
+        let rows = room.quote_rows + if at == 0 { extra } else { 0 };
+        quote(page, report, one, rows, source.replace(&one.from) != Some(&one.from));
+    }
+    diff.into_iter().for_each(|it| self::diff(page, report, it, room.diff_lines));
+    let possible = finding.alternatives.first().map(|it| say!("Possible: {}", it.cause));
+    let changed = finding.recent_changes.first().map(|it| say!("Just before: {} ({})", it.what, it.at.strftime("%TZ")));
+    let leads = [possible, changed].into_iter().flatten().filter(|_| finding.confidence == Confidence::Low);
+    for lead in finding.expired_note().into_iter().chain(leads) {
+        let lead = brief::brief(&headline::near(report, &lead.told(lang)), page.room(room.quote_rows));
+        page.hang(&[(Ink::Unknown, "  ? ")], Ink::Plain, &lead);
+    }
+}
+
+/// One Event after the other of the same kind says no more, nor do the same words from another place.
+fn distinct(evidence: &[Evidence]) -> Vec<&Evidence> {
+    let (mut reasons, mut quotes) = (BTreeSet::new(), Vec::<&Evidence>::new());
+    for one in evidence {
+        let is_long = one.excerpt.split_whitespace().count() > 3;
+        let is_repeated = match Source::parse(&one.from) {
+            Source::Event { reason, .. } if !reasons.insert(reason) => true,
+            _ => is_long && quotes.iter().any(|it| it.excerpt.contains(&one.excerpt)),
         };
-        let excerpt = brief::excerpt(&one.excerpt, room);
-        if 6 + display_width(&from) + display_width(&excerpt) <= page.width() {
-            let colon = if excerpt.is_empty() { "" } else { ": " };
-            page.hang(&[(Ink::Plain, "  "), (Ink::Dim, &format!("{from}{colon}"))], Ink::Plain, &excerpt);
-        } else {
-            page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &format!("{from}:"));
-            page.hang(&[(Ink::Plain, "    ")], Ink::Plain, &excerpt);
-        }
+        quotes.extend((!is_repeated).then_some(one));
+    }
+    quotes
+}
+
+fn quote(page: &mut Page, report: &Report, one: &Evidence, rows: usize, has_new_source: bool) {
+    let field = one.field.as_ref().map(|it| format!("{it}: ")).unwrap_or_default();
+    let text = format!("{field}{}", brief::excerpt(&one.excerpt, page.room(rows)));
+    if has_new_source {
+        let source = abbreviated(&headline::near(report, &one.from));
+        let source = if page.fits(&source, 2, 1) { source } else { without_ids(&source) };
+        page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &source);
+    }
+    if !text.is_empty() {
+        page.hang_below(&[(Ink::Dim, "  │ ")], &[(Ink::Dim, "  │ ")], Ink::Plain, text.trim_end_matches([':', ' ']));
+    }
+}
+
+pub(super) fn diff(page: &mut Page, report: &Report, diff: &Diff, lines: usize) {
+    let object = abbreviated(&headline::near(report, &diff.object));
+    let place = if diff.parent.is_empty() { object } else { format!("{object} · {}", diff.parent) };
+    page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &say!("{}, with the fix", place).told(report.lang));
+    let shown = if diff.lines.len() > lines { lines - 1 } else { lines };
+    for Line { is_added, is_fault, field, value } in diff.lines.iter().take(shown) {
+        let (ink, sign) = if *is_added { (Ink::Good, "  + ") } else { (Ink::Critical, "  - ") };
+        let mark = if *is_fault { format!("  ← {}", say!("the fault").told(report.lang)) } else { String::new() };
+        page.hang(&[(ink, sign)], ink, &format!("{field}: {value}{mark}"));
+    }
+    if diff.lines.len() > shown {
+        page.line("    ", Ink::Dim, &say!("and {} more (-v)", diff.lines.len() - shown).told(report.lang));
     }
 }
 
@@ -52,6 +105,7 @@ pub(super) fn whole(page: &mut Page, report: &Report, finding: &Finding, look: L
         let at = one.at.map(|at| format!(" · {}", when(at, report))).unwrap_or_default();
         page.quote(&format!("{}{at}", from(one)), &one.excerpt);
     }
+    report.diff_of(finding).into_iter().for_each(|it| diff(page, report, it, usize::MAX));
 }
 
 fn from(one: &Evidence) -> String {

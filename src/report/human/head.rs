@@ -2,25 +2,18 @@
 
 use jiff::Timestamp;
 
-use super::Look;
 use super::verdict::verdict_of;
 use crate::page::{Ink, Page};
 use crate::report::words::minute;
-use crate::report::{Cluster, Report, SourceKind, Verdict, brief, headline};
+use crate::report::{Cluster, Report, SourceKind, Verdict, headline};
 use crate::say;
 
-/// Lines shown of the cause; `-v` shows all.
-pub(crate) const LINES: usize = 6;
-
-pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
+pub(super) fn draw(page: &mut Page, report: &Report) {
     let (ink, mark, _) = verdict_of(report);
     // Anything unchecked is not known to be healthy.
     let is_partial = report.verdict == Verdict::Healthy && headline::is_partial(report);
     let (ink, mark) = if is_partial { (Ink::Info, "i") } else { (ink, mark) };
-    let cause = headline::headline(report);
-    let cause =
-        if look.verbose { cause } else { brief::with_reason(&headline::near(report, &cause), page.room(LINES)) };
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &cause);
+    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &headline::headline(report));
     // A sentence that names the cluster has just done so.
     if report.verdict == Verdict::Healthy && !is_partial {
         page.parts(Ink::Plain, &headline::vitals(report));
@@ -33,6 +26,11 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
     for line in headline::degraded(report) {
         page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &line);
     }
+    notes(page, report);
+}
+
+/// What to know about the bundle.
+pub(super) fn notes(page: &mut Page, report: &Report) {
     for note in &report.notes {
         page.hang(&[(Ink::Warning, "! ")], Ink::Plain, note);
     }

@@ -25,7 +25,7 @@ pub(super) fn draw<'r>(page: &mut Page, report: &'r Report, shown: &mut BTreeSet
         let first = [(Ink::Dim, "- "), (Ink::Bold, finding.code.as_str()), (Ink::Plain, " ")];
         page.hang(&first, Ink::Plain, &format!("{}: {told}", finding.object()));
         shown.insert(finding.id.as_str());
-        if finding.causes.is_empty() && tree::below(report, finding).iter().any(|id| counts(report, id, shown)) {
+        if finding.causes.is_empty() && report.below(finding).iter().any(|it| !shown.contains(&*it.id) && it.counts()) {
             let left = say!("its consequences are not suppressed, and still count");
             page.hang(&[(Ink::Plain, "  ")], Ink::Warning, &left.told(report.lang));
             tree::draw(page, report, finding, shown, look);
@@ -40,8 +40,4 @@ pub(super) fn draw<'r>(page: &mut Page, report: &'r Report, shown: &mut BTreeSet
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &told.told(report.lang));
     }
     true
-}
-
-fn counts(report: &Report, id: &str, shown: &BTreeSet<&str>) -> bool {
-    !shown.contains(id) && report.finding(id).is_some_and(Finding::counts)
 }

@@ -1,18 +1,46 @@
-//! A root cause's consequences as a tree: each finding once, under one of its causes.
+//! The consequences of a cause on the screen.
 
 use std::collections::BTreeSet;
+
+use textwrap::core::display_width;
 
 use super::Look;
 use super::format::severity;
 use crate::lang::Lang;
-use crate::page::{Ink, Page};
-use crate::report::{Finding, Report, headline};
+use crate::page::{Ink, Node, Page};
+use crate::report::consequences::{self, Consequence};
+use crate::report::title::{abbreviated, without_ids, without_parentheses};
+use crate::report::{Finding, Report, brief, headline};
 use crate::say;
 
 /// Lines of a tree; more are counted, not shown.
 const LINES: usize = 60;
 
-/// Draws the consequences of a root, and adds them to what was shown; at length with what to do about each.
+/// At most so many consequences, each in one row.
+pub(super) fn brief(page: &mut Page, report: &Report, root: &Finding, count: usize) {
+    let all = consequences::all(report, root, &mut BTreeSet::from([root.id.as_str()]));
+    let chosen = consequences::chosen(&all, count);
+    let more = if chosen.len() < all.len() { say!(" · {} of {} (-v)", chosen.len(), all.len()) } else { say!("") };
+    page.heading_with(&say!("Consequences").told(report.lang), &more.told(report.lang));
+    let nodes = Vec::from_iter(chosen.iter().map(|it| node(page, report, it.finding, it.depth)));
+    page.tree("  ", &nodes);
+}
+
+/// A finding in one row.
+pub(crate) fn node(page: &Page, report: &Report, finding: &Finding, depth: usize) -> Node {
+    let summary = without_ids(&abbreviated(&headline::near(report, &finding.summary)));
+    let room = page.room(1).saturating_sub(3 * depth).max(20);
+    let first = brief::gist(&summary, usize::MAX);
+    let is_whole = first.matches('(').count() == first.matches(')').count();
+    let text = if is_whole && display_width(&first) <= room {
+        first
+    } else {
+        brief::gist(&without_parentheses(&summary), room)
+    };
+    Node::new(depth, severity(finding.severity), text)
+}
+
+/// All that are not yet in `shown`; with `-v` also what to do about each.
 pub(super) fn draw<'r>(
     page: &mut Page,
     report: &'r Report,
@@ -20,82 +48,35 @@ pub(super) fn draw<'r>(
     shown: &mut BTreeSet<&'r str>,
     look: Look,
 ) {
-    let total = below(report, root).len();
-    if total == 0 {
+    let below = report.below(root);
+    if below.is_empty() {
         return;
     }
-    page.label(&headline::follows(total).told(report.lang));
-    let mut tree = Tree { page, report, shown, drawn: 0, verbose: look.verbose };
-    tree.branch(root, "    ");
-    let more = tree.drawn.saturating_sub(LINES);
-    if more > 0 {
-        page.line("    ", Ink::Dim, &say!("and {} more; -o json has them all", more).told(report.lang));
+    page.label(&headline::follows(below.len()).told(report.lang));
+    let above = BTreeSet::from_iter(below.iter().filter(|it| shown.contains(&*it.id)).map(|it| it.code.as_str()));
+    let all = consequences::all(report, root, shown);
+    page.tree("    ", &Vec::from_iter(all.iter().take(LINES).map(|it| whole(it, report.lang, look))));
+    if all.len() > LINES {
+        page.line("    ", Ink::Dim, &say!("and {} more; -o json has them all", all.len() - LINES).told(report.lang));
+    }
+    if !above.is_empty() {
+        let text = say!("also {} (see above)", Vec::from_iter(above).join(", "));
+        page.hang(&[(Ink::Plain, "    ")], Ink::Dim, &text.told(report.lang));
     }
 }
 
-struct Tree<'p, 'r> {
-    page: &'p mut Page,
-    report: &'r Report,
-    shown: &'p mut BTreeSet<&'r str>,
-    /// Lines that were drawn, or would have been.
-    drawn: usize,
-    verbose: bool,
-}
-
-impl<'r> Tree<'_, 'r> {
-    fn branch(&mut self, cause: &'r Finding, trunk: &str) {
-        let effects = cause.consequences.iter().filter_map(|id| self.report.finding(id));
-        let (before, fresh): (Vec<&Finding>, Vec<&Finding>) =
-            effects.partition(|effect| self.shown.contains(effect.id.as_str()));
-        // Siblings are claimed first: each hangs beside the others, not below one of them.
-        self.shown.extend(fresh.iter().map(|effect| effect.id.as_str()));
-        for (at, effect) in fresh.iter().enumerate() {
-            let last = before.is_empty() && at + 1 == fresh.len();
-            self.leaf(cause, effect, trunk, last);
-            self.branch(effect, &format!("{trunk}{}", if last { "   " } else { "│  " }));
-        }
-        if !before.is_empty() && self.grow() {
-            let mut codes: Vec<&str> = before.iter().map(|effect| effect.code.as_str()).collect();
-            codes.dedup();
-            let first = format!("{trunk}└─ ");
-            self.page.hang(
-                &[(Ink::Dim, &first)],
-                Ink::Dim,
-                &say!("also {} (see above)", codes.join(", ")).told(self.report.lang),
-            );
-        }
+fn whole(&Consequence { finding, cause, depth }: &Consequence<'_>, lang: Lang, look: Look) -> Node {
+    let summary = match finding.causes.iter().find(|link| link.finding == cause.id) {
+        Some(link) => say!("{} ({})", finding.summary, link.because).told(lang),
+        None => finding.summary.clone(),
+    };
+    let mut node =
+        Node::new(depth, severity(finding.severity), format!("{} {summary}{}", finding.code, note(finding, lang)));
+    if look.verbose {
+        node.notes.push((Ink::Dim, say!("remedy: {}", finding.remedy.summary).told(lang)));
+        node.notes.extend(finding.remedy.commands.iter().map(|it| (Ink::Command, it.clone())));
     }
-
-    /// Whether there is room for one line more.
-    fn grow(&mut self) -> bool {
-        self.drawn += 1;
-        self.drawn <= LINES
-    }
-
-    fn leaf(&mut self, cause: &Finding, effect: &Finding, trunk: &str, last: bool) {
-        if !self.grow() {
-            return;
-        }
-        let (ink, mark) = severity(effect.severity);
-        let because = effect.causes.iter().find(|link| link.finding == cause.id).map(|link| link.because.as_str());
-        let lang = self.report.lang;
-        let summary = match because {
-            Some(because) => say!("{} ({})", effect.summary, because).told(lang),
-            None => effect.summary.clone(),
-        };
-        let fork = format!("{trunk}{}", if last { "└─ " } else { "├─ " });
-        let first = [(Ink::Dim, fork.as_str()), (ink, mark), (Ink::Plain, " "), (ink, &effect.code), (Ink::Plain, " ")];
-        let indent = " ".repeat(mark.chars().count() + effect.code.len() + 2);
-        let rest = format!("{trunk}{}{indent}", if last { "   " } else { "│  " });
-        self.page.hang_below(&first, &[(Ink::Dim, &rest)], Ink::Plain, &format!("{summary}{}", note(effect, lang)));
-        if self.verbose {
-            let below = [(Ink::Dim, rest.as_str())];
-            self.page.hang_below(&below, &below, Ink::Dim, &say!("remedy: {}", effect.remedy.summary).told(lang));
-            for command in &effect.remedy.commands {
-                self.page.hang_unwrapped(&below, Ink::Command, command);
-            }
-        }
-    }
+    node
 }
 
 /// Whether it is, or was, suppressed.
@@ -105,16 +86,4 @@ fn note(effect: &Finding, lang: Lang) -> String {
         (None, Some(note)) => say!(" ({})", note).told(lang),
         (None, None) => String::new(),
     }
-}
-
-/// Ids of everything that this finding explains, directly or not.
-pub(super) fn below<'r>(report: &'r Report, cause: &'r Finding) -> BTreeSet<&'r str> {
-    let mut seen = BTreeSet::new();
-    let mut open: Vec<&str> = cause.consequences.iter().map(String::as_str).collect();
-    while let Some(id) = open.pop() {
-        if seen.insert(id) {
-            open.extend(report.finding(id).into_iter().flat_map(|finding| &finding.consequences).map(String::as_str));
-        }
-    }
-    seen
 }

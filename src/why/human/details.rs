@@ -2,11 +2,10 @@
 
 use crate::clean::{clean, telling};
 use crate::lang::Lang;
-use crate::page::{Ink, Page};
+use crate::page::{Ink, Node, Page};
 use crate::say;
 use crate::why::Subject;
 use crate::why::details::{Details, Line};
-use crate::why::path::Phase;
 
 /// Columns for a VolumeAttachment, whose name is a long hash.
 const ATTACHMENT: usize = 29;
@@ -19,7 +18,7 @@ pub(super) fn draw(page: &mut Page, subject: &Subject, lang: Lang, verbose: bool
         return;
     };
     page.heading(&say!("STATE").told(lang));
-    line(page, &status, true);
+    page.tree("  ", &[node(&status, true)]);
     let is_new = |error: &&String| warning_event.as_ref().is_none_or(|it| it.message != **error);
     if let Some(error) = status.error.as_ref().filter(is_new) {
         page.hang(&[(Ink::Plain, "    ")], Ink::Plain, error);
@@ -33,14 +32,16 @@ pub(super) fn draw(page: &mut Page, subject: &Subject, lang: Lang, verbose: bool
         page.heading(&say!("WHAT IT NEEDS").told(lang));
     }
     let mut quoted = vec![status.error.as_ref()];
-    for part in &path {
-        line(page, part, verbose);
+    let nodes = path.iter().map(|part| {
+        let mut node = node(part, verbose);
         if let Some(error) = part.error.as_ref().filter(|it| is_new(it) && !quoted.contains(&Some(it))) {
             quoted.push(Some(error));
-            let error = if verbose { error.clone() } else { telling(error, page.room(2)) };
-            page.hang(&[(Ink::Plain, &indent(part)), (Ink::Plain, "  ")], Ink::Dim, &error);
+            node.notes.push((Ink::Dim, if verbose { error.clone() } else { telling(error, page.room(2)) }));
         }
-    }
+        node
+    });
+    let nodes = Vec::from_iter(nodes);
+    page.tree("  ", &nodes);
     if path_omitted > 0 {
         let more = if verbose { say!("and {} more", path_omitted) } else { say!("and {} more (-v)", path_omitted) };
         page.line("  ", Ink::Dim, &more.told(lang));
@@ -59,17 +60,7 @@ pub(super) fn draw(page: &mut Page, subject: &Subject, lang: Lang, verbose: bool
     load.iter().for_each(|it| page.hang(&[(Ink::Plain, "  ")], Ink::Plain, it));
 }
 
-fn indent(part: &Line) -> String {
-    "  ".repeat(part.depth.max(1))
-}
-
-fn line(page: &mut Page, part: &Line, full: bool) {
-    let mark = match part.phase {
-        Phase::Current => (Ink::Good, "✔ "),
-        Phase::Unknown => (Ink::Unknown, "? "),
-        Phase::InProgress => (Ink::Info, "→ "),
-        Phase::NotFound | Phase::Failed => (Ink::Critical, "✖ "),
-    };
+fn node(part: &Line, full: bool) -> Node {
     let text = match part.object.as_str() {
         "" => part.state.clone(),
         name if !full && name.starts_with("VolumeAttachment ") => {
@@ -77,5 +68,5 @@ fn line(page: &mut Page, part: &Line, full: bool) {
         }
         name => format!("{name} · {}", part.state),
     };
-    page.hang(&[(Ink::Plain, &indent(part)), mark], Ink::Plain, &text);
+    Node::new(part.depth, part.phase.mark(), text)
 }

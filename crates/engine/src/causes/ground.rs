@@ -6,9 +6,11 @@ use std::collections::{BTreeSet, HashMap};
 use super::parts::Thing;
 use super::{Lead, because};
 use crate::activity::predates;
+use crate::check::confidence::confidence;
 use crate::check::outcome::{Outcome, Placed, Status};
-use crate::check::{Evidence, ObjectRef, Severity, Source, named};
+use crate::check::{Confidence, Evidence, ObjectRef, Severity, Source, named};
 use crate::checks::common::refusal::refusal;
+use crate::checks::node::daemon_unresponsive;
 use crate::facts::Facts;
 use crate::facts::kinds;
 use crate::lang::Text;
@@ -75,7 +77,13 @@ impl<'g> Ground<'g> {
         if (!lacks.is_empty() && !needs.is_empty() && lacks.is_disjoint(needs)) || !self.is_needed(cause, effect) {
             return false;
         }
+        let is_unexplained = self.leads.get(effect).is_none_or(|it| !it.is_specific);
         let (cause, effect) = (&self.findings[cause], &self.findings[effect]);
+        // A quorum that is only slow is the weakest of explanations.
+        let is_slow = cause.state() == State::Quorum && cause.check == &daemon_unresponsive::CHECK;
+        if is_slow && !(is_unexplained && confidence(effect.check, &effect.finding, None) == Confidence::Low) {
+            return false;
+        }
         cause.finding.severity > Severity::Info
             && cause.rank_in_tree() < effect.rank_in_tree()
             && !predates(self.facts, self.findings, effect, cause)

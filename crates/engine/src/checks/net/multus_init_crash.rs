@@ -70,8 +70,14 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
     let text = if message.is_empty() { words.as_ref().map_or("", |words| words.excerpt.as_str()) } else { message };
     let node = &pod.spec.node_name;
     let reason = text.lines().next().map_or_else(|| say!("it left no message"), |line| say!("{}", line));
-    let summary =
-        say!("the Multus pod on {} is crashing in its init container {}: {}", node, status.name, cause(&reason));
+    let summary = match busy_file(text).filter(|_| text.contains("Text file busy")) {
+        Some(file) => {
+            say!("the Multus pod on {} is crashing: its init container cannot replace {}, which is running", node, file)
+        }
+        None => {
+            say!("the Multus pod on {} is crashing in its init container {}: {}", node, status.name, cause(&reason))
+        }
+    };
     agent::finding(Severity::Critical, pod, summary, remedy(pod, text)).evidence(words)
 }
 

@@ -204,32 +204,34 @@ impl Clash<'_> {
         let nodes = if nodes.is_empty() { listed([say!("some nodes")]) } else { listed(nodes) };
         match worst {
             Loss::Mounts => say!(
-                "host port {} is requested by {}: the node plugin cannot start on {}, where no volume of {} can be mounted",
+                "pods compete for host port {} ({}): the node plugin cannot start on {}, where no volume of {} can be mounted",
                 port,
                 names,
                 nodes,
                 self.drivers(worst)
             ),
             Loss::Volumes => say!(
-                "host port {} is requested by {}: no volume of {} can be created, deleted, resized or attached",
+                "pods compete for host port {} ({}): volumes ({}) cannot be created, deleted, resized or attached",
                 port,
                 names,
                 self.drivers(worst)
             ),
-            Loss::Pods => say!("host port {} is requested by {}: some of their pods cannot start", port, names),
+            Loss::Pods => say!("pods compete for host port {} ({}): some of them cannot start", port, names),
             Loss::Sidecars => say!(
-                "host port {} is requested by {}: container {} cannot bind on {}; volumes still work",
+                "pods compete for host port {} ({}): container {} cannot bind on {}; volumes still work",
                 port,
                 names,
                 listed(self.victims().map(|(listener, _)| listener.container).collect::<BTreeSet<_>>()),
                 nodes
             ),
-            Loss::Nothing => say!(
-                "host port {} is requested by {}, which share {}: whichever starts second cannot bind",
-                port,
-                names,
-                nodes
-            ),
+            Loss::Nothing => {
+                say!(
+                    "pods compete for host port {} ({}) on {}: whichever starts second cannot bind",
+                    port,
+                    names,
+                    nodes
+                )
+            }
         }
     }
 }

@@ -1,0 +1,138 @@
+//! The default screen of a cluster with a root cause. It gives up detail until it fits a small terminal.
+
+use std::collections::BTreeSet;
+
+use super::evidence::{self, Room};
+use super::format::severity;
+use super::verdict::verdict_of;
+use super::{Look, ending, head, pasted, suppressed, timeline, tree, unseen};
+use crate::page::{Ink, Page};
+use crate::report::title::Title;
+use crate::report::{Finding, Report, brief, headline};
+use crate::{plural, say};
+
+/// The prompt takes the last of 24.
+const ROWS: usize = 23;
+
+/// How much of each part is shown.
+#[derive(Clone, Copy)]
+struct Layout {
+    evidence: Room,
+    consequences: usize,
+    other_causes: usize,
+    /// Of each further cause, and of each note.
+    rows: usize,
+    fix_rows: usize,
+    has_blank_lines: bool,
+}
+
+const fn layout(
+    evidence: [usize; 3],
+    [consequences, other_causes, rows, fix_rows]: [usize; 4],
+    has_blank_lines: bool,
+) -> Layout {
+    let [quotes, quote_rows, diff_lines] = evidence;
+    Layout {
+        evidence: Room { quotes, quote_rows, diff_lines },
+        consequences,
+        other_causes,
+        rows,
+        fix_rows,
+        has_blank_lines,
+    }
+}
+
+/// The first that fits is taken.
+const LAYOUTS: [Layout; 8] = [
+    layout([2, 2, 8], [6, 3, 2, 6], true),
+    layout([2, 2, 6], [4, 3, 2, 5], true),
+    layout([2, 2, 6], [3, 2, 2, 4], true),
+    layout([1, 2, 5], [3, 2, 1, 4], true),
+    layout([2, 2, 6], [3, 2, 2, 4], false),
+    layout([1, 2, 5], [3, 2, 1, 4], false),
+    layout([1, 2, 4], [2, 1, 1, 3], false),
+    layout([1, 1, 3], [1, 0, 1, 3], false),
+];
+
+pub(super) fn draw(page: &mut Page, report: &Report, root: &Finding, look: Look) {
+    // The timeline and the contents of a paste come on top.
+    let fits = |layout: &&Layout| {
+        let mut trial = Page::new(look.width);
+        body(&mut trial, report, root, **layout, look);
+        end(&mut trial, report, root, **layout);
+        trial.rows() <= ROWS
+    };
+    let layout = *LAYOUTS.iter().find(fits).unwrap_or(&LAYOUTS[LAYOUTS.len() - 1]);
+    body(page, report, root, layout, look);
+    timeline::draw(page, report, look);
+    pasted::draw(page, report, look);
+    end(page, report, root, layout);
+}
+
+fn body(page: &mut Page, report: &Report, root: &Finding, layout: Layout, look: Look) {
+    let (Title { headline, notes }, (ink, mark, _)) = (Title::of(report, root), verdict_of(report));
+    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &headline);
+    notes.iter().for_each(|note| page.hang(&[(Ink::Plain, "  ")], Ink::Plain, note));
+    head::signs(page, report);
+    for line in headline::degraded(report) {
+        page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &brief::brief(&line, page.room(layout.rows) - 4));
+    }
+    head::notes(page, report);
+    space(page, layout);
+    evidence::brief(page, report, root, layout.evidence, &[vec![headline], notes].concat().join(" "));
+    if !report.path.is_empty() {
+        space(page, layout);
+        page.line("", Ink::Bold, &say!("What it needs").told(report.lang));
+        let mut path = report.path.clone();
+        path.iter_mut()
+            .for_each(|it| it.text = brief::brief(&headline::near(report, &it.text), page.room(1) - 3 * it.depth));
+        page.tree("  ", &path);
+    }
+    if !root.consequences.is_empty() {
+        space(page, layout);
+        let count = if report.path.is_empty() { layout.consequences } else { layout.consequences / 2 };
+        tree::brief(page, report, root, count.max(1));
+    }
+    other_causes(page, report, layout);
+    let roots = report.root_causes.iter().filter_map(|id| report.finding(id));
+    let mut shown = BTreeSet::from_iter(roots.flat_map(|it| report.below(it)).map(|it| it.id.as_str()));
+    suppressed::draw(page, report, &mut shown, look);
+}
+
+fn other_causes(page: &mut Page, report: &Report, layout: Layout) {
+    let others = Vec::from_iter(report.root_causes.iter().skip(1).filter_map(|id| report.finding(id)));
+    if !others.is_empty() {
+        space(page, layout);
+    }
+    for other in others.iter().take(layout.other_causes) {
+        let (ink, mark) = severity(other.severity);
+        let text = brief::with_reason(&Title::of(report, other).alone(), page.room(layout.rows) - 14);
+        page.hang(
+            &[(ink, mark), (Ink::Plain, " ")],
+            Ink::Plain,
+            &say!("Also: {} ({})", text, other.code).told(report.lang),
+        );
+    }
+    if let Some(next) = others.get(layout.other_causes) {
+        let ((ink, mark), count) = (severity(next.severity), others.len() - layout.other_causes);
+        let text = plural!(count, "1 more cause (-v)", "{} more causes (-v)");
+        page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Plain, &text.told(report.lang));
+    }
+}
+
+fn end(page: &mut Page, report: &Report, root: &Finding, layout: Layout) {
+    // With a paste most data is missing, and without a connection all of it, for one reason.
+    let has_connected = report.stats.requests > 0 || report.cluster.is_some();
+    let has_gaps = has_connected && !headline::is_pasted(report) && !report.without_kubernetes;
+    if let Some(unseen) = unseen::brief(report).filter(|_| has_gaps) {
+        page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &say!("{} (-v)", unseen).told(report.lang));
+    }
+    page.blank();
+    ending::draw(page, report, root, layout.fix_rows);
+}
+
+fn space(page: &mut Page, layout: Layout) {
+    if layout.has_blank_lines {
+        page.blank();
+    }
+}
