@@ -42,7 +42,7 @@ pub(crate) fn one(answer: &Answer<'_>, observed: &Observed<'_>, width: usize) ->
         page.heading(&format!("{} · {} {}", title.told(lang), root.code, root.name));
         let (ink, mark) = severity(root.severity);
         page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Plain, &root.summary);
-        ending::fix(&mut page, report, root, "  → ", ending::ROWS);
+        ending::fix(&mut page, report, root, "  → ");
     }
     if answer.verdict == Verdict::Stale {
         let advice = say!(

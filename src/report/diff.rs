@@ -2,13 +2,15 @@
 
 use serde_json::Value;
 
-use crate::check::{Confidence, Evidence};
+use crate::check::{Confidence, ObjectRef};
 use crate::clean::{self, clean, sentence};
 use crate::diagnosis::Placed;
 use crate::facts::{Facts, Gap};
 use crate::fix::plans::of_operations::{applied, read};
+use crate::lang::{Lang, Text, clauses, phrase};
 use crate::operation::Edit;
 use crate::operation::fields::changes;
+use crate::{redact, say};
 use rookdoctor_knowledge::action::Mutation;
 
 const VALUE_LENGTH: usize = 100;
@@ -16,16 +18,18 @@ const VALUE_LENGTH: usize = 100;
 #[derive(Clone, Debug)]
 pub(crate) struct Diff {
     /// As evidence names it.
-    pub(super) object: String,
+    object: String,
     /// The path that all its fields begin with.
-    pub(super) parent: String,
+    parent: String,
+    /// The precondition and the hazard of the step.
+    conditions: Vec<Text>,
     pub(super) lines: Vec<Line>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Line {
     pub is_added: bool,
-    /// The evidence quotes this value.
+    /// The evidence quotes this value, or the change that is rolled back has set it.
     pub is_fault: bool,
     pub field: String,
     pub value: String,
@@ -40,50 +44,67 @@ impl Diff {
         let steps = finding.remedy.current_steps();
         let first = steps.iter().find(|it| !it.only_reads() && !it.is_for_another_install() && !it.is_preparation());
         let first = first.filter(|it| it.may_be_planned() && !it.is_untrusted() && it.placeholders().is_empty());
-        let (object, edit) =
-            match first.filter(|_| finding.explanation.confidence > Confidence::Low).map(|it| it.writes()) {
-                Some([Mutation::Edit(object, edit)]) => (object, edit.clone()),
-                Some([Mutation::Recreate(object, patch)]) => (object, Edit::Merge(patch.clone())),
-                _ => return Ok(None),
-            };
-        // To stop something is a step of a procedure, not its result.
-        let Some((kind, before)) = read(facts, object)?.ok().filter(|_| edit != Edit::Scale(0)) else {
-            return Ok(None);
+        let Some(step) = first else { return Ok(None) };
+        let (object, edit) = match step.writes() {
+            // To stop something is a step of a procedure, not its result.
+            [Mutation::Edit(object, edit)] if *edit != Edit::Scale(0) => (object, edit.clone()),
+            [Mutation::Recreate(object, patch)] => (object, Edit::Merge(patch.clone())),
+            _ => return Ok(None),
         };
-        let name = if object.ns.is_empty() { object.name.clone() } else { format!("{}/{}", object.ns, object.name) };
-        Ok(applied(before.clone(), &edit)
-            .and_then(|after| Self::new(format!("{} {name}", kind.kind), [before, &after], &finding.evidence)))
+        let Ok((kind, before)) = read(facts, object)? else { return Ok(None) };
+        let Some(after) = applied(before.clone(), &edit) else { return Ok(None) };
+        let versions = [before.clone(), after].map(redact::value);
+        let name = ObjectRef::new(kind, &object.ns, &object.name).to_string();
+        let is_fault = |key: &str| {
+            let is_quoted = finding.evidence.iter().any(|it| it.from == name && names(&it.field, key));
+            finding.explanation.confidence == Confidence::High && (is_quoted || step.restores().is_some())
+        };
+        let conditions = step.precondition.as_deref().map(phrase).into_iter().chain(step.hazard().map(|it| it.text()));
+        let diff = Self::new(&name, &versions, is_fault);
+        Ok(diff.map(|it| Self { conditions: conditions.collect(), ..it }))
+    }
+
+    /// The object, and what must hold for the change.
+    pub(super) fn caption(&self, lang: Lang) -> String {
+        let place =
+            if self.parent.is_empty() { self.object.clone() } else { format!("{} · {}", self.object, self.parent) };
+        let caption = match &self.conditions[..] {
+            [] => say!("{}, with the fix", place),
+            conditions => say!("{}, {}", place, clauses(conditions)),
+        };
+        sentence(caption.told(lang))
+    }
+
+    pub(super) fn has_conditions(&self) -> bool {
+        !self.conditions.is_empty()
     }
 
     /// Whether it has the current value of this field of evidence.
     pub(super) fn shows(&self, object: &str, field: &str) -> bool {
-        object == self.object && self.lines.iter().any(|it| it.is_fault && names(field, &it.field))
+        let is_it = |line: &Line| !line.is_added && line.field.split(".0").next().is_some_and(|it| names(field, it));
+        object == self.object && self.lines.iter().any(|it| it.is_fault && is_it(it))
     }
 
-    /// The faulty fields come first.
-    fn new(object: String, [before, after]: [&Value; 2], evidence: &[Evidence]) -> Option<Self> {
-        let is_quoted = |path: &[String]| {
-            evidence.iter().any(|it| it.from == object && path.last().is_some_and(|key| names(&it.field, key)))
+    /// The faulty fields come first. `is_fault` gets the key of a field, or of the list that it is in.
+    fn new(object: &str, [before, after]: &[Value; 2], is_fault: impl Fn(&str) -> bool) -> Option<Self> {
+        let is_fault = |path: &[String]| {
+            path.iter().take_while(|it| it.parse::<usize>().is_err()).last().is_some_and(|it| is_fault(it))
         };
         let mut changes = changed(&[], before, after);
-        changes.sort_by_key(|(path, _)| !is_quoted(path));
+        changes.sort_by_key(|(path, _)| !is_fault(path));
         let (first, _) = changes.first()?;
         let is_shared = |at: &usize| changes.iter().all(|(path, _)| *at + 1 < path.len() && path[*at] == first[*at]);
         let shared = (0..first.len()).take_while(is_shared).count();
         let lines = changes.iter().flat_map(|(path, values)| {
             let set = values.iter().zip([false, true]).filter(|(value, _)| !value.is_null());
-            set.map(move |(value, is_added)| {
+            set.map(|(value, is_added)| {
                 let value = value.as_str().filter(|it| !it.is_empty()).map_or_else(|| value.to_string(), str::to_owned);
-                Line {
-                    is_added,
-                    is_fault: !is_added && is_quoted(path),
-                    field: sentence(path[shared..].join(".")),
-                    value: clean(&clean::quote(&value), VALUE_LENGTH),
-                }
+                let (field, value) = (sentence(path[shared..].join(".")), clean(&clean::quote(&value), VALUE_LENGTH));
+                Line { is_added, is_fault: !is_added && is_fault(path), field, value }
             })
         });
-        let lines = lines.collect();
-        Some(Self { object: sentence(&object), parent: sentence(first[..shared].join(".")), lines })
+        let (lines, parent) = (lines.collect(), sentence(first[..shared].join(".")));
+        Some(Self { object: sentence(object), parent, conditions: Vec::new(), lines })
     }
 }
 
@@ -117,8 +138,7 @@ mod tests {
     use super::*;
 
     fn lines(before: Value, after: Value) -> Option<(String, Vec<String>)> {
-        let quoted = Evidence { from: "NAD a".into(), field: "ipam.type".into(), at: None, excerpt: "a".into() };
-        let diff = Diff::new("NAD a".into(), [&before, &after], &[quoted])?;
+        let diff = Diff::new("NAD a", &[before, after], |key| key == "type")?;
         let line = |it: &Line| format!("{} {}: {}", if it.is_added { '+' } else { '-' }, it.field, it.value);
         Some((diff.parent.clone(), diff.lines.iter().map(line).collect()))
     }

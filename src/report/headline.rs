@@ -12,9 +12,9 @@ use crate::{plural, say};
 /// Codes that are named before they are counted.
 const CODES: usize = 4;
 
-/// The same as [`headline`], in two rows.
+/// The same as [`headline`], without its details.
 pub(super) fn short(report: &Report) -> String {
-    first_root(report).map_or_else(|| headline(report), |root| Title::of(report, root).alone())
+    first_root(report).map_or_else(|| headline(report), |root| Title::of(report, root).sentence)
 }
 
 /// The cause as text; if there is none, what is known instead.

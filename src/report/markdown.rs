@@ -93,7 +93,7 @@ fn root_cause(text: &mut String, report: &Report, root: &Finding) {
     if let Some(diff) = report.diff_of(root) {
         let lines =
             diff.lines.iter().map(|it| format!("\n{} {}: {}", if it.is_added { '+' } else { '-' }, it.field, it.value));
-        fenced(text, "diff", &format!("@@ {} {} @@{}", diff.object, diff.parent, String::from_iter(lines)));
+        fenced(text, "diff", &format!("@@ {} @@{}", diff.caption(lang), String::from_iter(lines)));
     }
     if root.remedy.fix == FixKind::Auto && next::has_runbook(report, root) {
         fenced(text, "sh", &next::fix(report, root));

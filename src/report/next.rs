@@ -16,22 +16,25 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
     let ours = |arguments: &str| Some(format!("kubectl rookdoctor {arguments}{}", report.again));
     let is_live = report.cluster.as_ref().is_some_and(|cluster| cluster.source == SourceKind::Live);
     let probes = is_live && needs_probe(report, finding);
+    // On the cluster that the bundle is from.
+    let elsewhere = || needs_probe(report, finding).then(|| "kubectl rookdoctor probe".to_owned());
     let change = remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
     let is_in_progress = report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
     match confidence {
         _ if finding.code == "ACC002" => Some("kubectl rookdoctor rbac --check".to_owned()),
         _ if !has_runbook(report, finding) => None,
         Confidence::Low | Confidence::Medium if probes => ours("probe"),
-        Confidence::Low => test(report, finding),
+        Confidence::Low => test(report, finding).or_else(elsewhere),
         _ if remedy.can_apply => Some(fix(report, finding)),
         Confidence::High if change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some()) => {
             Some(fix(report, finding))
         }
         _ if probes => ours("probe"),
-        // The runbook begins with the tests that decide.
-        _ if change.is_some() => ours(&format!("fix {} --dry-run", name(report, finding))),
+        _ if change.is_some() => {
+            test(report, finding).or_else(|| ours(&format!("fix {} --dry-run", name(report, finding))))
+        }
         _ if is_live && is_in_progress && remedy.commands.is_empty() => ours("--wait --timeout 10m"),
-        _ => test(report, finding),
+        _ => test(report, finding).or_else(elsewhere),
     }
 }
 
@@ -57,7 +60,9 @@ fn steps<'r>(report: &'r Report, finding: &'r Finding) -> impl Iterator<Item = (
 
 /// The line of the first read that can be pasted as it is.
 fn test(report: &Report, finding: &Finding) -> Option<String> {
-    let mut lines = steps(report, finding).zip(&finding.remedy.commands);
+    // A read after a change verifies that change.
+    let reads = steps(report, finding).take_while(|(it, _)| it.declaration.effect == Effect::Reads);
+    let mut lines = reads.zip(&finding.remedy.commands);
     let first = lines.find(|((step, purpose), line)| {
         *purpose == Some(Purpose::Test) && step.declaration.precondition.is_none() && line.len() <= TEST_LENGTH
     });

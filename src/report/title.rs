@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use regex::Regex;
 
 use super::brief::BECAUSE;
-use super::{Finding, Report, headline};
+use super::{Evidence, Finding, Report, headline};
 use crate::check::Confidence;
 use crate::clean::sentence;
 use crate::lang::{Arg, Lang, Text, clauses};
@@ -69,6 +69,8 @@ impl Parts {
 
 pub(crate) struct Title {
     pub headline: String,
+    /// The headline, with its continuation if it has one.
+    pub sentence: String,
     /// What else the summary says that neither the evidence nor the tree shows.
     pub notes: Vec<String>,
 }
@@ -79,27 +81,33 @@ impl Title {
         let mut parts = report.summaries.get(&finding.id).cloned().unwrap_or_else(whole);
         let texts = [&mut parts.cause, &mut parts.others, &mut parts.trigger].into_iter().flatten();
         texts.chain([&mut parts.sentence]).for_each(|it| *it = abbreviated(&headline::near(report, it)));
-        Self::new(parts, finding.confidence, report.lang)
+        Self::new(parts, finding.confidence, &finding.evidence, report.lang)
     }
 
-    /// The headline, where its notes do not follow.
-    pub fn alone(&self) -> String {
-        let sentence = self.headline.trim_end_matches(PUNCTUATION);
-        if sentence.len() < self.headline.len() { format!("{sentence} …") } else { sentence.to_owned() }
+    fn whole(headline: String) -> Self {
+        Self { sentence: headline.clone(), headline, notes: Vec::new() }
     }
 
-    fn new(Parts { sentence, cause, others, trigger }: Parts, confidence: Confidence, lang: Lang) -> Self {
+    fn new(
+        Parts { sentence, cause, others, trigger }: Parts,
+        confidence: Confidence,
+        evidence: &[Evidence],
+        lang: Lang,
+    ) -> Self {
         let joined = |first: &str, second: &str| say!("{}", clauses([first, second])).told(lang);
         let unknown = joined("", &Confidence::Low.text().told(lang));
         let sentence = sentence.replace(&unknown, "");
         let (symptom, reason) = sentence.split_at(reason_start(&sentence, cause.as_deref()));
+        let is_quoted = cause.is_some_and(|error| evidence.iter().any(|it| it.excerpt.contains(&error)));
         let mut title = match confidence {
-            // The evidence has the bare error.
-            Confidence::Low => Self::fitted(symptom, &unknown, lang),
+            Confidence::Low if is_quoted || !fits(&format!("{sentence}{unknown}")) => {
+                Self::fitted(symptom, &unknown, lang)
+            }
+            Confidence::Low => Self::whole(format!("{sentence}{unknown}")),
             _ => Self::fitted(symptom, reason, lang),
         };
         match others.as_ref().map(|it| joined(&title.headline, it)).filter(|it| title.notes.is_empty() && fits(it)) {
-            Some(headline) => title.headline = headline,
+            Some(headline) => title = Self::whole(headline),
             None => title.notes.extend(others),
         }
         title.notes.extend(trigger);
@@ -117,11 +125,16 @@ impl Title {
             }
         };
         let shorter = [&bare, &plain, short].map(|it| format!("{it}{reason_without_ids}"));
+        // Parentheses that end a reason have its values.
+        let has_aside = !reason.ends_with([')', '）']);
+        let shorter = shorter
+            .into_iter()
+            .chain(has_aside.then(|| format!("{short}{}", without_parentheses(&reason_without_ids))));
         if let Some(headline) = [format!("{symptom}{reason}")].into_iter().chain(shorter).find(|it| fits(it)) {
-            return Self { headline, notes: Vec::new() };
+            return Self::whole(headline);
         }
         if reason.is_empty() {
-            return Self::split(&bare, 0).unwrap_or(Self { headline: bare, notes: Vec::new() });
+            return Self::split(&bare, 0).unwrap_or(Self::whole(bare));
         }
         let joint = BECAUSE.iter().find(|it| reason.starts_with(*it)).map_or(0, |it| it.len());
         let whole = format!("{short}{reason_without_ids}");
@@ -146,7 +159,11 @@ impl Title {
             joints.iter().flat_map(|joint| text.match_indices(joint)).map(|(at, _)| at).filter(is_end).max()
         })?;
         let rest = text[end..].trim_start_matches(PUNCTUATION);
-        Some(Self { headline: text[..text.len() - rest.len()].trim_end().to_owned(), notes: vec![rest.to_owned()] })
+        Some(Self {
+            headline: text[..text.len() - rest.len()].trim_end().to_owned(),
+            sentence: text.to_owned(),
+            notes: vec![rest.to_owned()],
+        })
     }
 }
 
@@ -193,7 +210,8 @@ mod tests {
     const LONG: &str = "the kernel of this node lacks a feature that the StorageClass requests in imageFeatures";
 
     fn title(summary: Text, confidence: Confidence) -> (String, Vec<String>) {
-        let title = Title::new(Parts::of(&summary, Lang::English), confidence, Lang::English);
+        let quoted = Evidence { from: "log".into(), field: None, at: None, excerpt: "exit status 1".into() };
+        let title = Title::new(Parts::of(&summary, Lang::English), confidence, &[quoted], Lang::English);
         assert!(fits(&title.headline), "{}", title.headline);
         (title.headline, title.notes)
     }
@@ -221,5 +239,7 @@ mod tests {
     fn bare_error_is_no_cause() {
         let summary = say!("{}: {}", "osd.1 does not start", cause(&"exit status 1"));
         assert_eq!(title(summary, Confidence::Low).0, "osd.1 does not start; cause not established");
+        let summary = say!("{}: {}", "osd.1 does not start", cause(&"it waits"));
+        assert_eq!(title(summary, Confidence::Low).0, "osd.1 does not start: it waits; cause not established");
     }
 }

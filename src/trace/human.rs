@@ -48,10 +48,10 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
         (Some(root), _) => {
             page.blank();
             if own.is_none() {
-                let text = say!("the cluster itself is unhealthy: {}", Title::of(report, root).alone());
+                let text = say!("the cluster itself is unhealthy: {}", Title::of(report, root).sentence);
                 page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
             }
-            ending::draw(&mut page, report, root, ending::ROWS);
+            ending::draw(&mut page, report, root, true);
         }
         (None, Some(link)) => unexplained(&mut page, report, link),
         (None, None) => {

@@ -29,7 +29,7 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         return page.finish();
     };
     let (ink, mark) = severity(answer.about.first().map_or(root.severity, |first| first.severity));
-    let Title { headline, notes } = Title::of(report, root);
+    let Title { headline, notes, .. } = Title::of(report, root);
     page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &format!("{}: {headline}", subject.title));
     notes.iter().for_each(|note| page.hang(&[(Ink::Plain, "  ")], Ink::Plain, note));
     // A finding about something that it needs may not be the reason why it fails.
@@ -67,7 +67,7 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         ending::next(&mut page, report, root);
     } else {
         page.blank();
-        ending::draw(&mut page, report, root, ending::ROWS);
+        ending::draw(&mut page, report, root, true);
     }
     page.finish()
 }

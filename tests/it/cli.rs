@@ -302,6 +302,25 @@ fn the_first_screen_has_room_for_cause_and_cure() {
 }
 
 #[test]
+fn diff_leads_with_the_fault_and_has_the_hazard_of_its_step() {
+    let page = stdout(&run(&["--example", "story1-nad-default-route"]));
+    assert!(page.contains("- routes.0.dst: 0.0.0.0/0  ← the fault"), "{page}");
+    let page = stdout(&run(&["--bundle", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/real/pool-size-4.tar.gz")]));
+    let words = Vec::from_iter(page.split_whitespace()).join(" ");
+    assert!(words.contains("this can lower redundancy - size: 4"), "{page}");
+}
+
+#[test]
+fn diff_shows_no_secret() {
+    let stores = "namespaces/rook-ceph/ceph.rook.io/cephobjectstores.yaml";
+    let tree = crate::rollback::edited(crate::fixes::capture("advertised-host-mistyped"), stores, "store", |it| {
+        it["spec"]["hosting"]["advertiseEndpoint"]["password"] = "Canary01xyz".into()
+    });
+    let page = crate::fixes::Fixture::serve(tree).run("");
+    assert!(page.says("password: <redacted>") && !page.says("Canary"), "{page:?}");
+}
+
+#[test]
 fn path_is_drawn_where_the_cause_is_not_known() {
     let capture = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/real/bucket-owner-key-replaced.tar.gz");
     let page = stdout(&run(&["--bundle", capture]));

@@ -45,6 +45,11 @@ fn screen_ends_with_one_next_step_that_fits_the_confidence() {
             ["explain", "why", "-v"].iter().all(|it| !next.starts_with(&format!("kubectl rookdoctor {it}"))),
             "{screen}"
         );
+        let words = |text: &str| String::from_iter(text.split_whitespace());
+        assert!(
+            words(&screen).contains(&words(&root.remedy.summary)) || screen.contains("it takes several steps"),
+            "{screen}"
+        );
         let first_change = root.remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
         let is_guided = root.confidence == Confidence::High
             && first_change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some());

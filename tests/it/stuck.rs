@@ -141,11 +141,10 @@ fn bucket_is_not_taken_while_its_user_owns_it() {
 
 #[test]
 fn bucket_whose_user_gets_403_is_not_healthy_if_its_owner_cannot_be_read() {
-    let path = "namespaces/default/objectbucket.io/objectbucketclaims.yaml";
-    let taken = capture("second-claim-takes-the-bucket");
-    let first = Vec::from_iter(objects(&taken, path).into_iter().filter(|it| it["metadata"]["name"] == "photos"));
-    let list = json!({"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucketClaimList", "items": first});
-    let tree = with_answer(with_file(taken, path, list), "rook-ceph-rgw", "rgw/inspect_bucket-photos", &json!("cut"));
+    let none = json!({"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucketClaimList", "items": []});
+    let twin = "namespaces/staging/objectbucket.io/objectbucketclaims.yaml";
+    let alone = with_file(capture("second-claim-takes-the-bucket"), twin, none);
+    let tree = with_answer(alone, "rook-ceph-rgw", "rgw/inspect_bucket-photos", &json!("cut"));
     assert!(unknown(tree).contains(&"CEPH020"));
 }
 

@@ -68,7 +68,7 @@ fn summary(part: &Part<'_>) -> Markup {
             p.next { (told(&say!("Next: "))) code { (next) } }
         }
         @if let Some(diff) = &report.diff {
-            p.note { (told(&say!("{}, with the fix", format!("{} {}", diff.object, diff.parent)))) }
+            p.note { (diff.caption(report.lang)) }
             pre {
                 @for line in &diff.lines {
                     (if line.is_added { "+ " } else { "- " }) (line.field) ": " (line.value) "\n"

@@ -42,8 +42,11 @@ pub(crate) fn brief(page: &mut Page, report: &Report, finding: &Finding, room: R
         Confidence::Medium => 1,
         Confidence::Low => 2,
     };
+    // A diff takes the place of a quotation, and of the only one if it shows the fault.
+    let least = usize::from(diff.is_none_or(|it| it.lines.iter().all(|it| !it.is_fault)));
+    let count = (room.quotes + extra - usize::from(diff.is_some())).max(least);
     let mut source = None;
-    for (at, one) in quotes.into_iter().take(room.quotes + extra - usize::from(diff.is_some())).enumerate() {
+    for (at, one) in quotes.into_iter().take(count).enumerate() {
         let rows = room.quote_rows + if at == 0 { extra } else { 0 };
         quote(page, report, one, rows, source.replace(&one.from) != Some(&one.from));
     }
@@ -85,10 +88,14 @@ fn quote(page: &mut Page, report: &Report, one: &Evidence, rows: usize, has_new_
 }
 
 pub(super) fn diff(page: &mut Page, report: &Report, diff: &Diff, lines: usize) {
-    let object = abbreviated(&headline::near(report, &diff.object));
-    let place = if diff.parent.is_empty() { object } else { format!("{object} · {}", diff.parent) };
-    page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &say!("{}, with the fix", place).told(report.lang));
-    let shown = if diff.lines.len() > lines { lines - 1 } else { lines };
+    let ink = if diff.has_conditions() { Ink::Plain } else { Ink::Dim };
+    page.hang(&[(Ink::Plain, "  ")], ink, &abbreviated(&headline::near(report, &diff.caption(report.lang))));
+    let is_of_fault = |line: &&Line| diff.lines.iter().any(|it| it.is_fault && it.field == line.field);
+    let shown = match diff.lines.iter().filter(is_of_fault).count() {
+        _ if diff.lines.len() <= lines => lines,
+        0 => lines - 1,
+        faults => faults.min(lines - 1),
+    };
     for Line { is_added, is_fault, field, value } in diff.lines.iter().take(shown) {
         let (ink, sign) = if *is_added { (Ink::Good, "  + ") } else { (Ink::Critical, "  - ") };
         let mark = if *is_fault { format!("  ← {}", say!("the fault").told(report.lang)) } else { String::new() };
