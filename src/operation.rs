@@ -1,5 +1,6 @@
 //! Which steps of a remedy `fix` applies, and what only the user can answer about them.
 
+pub(crate) mod edited;
 pub(crate) mod fields;
 mod steps;
 

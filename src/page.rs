@@ -30,7 +30,7 @@ impl Ink {
             Self::Bold => text.bold().to_string(),
             Self::Dim => text.dimmed().to_string(),
             Self::Critical => text.red().bold().to_string(),
-            Self::Warning => text.yellow().bold().to_string(),
+            Self::Warning => text.yellow().to_string(),
             Self::Good => text.green().to_string(),
             Self::Unknown => text.magenta().to_string(),
             Self::Info => text.blue().to_string(),

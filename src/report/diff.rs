@@ -1,17 +1,17 @@
 //! The first change of a fix, as a diff of the user's own configuration.
 
+use rookdoctor_knowledge::action::Mutation;
 use serde_json::Value;
 
 use crate::check::{Confidence, ObjectRef};
 use crate::clean::{self, clean, sentence};
 use crate::diagnosis::Placed;
 use crate::facts::{Facts, Gap};
-use crate::fix::plans::of_operations::{applied, read};
 use crate::lang::{Lang, Text, clauses, phrase};
 use crate::operation::Edit;
+use crate::operation::edited::{applied, read};
 use crate::operation::fields::changes;
 use crate::{redact, say};
-use rookdoctor_knowledge::action::Mutation;
 
 const VALUE_LENGTH: usize = 100;
 

@@ -24,7 +24,7 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
         _ if finding.code == "ACC002" => Some("kubectl rookdoctor rbac --check".to_owned()),
         _ if !has_runbook(report, finding) => None,
         Confidence::Low | Confidence::Medium if probes => ours("probe"),
-        Confidence::Low => test(report, finding).or_else(elsewhere),
+        Confidence::Low => elsewhere().or_else(|| test(report, finding)),
         _ if remedy.can_apply => Some(fix(report, finding)),
         Confidence::High if change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some()) => {
             Some(fix(report, finding))

@@ -274,7 +274,7 @@ fn old_endpoint_is_tried_before_a_rollback_even_if_no_obc_has_it() {
 
 #[test]
 fn first_advertised_endpoint_is_removed_whole() {
-    let ran = Fixture::serve(capture("advertised-host-mistyped")).run("diagnose");
+    let ran = Fixture::serve(capture("advertised-host-mistyped")).run("diagnose -v");
     assert!(ran.code == Some(2) && ran.says(r#"{"hosting":{"advertiseEndpoint":null}}"#), "{ran:?}");
 }
 

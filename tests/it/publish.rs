@@ -56,10 +56,7 @@ fn the_report_is_in_the_config_map_and_an_event_at_the_cluster() {
     let fixture = Fixture::of(STORY);
     let ran = fixture.run("publish");
     published(&ran);
-    assert!(
-        ran.stdout.contains("NODE011 drain-blocked") && ran.stderr.contains("1 Event for new root causes"),
-        "{ran:?}"
-    );
+    assert!(ran.stdout.contains("Evidence · NODE011") && ran.stderr.contains("1 Event for new root causes"), "{ran:?}");
 
     let there = config_map(&fixture);
     assert_eq!(there["metadata"]["labels"]["rookdoctor.dev/report"], "true");

@@ -270,8 +270,10 @@ fn wait_for_a_volume_does_not_end_with_its_event() {
     let path = "cluster-scoped-resources/storage.k8s.io/volumeattachments.yaml";
     let mut all = objects(&unused(), path);
     all.iter_mut().for_each(|it| it["metadata"]["deletionTimestamp"] = "2026-12-31T15:21:00Z".into());
-    let detaching = json!({"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachmentList", "items": all});
-    assert!(!roots(with_file(unused(), path, detaching)).contains("where no pod uses it"));
+    let list =
+        |items: Vec<Value>| json!({"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachmentList", "items": items});
+    assert!(!roots(with_file(unused(), path, list(all))).contains("where no pod uses it"));
+    assert_roots(with_file(unused(), path, list(Vec::new())), "waits for its Ceph volume");
 }
 
 #[test]

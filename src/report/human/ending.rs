@@ -28,7 +28,7 @@ pub(crate) fn draw(page: &mut Page, report: &Report, root: &Finding, is_whole: b
         page.hang(&[(Ink::Bold, label)], Ink::Plain, &text.told(report.lang));
     }
     if let Some(command) = command {
-        page.hang_unwrapped(&[(Ink::Bold, &next)], Ink::Command, &command);
+        page.hang_unwrapped(&[(Ink::Bold, &next)], Ink::Bold, &command);
     }
 }
 
@@ -36,7 +36,7 @@ pub(crate) fn draw(page: &mut Page, report: &Report, root: &Finding, is_whole: b
 pub(crate) fn next(page: &mut Page, report: &Report, root: &Finding) {
     if let Some(command) = next::command(report, root) {
         page.blank();
-        page.hang_unwrapped(&[(Ink::Bold, &format!("{}  ", say!("Next").told(report.lang)))], Ink::Command, &command);
+        page.hang_unwrapped(&[(Ink::Bold, &format!("{}  ", say!("Next").told(report.lang)))], Ink::Bold, &command);
     }
 }
 

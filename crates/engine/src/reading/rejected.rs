@@ -101,7 +101,7 @@ impl Holder<'_> {
             .keys
             .iter()
             .chain([&word])
-            .any(|it| ["encrypt", "secur"].iter().any(|part| it.to_lowercase().contains(part)));
+            .any(|it| ["encrypt", "secur", "ms_mode"].iter().any(|part| it.to_lowercase().contains(part)));
         (is_parameter || is_value) && !is_safeguard
     }
 }

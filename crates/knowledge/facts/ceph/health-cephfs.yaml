@@ -45,7 +45,6 @@ messages:
   cure: Give the MDS a larger cache. If spec.metadataServer.resources of the CephFilesystem has a memory limit, raise that, as Rook derives mds_cache_memory_limit from it; otherwise raise that option. Restart clients that MDS_CLIENT_RECALL names.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config dump'}
   - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it has a memory limit'}
   seen: '[WRN] MDS_CACHE_OVERSIZED: 1 MDSs report oversized cache'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst

@@ -12,10 +12,10 @@ use crate::checks::common::failed;
 use crate::checks::common::findings::{about, class_objects, grouped, name_some};
 use crate::checks::common::rules;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
-use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, known};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, known, optional};
 use crate::knowledge::{self, Versions};
 use crate::lang;
-use crate::objects::kube::{Claim, Event, Pod, StorageClass};
+use crate::objects::kube::{Claim, CsiDriver, Event, Pod, StorageClass};
 use crate::reads::complete;
 use crate::status::{self, Obstacle, Phase};
 use crate::subject::Subject;
@@ -279,12 +279,11 @@ pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s Storag
     Ok(waiting.into_iter().filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
 }
 
-/// Whether a volume of the pod is attached nowhere, though its driver attaches others.
+/// Whether a volume of the pod is attached nowhere.
 fn lacks_attachment(pod: &Pod, class: &StorageClass, volumes: &[VolumeRow], attachments: &[AttachmentRow]) -> bool {
     let pvcs = Vec::from_iter(pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)));
     let mut own = volumes.iter().filter(|it| pvcs.contains(&it.claim) && it.storage_class == class.metadata.name);
-    attachments.iter().any(|it| it.attacher == class.provisioner)
-        && own.any(|volume| attachments.iter().all(|it| it.volume != volume.name))
+    own.any(|volume| attachments.iter().all(|it| it.volume != volume.name || !it.attached))
 }
 
 /// Those of them that have failed without an Event: a mount that hangs has none for two minutes, and the one about a volume in use
@@ -294,8 +293,14 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
     gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap.clone())));
     let (volumes, attachments) = both(facts.volumes(), facts.attachments())?;
+    let drivers = optional(facts.list::<CsiDriver>(None, Select::all()))?.unwrap_or_default();
+    let attaches = |class: &StorageClass| {
+        drivers.iter().any(|it| it.metadata.name == class.provisioner && it.spec.attach_required != Some(false))
+    };
     let failed = read.seen.into_iter().filter(|((pod, class), it)| {
-        let is_storage = || time::is_young(facts, it.since) || lacks_attachment(pod, class, volumes, attachments);
+        let is_storage = || {
+            time::is_young(facts, it.since) || (attaches(class) && lacks_attachment(pod, class, volumes, attachments))
+        };
         it.obstacle.is_some() || (it.phase == Phase::Failed && it.error.is_none() && is_storage())
     });
     let findings = facts.each(failed, |facts, ((pod, class), status)| {

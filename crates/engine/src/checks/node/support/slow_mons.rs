@@ -51,9 +51,11 @@ fn finding(facts: &Facts<'_>, row: &PodRow, id: &str, latency: &MonLatency) -> F
     let written = write.map(|it| Evidence::socket(&name, format!("rocksdb.submit_sync_latency: {it}")));
     let is_out = facts.ceph_status().is_ok_and(|it| it.quorum_names.iter().all(|other| other != id));
     let object = ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-mon-{id}"));
-    // One short pause explains nothing else.
+    // One short pause, or one with a fast disk, explains nothing else.
+    let has_fast_disk = latency.write_seconds.is_some_and(|it| it < WRITE_SECONDS);
     let (severity, state) = match (latency.blocked_seconds >= STALLED_SECONDS, is_out) {
-        (false, _) if latency.write_seconds.is_some_and(|it| it < WRITE_SECONDS) => (Severity::Info, State::Advised),
+        (false, _) if has_fast_disk => (Severity::Info, State::Advised),
+        (true, _) if has_fast_disk => (Severity::Warning, State::Advised),
         (false, _) => (Severity::Warning, State::Advised),
         (true, false) => (Severity::Critical, State::Quorum),
         (true, true) => (Severity::Critical, State::MonStore),
