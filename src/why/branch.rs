@@ -32,7 +32,7 @@ pub(crate) fn failing_branch(facts: &Facts<'_>, subject: &Subject, lang: Lang) -
     healthy.sort_by_key(|it| it.len());
     let text = match healthy.len() {
         0 => return Ok(if nodes.len() > 1 { nodes } else { Vec::new() }),
-        ..=NAMED => say!("{}", listed(healthy)),
+        1..=NAMED => say!("{}", listed(healthy)),
         count => say!("{} and {} more", healthy[..NAMED].join(", "), count - NAMED),
     };
     nodes.push(Node::new(nodes.len(), Phase::Current.mark(), sentence(text.told(lang))));

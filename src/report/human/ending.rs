@@ -51,7 +51,7 @@ pub(crate) fn fix(page: &mut Page, report: &Report, root: &Finding, label: &str)
     match remedy.commands.len() {
         0 => {}
         _ if has_runbook && next::command(report, root).is_some() => {}
-        ..=COMMANDS if !has_runbook => remedy.commands.iter().for_each(|it| page.line(&indent, Ink::Command, it)),
+        1..=COMMANDS if !has_runbook => remedy.commands.iter().for_each(|it| page.line(&indent, Ink::Command, it)),
         _ => page.line(&indent, Ink::Dim, &say!("-v shows the commands").told(report.lang)),
     }
 }

@@ -37,7 +37,7 @@ expect:
   finds:
     - code: CSI004
       severity: critical
-      says: ["DaemonSet monitoring/disk-exporter", "port 9080", "no volume of rook-ceph.cephfs.csi.ceph.com can be created", "has no setting for it"]
+      says: ["DaemonSet monitoring/disk-exporter", "port 9080", "volumes (rook-ceph.cephfs.csi.ceph.com) cannot be created", "has no setting for it"]
   roots: [CSI004]
   silent: [CSI003, CSI005]
   below: {CSI002: CSI004}
