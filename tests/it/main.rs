@@ -73,6 +73,7 @@ mod stuck;
 mod suite;
 mod support;
 mod suppress;
+mod tailored;
 mod talos;
 mod timeline;
 mod top;

@@ -1,11 +1,14 @@
-//! Fits a remedy to the objects of its finding: no placeholder whose value was read, and no branch for another kind of volume.
+//! Fits a remedy to the objects of its finding: no placeholder or editor whose value was read, and no branch for another kind of volume.
 
 use super::names;
+use crate::action::{CephTask, Mutation};
 use crate::check::Finding;
+use crate::checks::common::commands::disable_module;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::known::running;
-use crate::facts::Facts;
+use crate::checks::common::quantity::doubled;
 use crate::facts::query::newest_user;
+use crate::facts::{Facts, kinds};
 use crate::knowledge::{Product, Words};
 use crate::objects::kube::{PersistentVolume, StorageClass};
 use crate::products::ceph_csi::family;
@@ -37,10 +40,24 @@ pub(crate) fn tailor(facts: &Facts<'_>, finding: &mut Finding) {
             is_dropped = is_for_another_kind(step, kinds) || (is_dropped && step.follows());
             !is_dropped
         });
+        replace_module_editor(facts, steps);
         for step in steps {
             *step = step.clone().filled(|name| read.value(name));
         }
     });
+}
+
+/// The operator would enable a module again that the CephCluster enables, so an editor precedes the command that disables it.
+fn replace_module_editor(facts: &Facts<'_>, steps: &mut Vec<Command>) -> Option<()> {
+    let (at, name) = steps.windows(2).enumerate().find_map(|(at, pair)| match pair[1].writes() {
+        [Mutation::CephTask(CephTask::DisableModule(name))] => pair[0].edited().map(|_| (at, name.clone())),
+        _ => None,
+    })?;
+    let (cluster, object) = (facts.cluster().ok()?, facts.ceph_cluster().ok()?);
+    let mut modules = object.spec.all["mgr"]["modules"].as_array().into_iter().flatten();
+    let is_enabled = modules.any(|it| it["name"] == *name && it["enabled"] == true);
+    steps.splice(at..=at, is_enabled.then(|| disable_module(cluster, object, &name)));
+    Some(())
 }
 
 fn is_for_another_kind(step: &Command, kinds: [Option<&str>; 2]) -> bool {
@@ -74,6 +91,10 @@ impl Read<'_, '_> {
             "kube-ovn version" => {
                 let [major, minor, patch] = *running(self.facts).ok()?.get(&Product::KubeOvn)?;
                 Some(format!("v{major}.{minor}.{patch}"))
+            }
+            "higher mds limit" => {
+                let whole = self.facts.whole(kinds::FILESYSTEM, &self.facts.cluster().ok()?.ns, &word("filesystem")?);
+                doubled(whole.ok()??.pointer("/spec/metadataServer/resources/limits/memory")?.as_str()?)
             }
             "filesystem" => word("filesystem"),
             _ => None,

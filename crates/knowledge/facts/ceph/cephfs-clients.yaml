@@ -266,7 +266,7 @@ messages:
   cure: Raise spec.metadataServer.resources.limits.memory of the CephFilesystem; Rook sets the cache to half of it. If the MDS dies in the state replay, raise it substantially for this one start.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it lacks memory, to raise the limit in spec.metadataServer.resources'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<higher mds limit>"}}}}}''', if: 'if it is close to its memory limit, and its hosts have room'}
   seen: 'Last State: Terminated, Reason: OOMKilled, Exit Code: 137'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Shared-Filesystem/ceph-filesystem-crd.md
 - id: ceph-preallocated-inodes-inconsistent-inotable

@@ -45,7 +45,7 @@ messages:
   cure: Give the MDS a larger cache. If spec.metadataServer.resources of the CephFilesystem has a memory limit, raise that, as Rook derives mds_cache_memory_limit from it; otherwise raise that option. Restart clients that MDS_CLIENT_RECALL names.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it has a memory limit'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<higher mds limit>"}}}}}''', if: 'if it has a memory limit, and its hosts have room'}
   seen: '[WRN] MDS_CACHE_OVERSIZED: 1 MDSs report oversized cache'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-client-late-release
@@ -93,7 +93,7 @@ messages:
   cure: Raise the memory limit in spec.metadataServer.resources of the CephFilesystem; Rook derives the size of the cache from it. For very many clients add active MDS.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it lacks memory, to raise the limit in spec.metadataServer.resources'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<higher mds limit>"}}}}}''', if: 'if it is close to its memory limit, and its hosts have room'}
   seen: '[WRN] MDS_CLIENT_RECALL_MANY: 1 MDSs have many clients failing to respond to cache pressure'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/messages/MMDSBeacon.h
 - id: ceph-mds-clients-broken-rootsquash
@@ -125,7 +125,7 @@ messages:
   cure: Wait until it is finished, and do not restart the MDS, since it would start over. If the MDS runs out of memory, raise its limit in spec.metadataServer.resources of the CephFilesystem.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it lacks memory, to raise the limit in spec.metadataServer.resources'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<higher mds limit>"}}}}}''', if: 'if it is close to its memory limit, and its hosts have room'}
   seen: '[WRN] MDS_ESTIMATED_REPLAY_TIME: replay: 50.0446% complete - elapsed time: 582s, estimated time remaining: 581s'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-read-only

@@ -256,7 +256,7 @@ messages:
     advice: If it cannot wait, fail the MDS by hand with --yes-i-really-mean-it.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if the cache is too large, to raise the memory limit'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<higher mds limit>"}}}}}''', if: 'if the cache is too large, the MDS has a memory limit, and its hosts have room'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mds fail {filesystem}:<rank> --yes-i-really-mean-it', if: 'if it cannot wait, and a break of the filesystem is bearable, with the affected rank', hazard: stop-io}
   seen: 'Error EPERM: MDS has one of two health warnings which could extend recovery: MDS_TRIM or MDS_CACHE_OVERSIZED. MDS failover is not recommended since it might cause unexpected file system unavailability. If you wish to proceed, pass --yes-i-really-mean-it'
   source: https://github.com/ceph/ceph/pull/56066

@@ -6,6 +6,7 @@ use crate::action::{CephShell, CephTask, Mutation, Object};
 use crate::check::Remedy;
 use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::objects::kube::StorageClass;
+use crate::objects::rook::CephCluster;
 use crate::operation::{CephChange, Edit, Resource};
 use crate::shell::{Command, Effect, quoted};
 
@@ -59,6 +60,13 @@ pub(crate) fn cluster_object(cluster: &Cluster) -> Object {
 /// Merges these fields into the specification of the CephCluster.
 pub(crate) fn patch_spec(cluster: &Cluster, spec: Value) -> Command {
     Mutation::patch(cluster_object(cluster), json!({"spec": spec})).into()
+}
+
+/// Disables a mgr module in the CephCluster. A merge patch replaces the whole list, so it repeats the others.
+pub(crate) fn disable_module(cluster: &Cluster, object: &CephCluster, name: &str) -> Command {
+    let others = object.spec.all["mgr"]["modules"].as_array().into_iter().flatten().filter(|it| it["name"] != name);
+    let modules = Vec::from_iter(others.cloned().chain([json!({"name": name, "enabled": false})]));
+    patch_spec(cluster, json!({"mgr": {"modules": modules}}))
 }
 
 /// Applies a JSON patch to the CephCluster.

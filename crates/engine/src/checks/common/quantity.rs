@@ -34,9 +34,22 @@ pub fn bytes(quantity: &str) -> Option<f64> {
     number.parse::<f64>().ok().map(|number| number * factor)
 }
 
+/// `10Gi` becomes `20Gi`.
+pub(crate) fn doubled(size: &str) -> Option<String> {
+    let (number, unit) = size.split_at(size.find(|c: char| !c.is_ascii_digit()).unwrap_or(size.len()));
+    let is_whole = unit.chars().all(|c| c.is_ascii_alphabetic());
+    Some(format!("{}{unit}", number.parse::<u64>().ok().filter(|_| is_whole)?.checked_mul(2)?))
+}
+
 #[cfg(test)]
 mod tests {
-    use super::bytes;
+    use super::{bytes, doubled};
+
+    #[test]
+    fn a_size_is_doubled_in_its_own_unit() {
+        assert_eq!(doubled("10Gi").as_deref(), Some("20Gi"));
+        assert_eq!(doubled("1.5Ti"), None);
+    }
 
     #[test]
     fn quantities_are_read() {

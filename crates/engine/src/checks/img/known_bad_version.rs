@@ -1,12 +1,12 @@
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{dotted, running};
 use crate::action::{CephTask, Mutation, Upgrade};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::ceph_commands::set_option;
-use crate::checks::common::commands::{ceph_task, patch_spec};
+use crate::checks::common::commands::{ceph_task, disable_module, patch_spec};
 use crate::checks::common::findings::list;
 use crate::facts::{Cluster, Facts, Gap, Select, both};
 use crate::objects::ceph::Pool;
@@ -164,16 +164,10 @@ fn module_rook(of: &Cluster, cluster: &CephCluster, release: Version) -> Finding
         _ => say!("the rook module crashes the mgr in Ceph {}", version),
     };
     let remedy = Remedy::guided(say!("disable the rook module, in the CephCluster (spec.mgr.modules, enabled: false) and in Ceph; Rook 1.19.10, 1.20.6 and later do this automatically; only Ceph's orchestrator commands need it"))
-        .step(patch_spec(of, json!({"mgr": {"modules": without_rook(cluster)}})))
+        .step(disable_module(of, cluster, "rook"))
         .step(ceph_task(of, CephTask::DisableModule("rook".into())));
     let modules = Evidence::ceph("status", "mgrmap.modules: rook");
     finding(cluster, Severity::Warning, (summary, remedy), "module-rook").evidence([modules])
-}
-
-/// A merge patch replaces the whole list.
-fn without_rook(cluster: &CephCluster) -> Vec<Value> {
-    let modules = cluster.spec.all["mgr"]["modules"].as_array().into_iter().flatten();
-    modules.filter(|it| it["name"] != "rook").cloned().chain([json!({"name": "rook", "enabled": false})]).collect()
 }
 
 fn crashing(of: &Cluster, cluster: &CephCluster, pools: &[&Pool]) -> Finding {

@@ -1,7 +1,7 @@
 use super::*;
 
 action! {
-    /// Opens an object in an editor, for a value that only a person knows. The command itself changes nothing.
+    /// Opens an object in an editor, for a field that `set-field` may not change, or a value that only a person knows. The command itself changes nothing.
     ///
     /// **Reach.** That of the edit.
     ///

@@ -6,6 +6,7 @@ use super::fault::Fault;
 use super::settings::Change;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
+use crate::checks::common::quantity::doubled;
 use crate::checks::csi::volume_files_slow::{on_root_mismatch, patch_template};
 use crate::checks::csi::{delete_pods, edit};
 use crate::objects::kube::{Claim, CsiDriver, PersistentVolume, Pod, VolumeMount};
@@ -213,23 +214,5 @@ impl Use<'_> {
             Some(patch) => Remedy::proved(summary).step(patch),
             None => self.edited(summary),
         }
-    }
-}
-
-/// `10Gi` becomes `20Gi`.
-fn doubled(size: &str) -> Option<String> {
-    let (number, unit) = size.split_at(size.find(|c: char| !c.is_ascii_digit()).unwrap_or(size.len()));
-    let is_whole = unit.chars().all(|c| c.is_ascii_alphabetic());
-    Some(format!("{}{unit}", number.parse::<u64>().ok().filter(|_| is_whole)?.checked_mul(2)?))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_size_is_doubled_in_its_own_unit() {
-        assert_eq!(doubled("10Gi").as_deref(), Some("20Gi"));
-        assert_eq!(doubled("1.5Ti"), None);
     }
 }
