@@ -59,6 +59,17 @@ fn pvc_is_not_stuck_while_something_will_delete_its_pod() {
 }
 
 #[test]
+fn pvc_that_is_deleted_under_a_running_job_is_named_unless_the_job_cleans_up() {
+    for (ttl, expected) in [(Some(300), ""), (None, "was deleted while in use")] {
+        let running =
+            with_pods(capture("finished-job-holds-claim"), "export", |it| it["status"]["phase"] = "Running".into());
+        let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "export", "namespace": "default"},
+            "spec": {"ttlSecondsAfterFinished": ttl}});
+        assert_roots(with_file(running, "namespaces/default/batch/jobs/export.yaml", job), expected);
+    }
+}
+
+#[test]
 fn unknown_finalizer_is_named_after_the_deadline() {
     for (deleted, expected) in [("2024-07-09T07:50:00Z", ""), ("2024-07-01T00:00:00Z", "example.org/backup")] {
         let pvcs = "namespaces/apps/core/persistentvolumeclaims.yaml";

@@ -85,11 +85,10 @@ fn of_holders(pvc: &str, holders: &[(&Pod, bool)]) -> Option<Wait> {
     Some(Wait::Blocked(Obstacle::Pod, Evidence::field(&ObjectRef::pod(pod), "spec.volumes", excerpt)))
 }
 
-/// A pod that will finish counts too, as it is not known yet who cleans it up.
+/// A pod that finishes keeps the PVC too, unless its Job cleans up.
 fn is_deleted_soon(facts: &Facts<'_>, pod: &Pod) -> Result<bool, Gap> {
     let name = match pod.workload() {
         _ if is_leaving(facts, pod) => return Ok(true),
-        _ if !has_finished(pod) => return will_finish(facts, pod),
         Some(("Job", name)) => name,
         _ => return Ok(false),
     };
