@@ -25,34 +25,42 @@ fn is_unread(field: &str) -> bool {
 
 /// Fields that no printed table shows; they make up most of a pod.
 fn is_unprinted(field: &str) -> bool {
-    matches!(
-        field,
-        "managedFields"
-            | "ownerReferences"
-            | "k8s.v1.cni.cncf.io/network-status"
-            | "kubectl.kubernetes.io/last-applied-configuration"
-            | "env"
-            | "envFrom"
-            | "command"
-            | "args"
-            | "ports"
-            | "resources"
-            | "allocatedResources"
-            | "volumes"
-            | "volumeMounts"
-            | "livenessProbe"
-            | "startupProbe"
-            | "readinessProbe"
-            | "lifecycle"
-            | "securityContext"
-            | "affinity"
-            | "tolerations"
-            | "containerID"
-            | "imageID"
-            | "images"
-            | "lastProbeTime"
-            | "lastTransitionTime"
-    )
+    let is_annotation = field.contains('/') && !field.ends_with("/storage-class");
+    is_annotation
+        || matches!(
+            field,
+            "managedFields"
+                | "ownerReferences"
+                | "env"
+                | "envFrom"
+                | "command"
+                | "args"
+                | "ports"
+                | "resources"
+                | "allocatedResources"
+                | "volumes"
+                | "volumeMounts"
+                | "livenessProbe"
+                | "startupProbe"
+                | "readinessProbe"
+                | "lifecycle"
+                | "securityContext"
+                | "affinity"
+                | "tolerations"
+                | "containerID"
+                | "imageID"
+                | "images"
+                | "lastProbeTime"
+                | "lastTransitionTime"
+                | "csi"
+                | "finalizers"
+                | "uid"
+                | "resourceVersion"
+                | "apiVersion"
+                | "imagePullPolicy"
+                | "terminationMessagePath"
+                | "terminationMessagePolicy"
+        )
 }
 
 /// The objects of one file, in its order.
@@ -216,23 +224,25 @@ impl Reader<'_> {
     /// The object of an entry; cheapest in their order.
     pub fn read(&mut self, at: usize) -> Result<Value, String> {
         let is_pod = self.items.entries.get(at).is_some_and(Entry::is_pod);
-        self.without(at, if is_pod { is_unread } else { |_| false })
-    }
-
-    /// The same, as far as a printed table shows it.
-    pub fn row(&mut self, at: usize) -> Result<Value, String> {
-        self.without(at, is_unprinted)
-    }
-
-    fn without(&mut self, at: usize, is_dropped: fn(&str) -> bool) -> Result<Value, String> {
-        let entry = self.items.entries.get(at).ok_or("there is no such object")?;
-        let json = self.parts.get(entry.range.clone())?;
-        let mut object = parse(&json, is_dropped).map_err(|error| error.to_string())?;
+        let mut object = self.without(at, if is_pod { is_unread } else { |_| false })?;
         if let (Some(defaults), Some(fields)) = (&self.items.defaults, object.as_object_mut()) {
             fields.entry("kind").or_insert_with(|| defaults.kind.as_str().into());
             fields.entry("apiVersion").or_insert_with(|| defaults.version.clone());
         }
         Ok(object)
+    }
+
+    /// The same, as far as a printed table shows it.
+    pub fn row(&mut self, at: usize) -> Result<Value, String> {
+        let shows_labels =
+            self.items.entries.get(at).is_some_and(|it| it.kind.as_deref().is_none_or(|it| it == "Node"));
+        self.without(at, if shows_labels { is_unprinted } else { |it| it == "labels" || is_unprinted(it) })
+    }
+
+    fn without(&mut self, at: usize, is_dropped: fn(&str) -> bool) -> Result<Value, String> {
+        let entry = self.items.entries.get(at).ok_or("there is no such object")?;
+        let json = self.parts.get(entry.range.clone())?;
+        parse(&json, is_dropped).map_err(|error| error.to_string())
     }
 }
 

@@ -255,10 +255,10 @@ impl<'t> Visitor<'t> for Without {
     fn visit_map<M: MapAccess<'t>>(self, mut map: M) -> Result<Value, M::Error> {
         let mut object = Map::new();
         while let Some(Key(key)) = map.next_key()? {
-            if LABELS.contains(&key.as_ref()) {
-                object.insert(key.into_owned(), map.next_value()?);
-            } else if (self.0)(&key) {
+            if (self.0)(&key) {
                 map.next_value::<IgnoredAny>()?;
+            } else if LABELS.contains(&key.as_ref()) {
+                object.insert(key.into_owned(), map.next_value()?);
             } else {
                 object.insert(key.into_owned(), map.next_value_seed(self)?);
             }
