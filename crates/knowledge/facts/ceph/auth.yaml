@@ -290,13 +290,10 @@ messages:
   if: ['Ceph health.checks has AUTH_INSECURE_SERVICE']
   releases: 'ceph >=19.2.6'
   means: Rook stops the upgrade because of HEALTH_ERR; if only AUTH_INSECURE_* errors are left, that is a deadlock, as they clear only after it
-  cure: Fix every error in "ceph health detail" that does not begin with AUTH_INSECURE, and bring all PGs to active+clean. If only AUTH_INSECURE errors are left, the upgrade continues only with spec.skipUpgradeChecks of the CephCluster.
-  risky:
-    interrupts: Rook then restarts daemons without checking that Ceph can spare them, so I/O can stop, above all while PGs are not active+clean
-    advice: Set spec.skipUpgradeChecks to true. Wait until all daemons run the new version, set it back to false, then rotate the daemon keys.
+  cure: 'Fix every error in "ceph health detail" that does not begin with AUTH_INSECURE. Mute the others for a week: the upgrade then continues, with its checks. Rotate the keys only when every daemon runs the new version.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if every error begins with AUTH_INSECURE, and all PGs are active+clean'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run the new version'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_SERVICE_KEY_TYPE 1w --sticky', if: 'if every error begins with AUTH_INSECURE', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_SERVICE_TICKETS 1w --sticky', if: 'and', hazard: loosen-security}
   seen: 'failed the ceph version check: ceph status in namespace rook-ceph is not healthy, refusing to upgrade'
   source: https://github.com/rook/rook/issues/18240
 - id: ceph-osd-exists-but-secrets-do-not-match

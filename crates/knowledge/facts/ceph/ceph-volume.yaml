@@ -2,10 +2,10 @@ messages:
 - id: ceph-0-ceph-volume-raw-osd-devices-configured
   says: '0 ceph-volume raw osd devices configured on this node'
   in: [rook-ceph-osd-prepare]
-  releases: 'ceph >=20.2.0, rook <1.21'
+  releases: 'ceph >=20.2.0, rook <1.20.4'
   weak: true
   means: ceph-volume of Ceph 20.2 may list no OSD although it has just prepared some, so their pods are never created
-  cure: Compare the OSDs of `ceph osd tree` with the OSD pods. If some have no pod, upgrade one minor version at a time to Rook v1.21, which queries each disk individually, then restart the operator. Do not wipe these disks. If none are missing, the line is normal.
+  cure: Compare the OSDs of `ceph osd tree` with the OSD pods. If some have no pod, upgrade one minor version at a time to Rook 1.20.4 or later, which queries each disk individually, then restart the operator. Do not wipe these disks. If none are missing, the line is normal.
   seen: 'I | cephosd: 0 ceph-volume raw osd devices configured on this node'
   source: https://github.com/rook/rook/issues/17905
 - id: ceph-blkid-could-not-detect-partuuid-device

@@ -70,7 +70,7 @@ faults:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set osd.<id> osd_mclock_max_capacity_iops_hdd <iops>', if: 'with the OSD that has the low value, and the result of fio'}
   source: https://ceph.io/en/news/blog/2025/v20-2-0-tentacle-released/
 - id: subvolume-cloning-paused
-  releases: 'ceph >=20.2.0'
+  releases: 'ceph >=19.2.5'
   if: ['Setting mgr/volumes/pause_cloning = true']
   explains: [CSI010]
   means: clones of CephFS volumes and snapshots never finish, as mgr/volumes/pause_cloning is left on

@@ -272,7 +272,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonMap.cc
 - id: ceph-mon-netsplit
   says: 'MON_NETSPLIT'
-  releases: 'ceph >=20.2.0'
+  releases: 'ceph >=19.2.4'
   means: two mons, or two sites, cannot reach each other although both reach the rest
   cure: Fix the network between the two locations that the detail names as "Netsplit detected between"; look at routes and firewalls for ports 3300 and 6789 in both directions. The warning clears on its own.
   seen: '[WRN] MON_NETSPLIT: 1 network partition detected'

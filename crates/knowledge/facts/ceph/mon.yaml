@@ -217,7 +217,7 @@ messages:
   releases: ceph <20.2.3
   restart_cures: true
   means: several mons were removed from the cluster at once, and with this Ceph version a mon then loses track of its own rank among them
-  cure: 'Delete the pod of this mon: it rereads its rank when it starts. Ceph 20.2.3 and later do not crash there.'
+  cure: 'Delete the pod of this mon: it rereads its rank when it starts. Ceph 19.2.7, 20.2.3 and later do not crash there.'
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}'}
   seen: '/src/mon/ConnectionTracker.cc: 257: FAILED ceph_assert(rank == new_rank)'

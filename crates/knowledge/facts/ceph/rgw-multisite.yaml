@@ -4,21 +4,27 @@ messages:
   in: [rook-ceph-rgw, cephobjectstore, objectbucketclaim]
   releases: 'ceph =20.2.4'
   weak: true
-  means: Ceph 20.2.4 refuses requests that one zone forwards to the master zone, such as the creation of a bucket
-  cure: 'This workaround weakens the authentication of requests. In each multisite object store set rgw_sigv4_insecure to "true" and rgw_s3_client_max_sig_ver to "2" under spec.gateway.rgwConfig, until a release fixes it. Without multisite, look at the policy of the bucket and the keys of the user.'
+  means: Ceph 20.2.4 rejects S3 requests that leave a header such as Content-Type unsigned, also those that one zone forwards to another
+  cure: Upgrade Ceph to 20.2.5, or update the client. If the access log of the gateway names the user of the request, a policy denies it instead.
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'for each multisite object store, until a release fixes it'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'only for a multisite object store, until all zones are upgraded: it reopens CVE-2026-54330', hazard: loosen-security}
   seen: '403 AccessDenied'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
+- id: ceph-signature-rejected-unsigned-header
+  says: 'supplied but not in CanonicalHeaders'
+  means: the S3 client sends a header without signing it, which Ceph rejects as of 19.2.6 and 20.2.4
+  cure: Update the client so that it signs all its headers. Ceph 19.2.7 and 20.2.5 accept an unsigned Content-Type again.
+  seen: "Signature rejected: 'content-type' supplied but not in CanonicalHeaders."
+  source: https://github.com/minio/minio-go/issues/2300
 - id: ceph-access-denied-in-rgw
   says: 'AccessDenied'
   in: [rook-ceph-rgw, cephobjectstore, objectbucketclaim]
   releases: 'ceph =19.2.6'
   weak: true
-  means: Ceph 19.2.6 refuses requests that one zone forwards to the master zone, such as the creation of a bucket
-  cure: 'This workaround weakens the authentication of requests. In each multisite object store set rgw_sigv4_insecure to "true" and rgw_s3_client_max_sig_ver to "2" under spec.gateway.rgwConfig, until a release fixes it. Without multisite, look at the policy of the bucket and the keys of the user.'
+  means: Ceph 19.2.6 rejects S3 requests that leave a header such as Content-Type unsigned, also those that one zone forwards to another
+  cure: Upgrade Ceph to 19.2.7, or update the client. If the access log of the gateway names the user of the request, a policy denies it instead.
   run:
-  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'for each multisite object store, until a release fixes it'}
+  - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_sigv4_insecure":"true","rgw_s3_client_max_sig_ver":"2"}}}}''', if: 'only for a multisite object store, until all zones are upgraded: it reopens CVE-2026-54330', hazard: loosen-security}
   seen: '403 AccessDenied'
   source: https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-multisite.md
 - id: ceph-cannot-enable-unrecognized-zone-feature

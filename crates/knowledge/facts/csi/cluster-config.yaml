@@ -155,16 +155,16 @@ messages:
 - id: csi-provision-volume-connecting-rados-ret-rook-before-1
   says: 'failed to provision volume{...}connecting failed: rados: ret=-110'
   if: ['ConfigMap/rook-ceph-operator-config data.CSI_ENABLE_HOST_NETWORK = true', 'CephCluster spec.external.enable = true']
-  releases: 'rook >=1.18.0, rook <1.19.1'
+  releases: 'rook >=1.18.0, rook <1.20.0'
   lasts: true
-  means: Rook before 1.19.1 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are unreachable
-  cure: Upgrade Rook to 1.19.1 or later. Waiting PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  means: Rook before 1.20 puts only the CSI node plugins on the host network, and the controller pods stay in the pod network, from which the monitors are unreachable
+  cure: Upgrade Rook to 1.20, and set spec.controllerPlugin.hostNetwork of each Driver to true. Waiting PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
   risky:
     interrupts: ROOK_ENFORCE_HOST_NETWORK also moves the Ceph daemons of every other CephCluster of this operator to the host network, which can break that cluster
-    advice: Only if the operator manages external clusters alone, and is 1.18.2 or later, set it to "true" in the ConfigMap rook-ceph-operator-config until the upgrade.
+    advice: Only if the operator manages external clusters alone, and is 1.18.2 to 1.19.0, set it to "true" in the ConfigMap rook-ceph-operator-config until the upgrade.
   run:
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}''', if: 'from Rook 1.18.2, only if this operator manages external clusters alone', hazard: stop-io}
+  - {reads: 'kubectl rookdoctor preflight --to rook=1.20'}
+  - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_ENFORCE_HOST_NETWORK":"true"}}''', if: 'on Rook 1.18.2 to 1.19.0, only if this operator manages external clusters alone', hazard: stop-io}
   seen: 'failed to provision volume with StorageClass "ceph-rbd": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/issues/16960
 - id: csi-provision-volume-storageclass-create-rbd-image-ret

@@ -130,7 +130,7 @@ messages:
 - id: csi-found-mounted-unexpected-encryption-status
   says: 'found mounted with unexpected encryption status'
   means: the image lacks the marker that it is encrypted, because the provisioner was stopped while it created the volume
-  cure: Upgrade ceph-csi to 3.7.2 or later, which fixes this automatically. Do not delete a PVC that was in use. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
+  cure: Upgrade ceph-csi to 3.8 or later, which fixes this automatically. Do not delete a PVC that was in use. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   risky:
     loses: deleting a bound PVC deletes its volume, so make sure that it never held data
     advice: If the PVC is new and empty, delete it and recreate it.

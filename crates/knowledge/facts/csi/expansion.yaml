@@ -74,7 +74,7 @@ messages:
   says: 'fatal error: concurrent map writes'
   in: [csi-resizer]
   means: csi-resizer before 2.1.0 exits when several volumes cannot be expanded at the same time
-  cure: It restarts automatically. Fix what keeps the PVCs from growing. Rook 1.20 ships csi-resizer 2.1.0, which no longer exits.
+  cure: It restarts automatically. Fix what keeps the PVCs from growing. Rook 1.19.3 and later ship csi-resizer 2.1.0, which no longer exits.
   seen: 'fatal error: concurrent map writes'
   source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/CHANGELOG/CHANGELOG-2.1.md
 - id: csi-found-csi-plugin-not-support-node-expansion

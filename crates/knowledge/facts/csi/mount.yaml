@@ -60,8 +60,8 @@ messages:
 - id: csi-ceph-csi-internal-rbd-run-volume-healer
   says: 'ceph-csi/internal/rbd.RunVolumeHealer'
   lasts: true
-  means: 'the RBD node plugin exits with an error in ceph-csi before 3.13: a volume that no CSI driver created is attached somewhere, and it does not expect that'
-  cure: Upgrade ceph-csi to 3.13 or later. Until then stop the pod that uses the volume without CSI source, or move it away, and the plugin starts. Do not detach the volume under a running pod. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
+  means: 'the RBD node plugin exits with an error in ceph-csi before 3.12.2: a volume that no CSI driver created is attached somewhere, and it does not expect that'
+  cure: Upgrade ceph-csi to 3.12.2 or later. Until then stop the pod that uses the volume without CSI source, or move it away, and the plugin starts. Do not detach the volume under a running pod. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'github.com/ceph/ceph-csi/internal/rbd.RunVolumeHealer(0xc0006c5208, 0xc0003f4460)'
   source: https://github.com/ceph/ceph-csi/issues/4807

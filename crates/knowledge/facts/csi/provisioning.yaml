@@ -66,7 +66,7 @@ messages:
   says: 'failed to get target node: nodes "{node_name}" not found'
   lasts: true
   means: the PVC was due to get its volume for node {node_name}, which has been deleted since, and csi-provisioner before 6.1 retries that forever
-  cure: Remove the annotation volume.kubernetes.io/selected-node from the PVC; the scheduler then chooses another node. Rook 1.20 ships a csi-provisioner that does so automatically.
+  cure: Remove the annotation volume.kubernetes.io/selected-node from the PVC; the scheduler then chooses another node. Rook 1.19.3 and later ship a csi-provisioner that does so automatically.
   run:
   - {changes: 'kubectl -n {claim_ns} annotate pvc {claim} volume.kubernetes.io/selected-node-'}
   seen: 'error syncing claim "2d1dae67": failed to get target node: nodes "node-c" not found'

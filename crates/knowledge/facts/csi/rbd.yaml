@@ -137,9 +137,9 @@ messages:
   source: https://github.com/ceph/ceph-csi/commit/7a727c2a4
 - id: csi-flag-provided-but-not-defined-setmetadata
   says: 'flag provided but not defined: -setmetadata'
-  releases: 'ceph-csi >=3.17.0'
+  releases: 'ceph-csi >=3.18.0'
   lasts: true
-  means: 'the ceph-csi image is newer than what starts it: ceph-csi 3.17 dropped this flag, and Rook before 1.20 still passes it'
+  means: 'the ceph-csi image is newer than what starts it: ceph-csi 3.18 dropped this flag, and Rook before 1.20 still passes it'
   cure: Remove ROOK_CSI_CEPH_IMAGE from the ConfigMap rook-ceph-operator-config or the chart values, so that Rook uses the image of its version; or upgrade Rook to 1.20 or later. With the CSI operator alone remove enableMetadata from the Driver and the OperatorConfig. Check for ceph-fuse and rbd-nbd mounts before you change the node plugins.
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
@@ -150,7 +150,7 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io <csi driver> --type merge -p ''{"spec":{"enableMetadata":null}}''', if: 'with the CSI operator alone, for each Driver'}
   - {disrupts: 'kubectl -n {operator_ns} patch operatorconfigs.csi.ceph.io ceph-csi-operator-config --type merge -p ''{"spec":{"driverSpecDefaults":{"enableMetadata":null}}}''', if: 'and for the OperatorConfig'}
   seen: 'flag provided but not defined: -setmetadata'
-  source: https://github.com/ceph/ceph-csi/pull/6225
+  source: https://github.com/ceph/ceph-csi/issues/6548
 - id: csi-image-does-not-exist
   says: 'desc = {volume} image does not exist'
   lasts: true

@@ -165,12 +165,6 @@ settings:
   value: 'field spec.controllerPlugin.hostNetwork of the Driver of that name, or spec.driverSpecDefaults.controllerPlugin.hostNetwork of OperatorConfig ceph-csi-operator-config (Helm: the chart ceph-csi-drivers)'
   releases: 'rook >=1.20'
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
-- id: csi-setting-deployment-csi-ceph-com-ctrlplugin-hostnetwork-rook-before-1-20
-  setting: hostNetwork
-  of: 'Deployment *.csi.ceph.com-ctrlplugin'
-  value: 'keys CSI_ENABLE_HOST_NETWORK and ROOK_ENFORCE_HOST_NETWORK of ConfigMap rook-ceph-operator-config; one "true" is enough'
-  releases: 'rook >=1.19.1, rook <1.20'
-  source: https://github.com/rook/rook/blob/v1.19.5/pkg/operator/ceph/csi/operator_config.go
 - id: csi-setting-deployment-csi-ceph-com-ctrlplugin-resources
   setting: resources
   of: 'Deployment *.csi.ceph.com-ctrlplugin'

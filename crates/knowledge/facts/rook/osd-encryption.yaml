@@ -14,7 +14,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the encrypted disk of this OSD was opened before and not closed: {device} is still there on the node, so it cannot be opened again'
-  cure: 'If nobody has the old mapping {device} on {node} open, close it, then delete the failed job and restart the operator. Draining and rebooting the node closes it, too, and Rook 1.10.7 and later do it themselves. The data is intact: do not purge or wipe anything.'
+  cure: 'If nobody has the old mapping {device} on {node} open, close it, then delete the failed job and restart the operator. Draining and rebooting the node closes it, too, and Rook 1.10.8 and later do it themselves. The data is intact: do not purge or wipe anything.'
   run:
   - {disrupts: 'dmsetup remove {device}', on: '{node}', if: 'if dmsetup info shows that nobody has it open'}
   - {changes: 'kubectl -n {ns} delete job <failed job>', if: 'afterwards, if a prepare job has failed'}
@@ -105,10 +105,10 @@ messages:
 - id: rook-failed-open-key-file
   says: 'Failed to open key file.'
   in: [rook-ceph-osd]
-  releases: 'rook <1.14'
+  releases: 'rook <1.13.8'
   lasts: true
-  means: 'Rook before 1.14 removes the key file after it opened the encrypted data volume, so the volume with the database of this OSD cannot be opened'
-  cure: 'Upgrade Rook to 1.14 or later, which keeps the file. The data is intact: do not purge the OSD. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
+  means: 'Rook before 1.13.8 removes the key file after it opened the encrypted data volume, so the volume with the database of this OSD cannot be opened'
+  cure: 'Upgrade Rook to 1.13.8 or later, which keeps the file. The data is intact: do not purge the OSD. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.'
   seen: 'Failed to open key file.'
   source: https://github.com/rook/rook/pull/13830
 - id: rook-failed-remove-key-slot-encrypted-device

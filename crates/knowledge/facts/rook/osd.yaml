@@ -86,6 +86,17 @@ messages:
   - {changes: 'kubectl label namespace {ns} istio-injection=disabled --overwrite', if: 'until the upgrade, if the webhook is that of Istio'}
   seen: 'failed to update OSD 0. failed to extract OSD info from existing deployment "rook-ceph-osd-0". failed to get required osdInfo. {ID:0 Cluster: UUID: DevicePartUUID: DeviceClass: BlockPath:}'
   source: https://github.com/rook/rook/issues/15291
+- id: rook-failed-get-required-osdinfo-in-1-19
+  says: 'failed to get required osdInfo'
+  releases: 'rook >=1.19.0, rook <1.19.1'
+  lasts: true
+  means: another container comes before the container osd in the pods of the OSDs, as a webhook adds it, and this Rook version reads the wrong one
+  cure: Update Rook to 1.18.10, or 1.19.1, or newer, which looks the container up by its name. Until then keep that webhook out of the namespace, for example with the label istio-injection=disabled, and let it add no more containers. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  run:
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.10', if: 'on Rook 1.19, without Helm'}
+  - {changes: 'kubectl label namespace {ns} istio-injection=disabled --overwrite', if: 'until the upgrade, if the webhook is that of Istio'}
+  seen: 'failed to update OSD 0. failed to extract OSD info from existing deployment "rook-ceph-osd-0". failed to get required osdInfo. {ID:0 Cluster: UUID: DevicePartUUID: DeviceClass: BlockPath:}'
+  source: https://github.com/rook/rook/issues/15291
 - id: rook-mkfs-failed-error-17-file-exists
   says: 'mkfs failed with error (17) File exists'
   means: the directory of this OSD below dataDirHostPath still holds the data of a former cluster

@@ -54,7 +54,7 @@ messages:
 - id: rook-create-erasure-profile-pool-exit-status-22
   says: 'failed to create erasure code profile for pool "{pool}"{...}exit status 22'
   if: ['Object spec.erasureCoded.algorithm != jerasure', 'Object spec.erasureCoded.algorithm != isa']
-  releases: 'rook >=1.18'
+  releases: 'rook >=1.17.8'
   lasts: true
   means: Ceph wants more settings for the algorithm {value} than Rook can provide
   cure: Set spec.erasureCoded.algorithm of a new pool to isa or jerasure, or leave it out. If the pool exists, put its former algorithm back.

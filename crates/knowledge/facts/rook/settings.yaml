@@ -294,6 +294,12 @@ settings:
   value: spec.server.image of the CephNFS, otherwise spec.cephVersion.image of the CephCluster
   releases: 'rook >=1.19.1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
+- id: rook-setting-deployment-rook-ceph-nfs-image-in-1-18
+  setting: image
+  of: 'Deployment rook-ceph-nfs-*'
+  value: spec.server.image of the CephNFS, otherwise spec.cephVersion.image of the CephCluster
+  releases: 'rook >=1.18.10, rook <1.19.0'
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-setting-deployment-rook-ceph-rbd-mirror-tolerations
   setting: tolerations
   of: 'Deployment rook-ceph-rbd-mirror-*'

@@ -34,7 +34,7 @@ messages:
 - id: rook-enable-stretch-cluster-election-strategy-exit-status
   says: 'failed to enable stretch cluster election strategy: exit status 22'
   lasts: true
-  means: since Squid, Ceph refuses to set the election strategy of a cluster that is in stretch mode already, and this Rook version sets it in every reconcile
+  means: since 19.2.5 and 20.2.3, Ceph refuses to set the election strategy of a cluster that is in stretch mode already, and this Rook version sets it in every reconcile
   cure: Upgrade Rook to 1.20.7 or later, one minor version at a time; it leaves that step out. Until then Ceph serves as before, but no change of the CephCluster takes effect; do not switch stretch mode off for it. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:<release>', if: 'from Rook 1.19 or 1.20, with 1.20.7 or a later patch release, after its crds.yaml and common.yaml'}

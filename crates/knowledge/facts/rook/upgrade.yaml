@@ -110,13 +110,10 @@ messages:
 - id: rook-not-healthy-refusing-upgrade-either-fix-health
   says: 'is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks'
   means: Ceph reports HEALTH_ERR or does not answer, and Rook starts no upgrade of Ceph in that state
-  cure: Fix what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts automatically.
-  risky:
-    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
-    advice: Set spec.skipUpgradeChecks to true only if the error has nothing to do with mons, OSDs or placement groups, and set it back afterwards.
+  cure: 'Fix what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts automatically.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if the error has nothing to do with mons, OSDs or placement groups'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph versions'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-not-ok-stop-try-updating-again-later
@@ -258,13 +255,10 @@ messages:
   if: ['Ceph health.checks.DAEMON_OLD_VERSION.severity = HEALTH_ERR']
   lasts: true
   means: daemons of more than two Ceph versions run side by side since an earlier upgrade, and Rook starts no upgrade in that state
-  cure: 'Let the upgrade that began earlier finish: check which daemons still run an old version, and fix or restart their pods one at a time.'
-  risky:
-    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
-    advice: If nothing else is wrong, set spec.skipUpgradeChecks to true until all match, and revert that afterwards.
+  cure: 'Check which daemons still run an old version, and why. If nothing else is wrong, mute DAEMON_OLD_VERSION for a week: the upgrade then continues, with its checks.'
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if nothing else is wrong'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one version'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute DAEMON_OLD_VERSION 1w --sticky', if: 'only if nothing else is wrong'}
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph versions'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-disk-below-data
@@ -318,17 +312,14 @@ messages:
   if: ['Ceph health.checks.AUTH_INSECURE_SERVICE_KEY_TYPE']
   lasts: true
   means: the monitors run the new Ceph version already, which reports the old daemon keys as an error, and so Rook does not upgrade the rest
-  cure: Check that ceph health detail names no other error, and that all PGs are active+clean. The upgrade must finish before any key is renewed, and for that Rook must skip its checks.
-  risky:
-    interrupts: without its checks Rook restarts daemons even if volumes then stall or the mons lose quorum, so choose a quiet time
-    advice: 'Set spec.skipUpgradeChecks of the CephCluster to true until ceph versions shows a single version, and then back to false. Only then renew the keys: set spec.security.cephx.daemon.keyRotationPolicy to KeyGeneration and keyGeneration to 2. Leave keyType aes for csi as long as a node has a kernel older than 7.0.'
+  cure: 'Fix every error in "ceph health detail" that does not begin with AUTH_INSECURE. Mute the others for a week: the upgrade then continues, with its checks. Rotate the keys only when every daemon runs the new version.'
   look: ['CephCluster spec.security.cephx.daemon']
   run:
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'only if Ceph reports no other error'}
-  - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'when all daemons run one version'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'only then'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_SERVICE_KEY_TYPE 1w --sticky', if: 'if every error begins with AUTH_INSECURE', hazard: loosen-security}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute AUTH_INSECURE_SERVICE_TICKETS 1w --sticky', if: 'and', hazard: loosen-security}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"daemon":{"keyRotationPolicy":"KeyGeneration","keyGeneration":2}}}}}''', if: 'only when every daemon runs the new version'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
-  source: https://github.com/Tanguille/cluster/pull/4614
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-rank-filesystem-marked
   says: 'refusing to upgrade. Either fix the health issue'
   if: ['Ceph health.checks.MDS_DAMAGE.summary.message has daemon']
