@@ -89,6 +89,7 @@ fn table<const N: usize>(
 pub(super) fn label(row: &volumes::Row) -> Text {
     match row.kind {
         Kind::Pvc => say!("{}/{}", row.namespace.as_deref().unwrap_or_default(), row.name),
+        _ if !row.shared_by.is_empty() => say!("{} together", crate::lang::listed(row.shared_by.iter().take(4))),
         Kind::Image => say!("RBD image {}", row.name),
         Kind::Directory => say!("{} {}", "CephFS", row.name),
         Kind::S3 => say!("{} {}", "S3", row.name),

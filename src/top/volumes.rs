@@ -37,6 +37,9 @@ pub(super) struct Row {
     pub kind: Kind,
     pub namespace: Option<String>,
     pub name: String,
+    /// The PVCs that share an image or a directory, as `namespace/name`: Ceph cannot tell their I/O apart.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub shared_by: BTreeSet<String>,
     pub pods: BTreeSet<String>,
     pub nodes: BTreeSet<String>,
     pub clients: BTreeSet<IpAddr>,
@@ -48,6 +51,10 @@ pub(super) struct Row {
 }
 
 impl Row {
+    fn is_in(&self, ns: &str) -> bool {
+        self.namespace.as_deref() == Some(ns) || self.shared_by.iter().any(|it| it.split('/').next() == Some(ns))
+    }
+
     pub fn total(&self) -> Rate {
         self.io.unwrap_or_default().total()
     }
@@ -57,12 +64,24 @@ impl Row {
 struct Rows(BTreeMap<(Kind, Option<String>, String), Row>);
 
 impl Rows {
-    fn add(&mut self, pv: Option<&Pv>, kind: Kind, name: String, io: Option<Io>) -> &mut Row {
-        let pvc = pv.filter(|it| it.is_bound).and_then(|it| it.pvc.clone());
+    fn add(&mut self, pvs: &[&Pv], kind: Kind, name: String, io: Option<Io>) -> &mut Row {
+        let mut pvcs = Vec::from_iter(pvs.iter().filter(|it| it.is_bound).filter_map(|it| it.pvc.clone()));
+        let pvc = if pvcs.len() == 1 { pvcs.pop() } else { None };
+        let shared_by = pvcs.iter().map(|(ns, name)| format!("{ns}/{name}")).collect();
         let key = pvc.map_or((kind, None, name), |(ns, name)| (Kind::Pvc, Some(ns), name));
         let (kind, namespace, name) = key.clone();
         let (pods, nodes, clients, pools) = Default::default();
-        let row = self.0.entry(key).or_insert(Row { kind, namespace, name, pods, nodes, clients, io: None, pools });
+        let row = self.0.entry(key).or_insert(Row {
+            kind,
+            namespace,
+            name,
+            shared_by,
+            pods,
+            nodes,
+            clients,
+            io: None,
+            pools,
+        });
         row.io = io.map(|it| it.plus(row.io.unwrap_or_default()));
         row
     }
@@ -88,7 +107,8 @@ pub(super) fn rows(facts: &Facts<'_>, request: &Request, pvs: &Pvs, gaps: &mut G
         let name =
             Vec::from_iter([&*image.pool, &image.namespace, &image.name].into_iter().filter(|it| !it.is_empty()))
                 .join("/");
-        let row = rows.add(pvs.of_image(&image.pool, &image.namespace, &image.name), Kind::Image, name, Some(image.io));
+        let row =
+            rows.add(&pvs.all_of_image(&image.pool, &image.namespace, &image.name), Kind::Image, name, Some(image.io));
         row.clients.extend(image.clients.iter().filter_map(|it| address(it)));
         row.pools.extend(pools.iter().find(|it| it.pool_name == image.pool).map(|it| it.pool));
     }
@@ -103,11 +123,10 @@ pub(super) fn rows(facts: &Facts<'_>, request: &Request, pvs: &Pvs, gaps: &mut G
     let scrubbing: u32 =
         status.pgmap.pgs_by_state.iter().filter(|it| it.state_name.contains("scrubbing")).map(|it| it.count).sum();
     if scrubbing > 0 {
-        rows.add(None, Kind::Scrub, format!("{scrubbing} PGs"), None);
+        rows.add(&[], Kind::Scrub, format!("{scrubbing} PGs"), None);
     }
     let rows = rows.0.into_values().filter(|it| it.io.is_none() || it.total().ops > 0.0 || it.total().bytes > 0.0);
-    let mut rows: Vec<Row> =
-        rows.filter(|it| request.namespace.is_none() || it.namespace == request.namespace).collect();
+    let mut rows: Vec<Row> = rows.filter(|it| request.namespace.as_ref().is_none_or(|ns| it.is_in(ns))).collect();
     rows.sort_by(|one, other| value(other, request.sort_by).total_cmp(&value(one, request.sort_by)));
     for row in rows.iter_mut().take(WITH_PODS) {
         gaps.optional(add_pods(facts, row));
@@ -145,7 +164,7 @@ fn add_filesystem(facts: &Facts<'_>, map: &MdsMap, pvs: &Pvs, rows: &mut Rows, g
     }
     for client in clients.iter().filter(|it| it.io.is_some_and(|io| io.total().ops > 0.0)) {
         let row = rows.add(
-            pvs.of_path(&map.fs_name, &client.root),
+            &pvs.all_of_mount(&map.fs_name, &client.root),
             Kind::Directory,
             format!("{}:{}", map.fs_name, client.root),
             client.io,
@@ -158,7 +177,7 @@ fn add_filesystem(facts: &Facts<'_>, map: &MdsMap, pvs: &Pvs, rows: &mut Rows, g
 fn add_pools(facts: &Facts<'_>, pools: &[Pool], rows: &mut Rows, gaps: &mut Gaps) {
     for stats in gaps.take(say!("I/O by pool"), facts.pool_io()).into_iter().flatten() {
         let Some(pool) = pools.iter().find(|it| it.pool_name == stats.pool_name) else { continue };
-        rows.add(None, Kind::Recovery, String::new(), Some(stats.recovery()));
+        rows.add(&[], Kind::Recovery, String::new(), Some(stats.recovery()));
         // An image is counted in the pool of its header, even if its data is erasure-coded elsewhere.
         let is_data_pool = !pool.erasure_code_profile.is_empty() && pool.application_metadata.contains_key("rbd");
         let known =
@@ -173,9 +192,9 @@ fn add_pools(facts: &Facts<'_>, pools: &[Pool], rows: &mut Rows, gaps: &mut Gaps
         };
         let all = stats.client();
         let row = match pool.application_metadata.contains_key("rgw") {
-            true => rows.add(None, Kind::S3, pool.pool_name.split(".rgw").next().unwrap_or_default().into(), Some(all)),
+            true => rows.add(&[], Kind::S3, pool.pool_name.split(".rgw").next().unwrap_or_default().into(), Some(all)),
             false => rows.add(
-                None,
+                &[],
                 Kind::Pool,
                 pool.pool_name.clone(),
                 Some(Io::new(rest(all.read, known.read), rest(all.write, known.write))),

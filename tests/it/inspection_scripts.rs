@@ -217,3 +217,25 @@ fn user_with_many_buckets_is_read_as_a_total() {
         }
     }
 }
+
+#[test]
+fn throttling_is_that_of_the_own_cgroup() {
+    for (own, file, expected) in [
+        ("0::/kubepods/osd", "kubepods/osd/cpu.stat", Some("[10, 9]")),
+        ("0::/", "cpu.stat", Some("[10, 9]")),
+        ("4:cpu,cpuacct:/kubepods/osd\n0::/", "cpu/cpu.stat", Some("[10, 9]")),
+        ("0::/elsewhere", "cpu.stat", None),
+    ] {
+        for image in Image::all() {
+            let file = format!("sys/fs/cgroup/{file}");
+            image.write("proc/self/cgroup", &format!("{own}\n"));
+            for name in ["sys/fs/cgroup/cpu.stat", &file] {
+                image.write(name, "nr_periods 0\nnr_throttled 0\n");
+            }
+            image
+                .stub("sleep", &format!("printf 'nr_periods 10\\nnr_throttled 9\\n' >{}", image.path(&file).display()));
+            let ran = image.run(&query("throttling"));
+            assert_eq!(Some(ran.stdout.trim()).filter(|_| ran.rc == 0), expected, "{own}");
+        }
+    }
+}

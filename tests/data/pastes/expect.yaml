@@ -45,6 +45,9 @@ question-about-quorum: {codes: []}
 pvecm-versions-differ: {codes: [EXT006], exit: 2, says: ['config_versions: 6 and 7'], never: [probably removed]}
 corosync-on-ceph-network: {codes: [EXT006], says: [no link outside]}
 corosync-fallback-on-ceph-network: {codes: []}
+corosync-active-on-ceph-network: {codes: [EXT006], says: [active link]}
+corosync-priority-off-ceph-network: {codes: []}
+corosync-listed-node: {codes: [EXT006], exit: 2, says: [no quorum on node3]}
 pvecm-split-brain: {codes: [EXT006], exit: 2, says: [split brain]}
 pvecm-expected-lowered: {codes: [EXT006], says: [membership lacks]}
 corosync-not-running: {codes: [EXT006], exit: 2, says: [not running]}

@@ -60,6 +60,8 @@ pub enum Hint {
     NotInspected,
     MountsNotChecked,
     PossiblyOrphaned,
+    /// For an image in the trash.
+    HasBoundPvc,
 }
 
 impl Hint {
@@ -75,6 +77,7 @@ impl Hint {
             Self::RadosNamespace => say!("in a RADOS namespace, as for another cluster"),
             Self::NotCsi => say!("not created by ceph-csi"),
             Self::MountsNotChecked => say!("it may be mounted: that was not checked"),
+            Self::HasBoundPvc => say!("a Bound PVC still names it: do not purge it"),
             Self::NotInspected => say!("not inspected"),
             Self::PossiblyOrphaned => say!("orphaned, or of another cluster"),
         }
@@ -133,10 +136,25 @@ impl Pvs {
 
     /// A bound PV if several name it. A copy in another pool keeps the name.
     pub fn of_image(&self, pool: &str, namespace: &str, name: &str) -> Option<&Pv> {
-        let named = self.by_volume.get(uuid(name).unwrap_or(name))?.iter();
-        named
-            .filter(|it| it.container == pool && (uuid(name).is_some() || it.rados_namespace == namespace))
-            .max_by_key(|it| it.is_bound)
+        self.all_of_image(pool, namespace, name).into_iter().max_by_key(|it| it.is_bound)
+    }
+
+    pub fn all_of_image(&self, pool: &str, namespace: &str, name: &str) -> Vec<&Pv> {
+        let named = self.by_volume.get(uuid(name).unwrap_or(name)).into_iter().flatten();
+        named.filter(|it| it.container == pool && (uuid(name).is_some() || it.rados_namespace == namespace)).collect()
+    }
+
+    /// The PVs whose clients mount this directory.
+    pub fn all_of_mount(&self, filesystem: &str, root: &str) -> Vec<&Pv> {
+        let path = format!("{}/", root.trim_end_matches('/'));
+        let statics = self.by_path.iter().filter(|(own, it)| it.container == filesystem && *own == path);
+        let mut all = Vec::from_iter(statics.map(|(_, it)| it));
+        if let ["", "volumes", _, subvolume, _, ""] | ["", "volumes", _, subvolume, ""] =
+            Vec::from_iter(path.split('/'))[..]
+        {
+            all.extend(self.all_of_image(filesystem, "", subvolume));
+        }
+        if all.is_empty() { Vec::from_iter(self.of_path(filesystem, root)) } else { all }
     }
 
     /// The PV of the subvolume that a directory is in, or the static PV of that directory or subvolume.

@@ -100,6 +100,7 @@ fn of_volume(volume: &StoredVolume, pvs: &Pvs, in_use: &BTreeMap<&str, f64>) -> 
     };
     let hint = match category {
         Category::NoPv => Some(pvs.hint(volume)),
+        Category::Trash if pv.is_some_and(|it| it.is_bound) => Some(Hint::HasBoundPvc),
         Category::Trash | Category::ReleasedPv => match &volume.details {
             Some(it) if !it.clients.is_empty() => Some(Hint::InUse),
             Some(it) if it.has_dependents => Some(Hint::HasDependents),
@@ -180,6 +181,8 @@ pub(crate) fn largest(facts: &Facts<'_>, pool: &str) -> Result<Vec<Text>, Gap> {
     let (pvs, buckets) = both(Pvs::read(facts), optional(buckets(facts, pool)))?;
     let Some(pool) = df.pools.iter().find(|it| it.name == pool) else { return Ok(Vec::new()) };
     let owners = [volumes(&pool.name, sample, &pvs, &BTreeMap::new()), buckets.unwrap_or_default()].concat();
+    let is_in_use = |it: &&Owner| matches!(it.hint, Some(Hint::InUse | Hint::HasBoundPvc));
+    let in_use = Vec::from_iter(owners.iter().filter(is_in_use).map(|it| it.category));
     let mut sums: BTreeMap<(Category, String), f64> = BTreeMap::new();
     for owner in balance(owners, pool, Some(sample)) {
         let is_single = [Category::Pvc, Category::Bucket, Category::UnknownOwner].contains(&owner.category);
@@ -193,6 +196,8 @@ pub(crate) fn largest(facts: &Facts<'_>, pool: &str) -> Result<Vec<Text>, Gap> {
         Category::Bucket => say!("bucket {} ({})", name, size(bytes)),
         Category::UnknownOwner => say!("{} ({})", name, size(bytes)),
         Category::Remainder => say!("data of unknown owners ({})", size(bytes)),
+        _ if in_use.contains(&category) => say!("{} ({}; some are in use)", category.text(), size(bytes)),
+        Category::NoPv => say!("{} ({}; they may be in use)", category.text(), size(bytes)),
         _ => say!("{} ({})", category.text(), size(bytes)),
     });
     Ok(texts.collect())

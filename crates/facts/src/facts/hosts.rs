@@ -1,5 +1,6 @@
 //! What an input shows of hosts outside Kubernetes.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use ipnet::IpNet;
@@ -86,6 +87,17 @@ pub struct CorosyncLog {
 pub struct Config {
     pub version: Option<u32>,
     pub nodes: Vec<ConfigNode>,
+    /// The `linknumber` and `knet_link_priority` of each `interface`.
+    pub(super) interfaces: Vec<(Option<u32>, u32)>,
+}
+
+impl Config {
+    /// The address of a node that carries its traffic: that of the highest priority, and among equals of the lowest link.
+    pub fn active_address<'n>(&self, node: &'n ConfigNode) -> Option<&'n String> {
+        let priority = |link| self.interfaces.iter().find(|(number, _)| *number == Some(link)).map_or(0, |it| it.1);
+        let links = node.links.iter().zip(&node.addresses);
+        links.max_by_key(|(link, _)| (priority(**link), Reverse(**link))).map(|(_, address)| address)
+    }
 }
 
 #[derive(Debug, Default)]
@@ -94,6 +106,8 @@ pub struct ConfigNode {
     pub id: Option<u32>,
     pub name: String,
     pub addresses: Vec<String>,
+    /// The link of each address.
+    pub(super) links: Vec<u32>,
 }
 
 #[doc(hidden)]

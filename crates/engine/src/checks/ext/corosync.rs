@@ -165,8 +165,14 @@ fn removed_node(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
     let whole = statuses(all).find(|(.., it)| {
         it.is_quorate && it.total_votes > Some(1) && it.total_votes == it.expected_votes && !it.members.is_empty()
     })?;
+    let of_quorum = all.configs.iter().filter(|(source, it)| {
+        source.contains(&format!("@{}:", whole.0))
+            || it.version.zip(whole.2.config_version).is_some_and(|(own, running)| own >= running)
+    });
+    let listed = Vec::from_iter(of_quorum.flat_map(|(_, it)| &it.nodes).filter_map(|it| it.id));
     let outside = statuses(all).find(|(_, id, it)| {
         !it.is_quorate
+            && !listed.contains(id)
             && !whole.2.members.contains(id)
             && (it.config_version.is_none() || it.config_version < whole.2.config_version)
     });

@@ -93,3 +93,10 @@ fn the_owners_add_up_to_the_pool() {
     assert_eq!(balanced(1.2e9), [(Category::Untrimmed, 7e8), (Category::Pvc, 3e8), (Category::Snapshots, 2e8)]);
     assert_eq!(balanced(3e9)[0], (Category::Remainder, 1.2e9));
 }
+
+#[test]
+fn trashed_image_of_a_bound_pvc_is_not_to_be_purged() {
+    let csi = json!({"volumeHandle": NAME, "volumeAttributes": {"pool": "p"}});
+    let hint = |status| owner(json!({"kind": "trash"}), &pvs(csi.clone(), status, true));
+    assert_eq!((hint("Bound"), hint("Released").1), ((Category::Trash, Some(Hint::HasBoundPvc)), None));
+}

@@ -180,12 +180,18 @@ impl Parser {
         match (words, config.nodes.last_mut()) {
             ([block, "{"], _) => {
                 config.nodes.extend((*block == "node").then(ConfigNode::default));
+                config.interfaces.extend((*block == "interface").then_some((None, 0)));
                 self.section = Section::Config { depth: depth + 1 };
             }
             (["}"], _) => self.section = if depth > 1 { Section::Config { depth: depth - 1 } } else { Section::None },
             (["name:", name], Some(node)) => node.name = (*name).to_owned(),
             (["nodeid:", id], Some(node)) => node.id = number(id),
-            ([key, address], Some(node)) if key.ends_with("_addr:") => node.addresses.push((*address).to_owned()),
+            ([key, address], Some(node)) if key.ends_with("_addr:") => {
+                node.addresses.push((*address).to_owned());
+                node.links.push(number(key.trim_matches(|c: char| !c.is_ascii_digit())).unwrap_or(0));
+            }
+            (["linknumber:", link], _) => config.interfaces.last_mut()?.0 = number(link),
+            (["knet_link_priority:", priority], _) => config.interfaces.last_mut()?.1 = number(priority)?,
             ([key, _], _) if key.ends_with(':') => {}
             ([first, ..], _) if first.starts_with('#') => {}
             _ => return None,

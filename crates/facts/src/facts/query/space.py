@@ -125,6 +125,9 @@ def read_images() -> None:
 def inspect_subvolume(volume: "dict[str, Any]") -> None:
     name = {"vol_name": volume["container"], "group_name": volume["namespace"], "sub_name": volume["name"]}
     info = read("fs subvolume info", **name)
+    if info.get("state") == "snapshot-retained":
+        volume.update(details={"has_dependents": True})
+        return
     age = time.time() - calendar.timegm(time.strptime(info["created_at"][:19], "%Y-%m-%d %H:%M:%S"))
     volume.update(pool=info["data_pool"], bytes=info["bytes_used"], details={"age_seconds": age, "has_dependents": bool(read("fs subvolume snapshot ls", **name))})
 

@@ -18,8 +18,9 @@ pub(in crate::facts) const THROTTLING: &str = "throttling";
 pub(in crate::facts) const SPACE: &str = "space";
 pub(in crate::facts) const BUCKETS: &str = "buckets";
 
-/// The cgroup's periods and throttled periods within a second.
-const READ_THROTTLING: &str = r#"file=/sys/fs/cgroup/cpu.stat; [ -e $file ] || file=/sys/fs/cgroup/cpu/cpu.stat; load() { while read -r key value; do case $key in nr_periods) all=$value;; nr_throttled) throttled=$value;; esac; done <$file; }; set -e; load; set -- "${all:?}" "$throttled"; sleep 1; load; echo "[$((all - $1)), $((throttled - $2))]""#;
+/// The cgroup's periods and throttled periods within a second. With cgroup v2 a privileged container sees the host's root, which has
+/// no `cpu.max`. With v1 its own cgroup is mounted.
+const READ_THROTTLING: &str = r#"while read -r line; do case $line in 0::*) own=${line#0::};; esac; done </proc/self/cgroup; cd /sys/fs/cgroup || exit; if [ -e cpu/cpu.stat ]; then file=cpu/cpu.stat; elif [ -e ".${own:?}/cpu.stat" ]; then file=.$own/cpu.stat; elif [ -e cpu.max ]; then file=cpu.stat; else exit 1; fi; load() { while read -r key value; do case $key in nr_periods) all=$value;; nr_throttled) throttled=$value;; esac; done <"$file"; }; set -e; load; set -- "${all:?}" "$throttled"; sleep 1; load; echo "[$((all - $1)), $((throttled - $2))]""#;
 const LIST_BUCKETS: &str = r#"require python3; admin bucket stats | python3 -I -S -c 'import json, sys; json.dump([{key: it[key] for key in ("bucket", "usage", "bucket_quota")} for it in json.load(sys.stdin)], sys.stdout)'"#;
 
 pub(super) fn script(query: &str) -> Option<String> {

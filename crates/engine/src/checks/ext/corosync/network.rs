@@ -66,7 +66,7 @@ pub(super) fn late_token(cluster: &ObjectRef, all: &Corosync) -> Option<Finding>
     )
 }
 
-/// A second link on Ceph's network is good practice.
+/// A fallback link on Ceph's network is good practice.
 pub(super) fn shared_network(cluster: &ObjectRef, all: &Corosync, mons: &[&str]) -> Option<Finding> {
     let of_ceph = |address: &String| {
         let network =
@@ -81,17 +81,34 @@ pub(super) fn shared_network(cluster: &ObjectRef, all: &Corosync, mons: &[&str])
         .flat_map(|it| &it.nodes)
         .map(|it| &it.addresses)
         .chain(all.hosts.values().map(|it| &it.addresses));
-    let evidence: Vec<Evidence> = nodes.filter(|it| !it.is_empty()).find_map(|it| it.iter().map(of_ceph).collect())?;
+    let evidence: Option<Vec<Evidence>> =
+        nodes.filter(|it| !it.is_empty()).find_map(|it| it.iter().map(of_ceph).collect());
+    let Some(evidence) = evidence else {
+        let mut active = all.configs.values().flat_map(|it| it.nodes.iter().filter_map(|node| it.active_address(node)));
+        return active.find_map(of_ceph).map(|it| active_on_ceph(cluster, it).evidence(late_tokens(all)));
+    };
     let summary = say!("corosync has no link outside Ceph's network: recovery traffic can cost it the quorum");
     let fix = remedy(
         say!(
-            "add a corosync link on an interface of its own, while all nodes have quorum, and keep the present one as the fallback"
+            "add a corosync link on an interface of its own, while all nodes have quorum, and give it the highest knet_link_priority: the present one is then the fallback"
         ),
         &["corosync-cfgtool -s"],
     );
     Some(
         Finding::warning(cluster.clone(), summary, fix).detail("network").evidence(evidence).evidence(late_tokens(all)),
     )
+}
+
+/// Inferred, as a paste may lack the priorities.
+fn active_on_ceph(cluster: &ObjectRef, evidence: Evidence) -> Finding {
+    let summary = say!("corosync's active link is in Ceph's network: its other link is only a fallback");
+    let fix = say!(
+        "while all nodes have quorum, give the other link the highest knet_link_priority, unless it has that already"
+    );
+    Finding::warning(cluster.clone(), summary, remedy(fix, &["cat /etc/pve/corosync.conf"]))
+        .detail("network")
+        .inferred()
+        .evidence([evidence])
 }
 
 pub(super) fn rejected_packets(cluster: &ObjectRef, all: &Corosync) -> Option<Finding> {
