@@ -2,20 +2,23 @@
 //!
 //! - `manifests`: what files would bring into a cluster; `files` reads them, `spelling` and `fields` find misspelt names,
 //!   `holes` what is not filled in, `alone` what one object gets wrong by itself.
-//! - `kustomize` builds kustomizations; `releases` finds Helm values, which `chart_keys` and the module of each chart judge.
+//! - `kustomize` builds kustomizations; `releases` and `umbrella` find Helm values, which `chart_keys` and the module of each chart judge.
 //!   `chart_pair` compares two releases, and `flux` checks the resources that deploy them; `sync` applies their changes.
 //! - `references`, `constraints`, `crush_roots`, `gateway_ports`: whether names resolve, pools fit and ports differ.
 //! - `required`, `ceph_settings`, `storage_class`, `device_selection`: single values.
+//! - `bump`, `key_rotation`: the versions and keys in the files, against those that run.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
 //! - `upgrade`: the way between two releases; `aim` is where to, `order` what comes first, and `installation`
-//!   has the commands.
+//!   has the commands. `ceph_upgrade` has the objections to a version of Ceph.
 //! - `planned`: what the checks see only once daemons run, asked of those to come.
 //! - `human`, `formats`: the answer for people and for programs.
 
 pub mod aim;
 mod alone;
+mod bump;
 mod ceph_settings;
+mod ceph_upgrade;
 mod chart_keys;
 mod chart_pair;
 mod cluster_chart;
@@ -34,6 +37,7 @@ mod holes;
 mod human;
 pub mod install;
 mod installation;
+mod key_rotation;
 mod kustomize;
 mod manifest;
 pub mod manifests;
@@ -47,6 +51,7 @@ mod required;
 mod spelling;
 mod storage_class;
 mod sync;
+mod umbrella;
 pub mod upgrade;
 mod values_file;
 mod yaml_lines;

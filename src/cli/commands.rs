@@ -76,7 +76,7 @@ pub struct Preflight {
     /// Node that you plan to take down
     #[arg(long, value_name = "NAME", conflicts_with_all = ["manifests", "to"])]
     pub node: Option<String>,
-    /// Version to upgrade to: rook=VERSION or ceph=IMAGE; may be given once for each
+    /// Version to upgrade to: rook=VERSION, ceph=VERSION or ceph=IMAGE; may be given once for each
     #[arg(long, value_name = "PRODUCT=RELEASE", conflicts_with = "manifests")]
     pub to: Vec<To>,
 }

@@ -7,31 +7,36 @@ use super::files::{Files, Manifest};
 use super::releases::Release;
 use crate::lang::listed;
 use crate::products::charts::{LISTS, has_ceph_image};
-use crate::products::version::parse_version;
+use crate::products::rook::REQUIRES_MSGR2;
+use crate::products::version::{minor, parse_version};
 use crate::say;
 
-/// The top-level keys of versions 1.12 to 1.20.
+/// The top-level keys of versions 1.12 to 1.21.
 pub(super) const KEYS: &str = "cephBlockPools cephBlockPoolsVolumeSnapshotClass cephClusterMetadata cephClusterSpec \
     cephECBlockPools cephECStorageClass cephFileSystemVolumeSnapshotClass cephFileSystems cephImage cephObjectRealms \
     cephObjectStores cephObjectStoreUsers cephObjectZoneGroups cephObjectZones clusterName configOverride csiDriverNamePrefix global \
     imagePullSecrets ingress kubeVersion monitoring operatorNamespace pspEnable revisionHistoryLimit route toolbox";
 
 /// The chart's defaults for the fields that checks read. The default image depends on the chart's version.
-fn defaults() -> Value {
+fn defaults(version: &str) -> Value {
     let pod = |cpu: &str, request: &str, limit: &str| json!({"requests": {"cpu": cpu, "memory": request}, "limits": {"memory": limit}});
-    json!({
+    let mut spec = json!({
         "dataDirHostPath": "/var/lib/rook",
         "mon": {"count": 3},
         "mgr": {"count": 2},
         "resources": {"mgr": pod("500m", "512Mi", "1Gi"), "mon": pod("1", "1Gi", "2Gi"), "osd": pod("1", "4Gi", "4Gi")},
         "storage": {"useAllNodes": true, "useAllDevices": true},
-    })
+    });
+    if minor(version) >= Some(REQUIRES_MSGR2) {
+        spec["network"] = json!({"connections": {"requireMsgr2": true}});
+    }
+    spec
 }
 
 pub(super) fn objects(release: &Release, files: &mut Files) -> Vec<Manifest> {
     let values = release.values();
     files.reasons.extend(misplaced_image(release, &values));
-    let mut objects = vec![cluster(release, &values, files)];
+    let mut objects = vec![cluster(release, &values)];
     for (key, kind) in LISTS {
         if release.layers.iter().all(|it| it.object.get(key).is_none()) {
             files.chart_defaults.push(default_item(kind, release, &values));
@@ -84,9 +89,9 @@ pub(super) fn objects(release: &Release, files: &mut Files) -> Vec<Manifest> {
     objects
 }
 
-fn cluster(release: &Release, values: &Manifest, files: &mut Files) -> Manifest {
+fn cluster(release: &Release, values: &Manifest) -> Manifest {
     let name = Some(values.text_at("/clusterName")).filter(|name| !name.is_empty()).unwrap_or(&release.namespace);
-    let mut cluster = resource("CephCluster", name, release, values, defaults());
+    let mut cluster = resource("CephCluster", name, release, values, defaults(&release.version));
     if let Some(tag) = values.part("/cephImage/tag") {
         let repository = Some(values.text_at("/cephImage/repository")).filter(|it| !it.is_empty());
         let image = format!("{}:{}", repository.unwrap_or("quay.io/ceph/ceph"), tag.text_at(""));
@@ -99,9 +104,6 @@ fn cluster(release: &Release, values: &Manifest, files: &mut Files) -> Manifest 
     // Layer by layer, as null removes a default.
     for spec in release.layers.iter().filter_map(|layer| layer.part("/cephClusterSpec")) {
         cluster.merge("/spec", &spec);
-    }
-    if cluster.text_at("/spec/cephVersion/image").is_empty() {
-        files.left.push(say!("{}: the chart's default Ceph image was not checked", values.spot("")));
     }
     cluster
 }

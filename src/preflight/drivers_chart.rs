@@ -2,7 +2,7 @@
 
 use super::Reason;
 use super::fields::is_open;
-use super::files::{Files, Manifest};
+use super::files::{Files, Manifest, Spot};
 use super::releases::Release;
 use crate::lang::{Text, listed};
 use crate::products::ceph_csi::family;
@@ -81,14 +81,13 @@ pub(super) fn unserved(files: &Files) -> Vec<Reason> {
 }
 
 /// For a whole installation without drivers. They may be in files that were not passed.
-pub(super) fn missing(releases: &[Release], objects: &[Manifest]) -> Option<Text> {
+pub(super) fn missing(releases: &[Release]) -> Option<Text> {
     let of = |chart| releases.iter().find(|it| it.chart == chart);
     let operator =
         of(Chart::Cluster).and(of(Chart::Operator)).filter(|it| parse_version(&it.version) >= Some((1, 20, 0)))?;
-    (of(Chart::Drivers).is_none() && objects.iter().all(|it| it.kind() != "Driver")).then(|| {
-        say!(
-            "{}: as of 1.20 Rook deploys no CSI driver, and the chart ceph-csi-drivers is not among the files",
-            operator.origin.spot("")
-        )
-    })
+    Some(absent(operator.origin.spot("/spec/chart/spec/version")))
+}
+
+pub(super) fn absent(version: Spot) -> Text {
+    say!("{}: as of 1.20 Rook deploys no CSI driver, and the chart ceph-csi-drivers is not among the files", version)
 }

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use super::bump::Pin;
 use super::drivers_chart::Driver;
 pub use super::manifest::{Manifest, Spot};
 use super::sync::{self, Input};
@@ -32,6 +33,10 @@ pub struct Files {
     pub(super) reasons: Vec<Reason>,
     /// The Rook version that a chart is pinned to.
     pub(super) rook: Option<String>,
+    /// The same for each release.
+    pub(super) pins: Vec<Pin>,
+    /// Whether they have the chart ceph-csi-drivers, or a Driver.
+    pub(super) has_drivers: bool,
     /// Whether the values of one of Rook's charts were read.
     pub(super) has_values: bool,
     /// The pool, filesystem and store that the cluster chart adds unless the values replace them.
@@ -74,6 +79,10 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
     for path in found.iter().filter(is_unused) {
         match files.load(path) {
             Ok(loaded) => inputs.push(Input::new(path, loaded)),
+            // Other files in a directory may have a syntax of their own, or variables that are replaced first.
+            Err(error) if text(path).is_ok_and(|it| is_of_storage(&it) && !is_template(&it) && !it.contains("${")) => {
+                files.reject(path, &error)
+            }
             Err(error) => files.unread.push(say!("not read: {}", error.to_string())),
         }
     }
@@ -82,7 +91,7 @@ pub fn read_with(paths: &[PathBuf], kustomized: &[PathBuf], recursive: bool, nam
     if !skipped.is_empty() {
         files.unread.push(say!("subdirectories were not read (add -R): {}", listed(skipped)));
     }
-    let documents = sync::deployed(&inputs);
+    let documents = sync::deployed(&inputs, &mut files.unread);
     let is_any = documents.iter().any(|it| it.is_object() || releases::is_values(it))
         || !files.unread.is_empty()
         || !files.reasons.is_empty();
@@ -130,7 +139,29 @@ pub(super) fn text(path: &Path) -> io::Result<String> {
     Ok(decoded(&bytes).into_owned())
 }
 
+/// Braces within a quoted value are valid YAML, so they are not why a file cannot be parsed.
+pub(super) fn is_template(text: &str) -> bool {
+    let is_action = |line: &str| {
+        let Some(at) = line.find("{{").or(line.find("{%")) else { return false };
+        let (before, value) = line.split_at(at);
+        let quote = ['"', '\''].into_iter().find(|it| before.matches(*it).count() % 2 == 1);
+        !before.trim_start().starts_with('#') && quote.is_none_or(|it| value.matches(it).count() != 1)
+    };
+    text.lines().any(is_action)
+}
+
+fn is_of_storage(text: &str) -> bool {
+    text.lines().any(|it| it.starts_with("apiVersion:") || it.starts_with("ceph"))
+        && ["rook", "ceph"].iter().any(|it| text.contains(it))
+}
+
 impl Files {
+    /// Records a file that cannot be applied.
+    pub(super) fn reject(&mut self, path: &Path, error: &anyhow::Error) {
+        let file = Manifest::generated(Value::Null, Spot { file: path.display().to_string(), line: 1 });
+        self.reasons.push(Reason::at(&file, "", say!("{}", error.to_string())));
+    }
+
     /// The documents of a file.
     pub(super) fn load(&mut self, path: &Path) -> anyhow::Result<Vec<Manifest>> {
         let name = path.display().to_string();
@@ -139,7 +170,7 @@ impl Files {
 
     fn parse(&mut self, file: &str, text: &str) -> anyhow::Result<Vec<Manifest>> {
         let parsed = yaml_lines::parse(text).map_err(|error| {
-            let hint = if text.contains("{{") { "; if it is a template, render it first (helm template)" } else { "" };
+            let hint = if is_template(text) { "; if it is a template, render it first (helm template)" } else { "" };
             anyhow::anyhow!("{file} is not valid YAML: {error}{hint}")
         })?;
         if let Some(line) = parsed.repeated_key {

@@ -10,7 +10,9 @@ use super::releases::is_of_rook;
 use super::spelling::{is_typo_of, meant, summary};
 use super::{Reason, chart_keys, required};
 use crate::lang::Text;
+use crate::products::rook::PLAIN_OCI_TAGS;
 use crate::products::rook_fields::schema_of;
+use crate::products::version::minor;
 use crate::{say, yaml};
 
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
@@ -29,6 +31,7 @@ pub(super) fn check(documents: &[Manifest], files: &mut Files) {
             field(resource, stray, fields, files);
         }
         files.reasons.extend(required::faults(resource, &schema));
+        files.reasons.extend(oci_tag(resource));
         for pointer in REFERENCES.iter().flat_map(|it| resource.matching(it)) {
             files.reasons.extend(reference(resource, &pointer, documents));
             files.unread.extend(in_other_namespace(resource, &pointer, documents));
@@ -38,6 +41,18 @@ pub(super) fn check(documents: &[Manifest], files: &mut Files) {
             files.reasons.push(Reason::at(resource, "/spec/chartRef", summary));
         }
     }
+}
+
+/// A tag must match exactly. Mirrors have tags of their own.
+fn oci_tag(repository: &Manifest) -> Option<Reason> {
+    let tag = repository.text_at("/spec/ref/tag");
+    let is_of_rook = repository.text_at("/spec/url").starts_with("oci://ghcr.io/rook/");
+    let plain = tag.strip_prefix('v').filter(|_| is_of_rook && minor(tag) >= Some(PLAIN_OCI_TAGS))?;
+    Some(Reason::at(
+        repository,
+        "/spec/ref/tag",
+        say!("as of Rook 1.21, the tags of its OCI charts have no v: {}", plain),
+    ))
 }
 
 /// A name that is neither a typo nor known in another place may be of another version of Flux.

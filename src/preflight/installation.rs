@@ -74,6 +74,10 @@ fn cluster_chart(release: &str, ns: &str, version: &str, image: &str) -> Command
 }
 
 impl Installation<'_> {
+    pub fn is_applied_by_hand(&self) -> bool {
+        matches!(manager(&self.object.metadata), Manager::Nobody)
+    }
+
     /// The operator and then the other charts, in the order of Rook's upgrade guide. `ceph` is the image that runs by then.
     pub fn upgrade_rook(&self, target: &str, ceph: Option<&str>) -> Vec<Step> {
         let what = say!("upgrade Rook to {}", target);

@@ -95,9 +95,8 @@ impl Build {
         self.used.extend(path.canonicalize());
         self.files.load(path).unwrap_or_else(|error| {
             // Nothing renders a file before kustomize parses it. A template may be another program's input.
-            if files::text(path).is_ok_and(|it| !it.contains("{{")) {
-                let file = Manifest::generated(Value::Null, Spot { file: path.display().to_string(), line: 1 });
-                self.files.reasons.push(Reason::at(&file, "", say!("{}", error.to_string())));
+            if files::text(path).is_ok_and(|it| !files::is_template(&it)) {
+                self.files.reject(path, &error);
                 self.is_external = true;
             } else {
                 self.files.unread.push(say!("not read: {}", error.to_string()));

@@ -106,6 +106,10 @@ impl Manifest {
         Self { object, file: by.file.clone(), spots: BTreeMap::from([(String::new(), by)]), text: "".into() }
     }
 
+    pub(super) fn is_generated(&self) -> bool {
+        self.text.is_empty()
+    }
+
     /// A field with all that is below it.
     pub(super) fn part(&self, pointer: &str) -> Option<Self> {
         let object = self.object.pointer(pointer).filter(|value| !value.is_null())?.clone();

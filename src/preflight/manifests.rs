@@ -8,7 +8,7 @@ use super::files::{Files, Manifest};
 use super::holes::{Hole, filled, unjudged};
 use super::spelling::{is_of_storage, spelling};
 use super::{
-    About, Answer, Reason, alone, ceph_settings, constraints, crush_roots, device_selection, drivers_chart,
+    About, Answer, Reason, alone, bump, ceph_settings, constraints, crush_roots, device_selection, drivers_chart,
     gateway_ports, planned, references, storage_class,
 };
 use crate::check::{Check, Finding, Severity};
@@ -22,6 +22,7 @@ use crate::say;
 /// Checks that judge what is written, whether it runs yet or not.
 static WRITTEN: &[&Check] = &[
     &node::memory_limit_too_small::CHECK,
+    &node::kernel_too_old::CHECK,
     &net::nad_missing::CHECK,
     &net::nad_invalid::CHECK,
     &net::nad_default_route::CHECK,
@@ -98,6 +99,7 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
         before.iter().filter_map(|it| it.cluster.as_ref()).map(|it| (&kept as &dyn Source, it)).collect();
     references::check(files, &clusters, scope.timeout, &mut answer).await;
     constraints::check(files, &clusters, scope.timeout, &mut answer).await;
+    bump::check(files, &before, &kept, scope, &mut answer).await;
     for nad in unused_networks(files, &with) {
         answer.reasons.extend(network_alone(nad, files, &holes, scope).await);
     }

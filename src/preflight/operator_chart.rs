@@ -13,7 +13,7 @@ use crate::checks::opr::operator_down;
 use crate::products::version::{Version, parse_version};
 use crate::say;
 
-/// The top-level keys of versions 1.12 to 1.20.
+/// The top-level keys of versions 1.12 to 1.21.
 pub(super) const KEYS: &str = "admissionController allowLoopDevices annotations ceph-csi-operator cephCommandsTimeoutSeconds \
     containerSecurityContext crds csi currentNamespaceOnly customHostnameLabel deleteUnusedCrushRules \
     disableAdmissionController disableDeviceHotplug discover discoverDaemonUdev discoveryDaemonInterval \
@@ -23,9 +23,8 @@ pub(super) const KEYS: &str = "admissionController allowLoopDevices annotations 
     rbacAggregate rbacEnable reconcileConcurrentClusters resources revisionHistoryLimit scaleDownOperator tolerations \
     unreachableNodeTolerationSeconds useOperatorHostNetwork";
 
-/// The keys under `csi` that 1.20 still has.
-pub(super) const CSI_KEYS: &str =
-    "attacher cephcsi csiAddons installCsiOperator provisioner registrar resizer serviceMonitor snapshotter";
+/// The keys under `csi` of 1.20 and later.
+pub(super) const CSI_KEYS: &str = "attacher cephcsi createCsiOperatorResources csiAddons installCsiOperator provisioner registrar resizer serviceMonitor snapshotter";
 
 /// The keys under `csi` that only versions 1.12 to 1.19 have.
 pub(super) const OLD_CSI_KEYS: &str = "\

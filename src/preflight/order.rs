@@ -1,9 +1,11 @@
 //! The order of an upgrade. Rook goes one minor version at a time, and what a version requires is done under the one before
 //! it, which supports both the old and the new.
 
+use crate::check::Text;
 use crate::checks::opr::version_unsupported::requirements;
 use crate::products::rook::WITHOUT_HOLDERS;
 use crate::products::version::Minor;
+use crate::say;
 
 /// The versions running now.
 #[derive(Clone, Copy)]
@@ -28,6 +30,26 @@ pub(super) enum Stage {
     /// The target of `--to`.
     RookTarget,
     CephTarget,
+}
+
+impl Stage {
+    /// What a stage on the way asks for; `None` for a target.
+    pub fn text(self) -> Option<Text> {
+        let dotted = |it: Minor| format!("{}.{}", it.0, it.1);
+        Some(match self {
+            Self::Rook(version) => {
+                say!("upgrade Rook to the latest version of {}, and wait until everything is healthy", dotted(version))
+            }
+            Self::Kubernetes(version) => say!("upgrade Kubernetes to {}", dotted(version)),
+            Self::Ceph(version) => {
+                say!("upgrade Ceph to the latest version of {}, and wait until it is healthy", dotted(version))
+            }
+            Self::RemoveHolders => say!(
+                "make sure that the hosts can reach the public network, set CSI_DISABLE_HOLDER_PODS to true, and remove the holder pods as NET019 then describes"
+            ),
+            Self::RookTarget | Self::CephTarget => return None,
+        })
+    }
 }
 
 /// The stages to these versions of Rook and Ceph. The Rook is not older than the one that runs.

@@ -1,13 +1,15 @@
-//! Finds the values for Rook's Helm charts: in a Flux HelmRelease, an Argo CD Application, a k3s HelmChart or a values file.
+//! Finds the values for Rook's Helm charts: in a Flux HelmRelease, an Argo CD Application, a k3s HelmChart, an umbrella chart or a values file.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
+use super::bump::Pin;
 use super::files::{Files, Manifest};
-
-use super::{chart_keys, chart_pair, cluster_chart, driver_values, drivers_chart, operator_chart, values_file};
+use super::{
+    chart_keys, chart_pair, cluster_chart, driver_values, drivers_chart, operator_chart, umbrella, values_file,
+};
 use crate::operation::fields::changes;
 use crate::products::charts::Chart;
 use crate::products::version::parse_version;
@@ -52,7 +54,7 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
         releases.extend(found);
     }
     let with_values: BTreeSet<_> = documents.iter().filter(|it| is_values(it)).map(directory).collect();
-    let (mut objects, mut of_files) = (Vec::new(), Vec::new());
+    let (mut objects, mut of_files) = (Vec::new(), umbrella::releases(&documents, &mut used));
     for (_, document) in documents.into_iter().enumerate().filter(|(at, _)| !used.contains(at)) {
         match of_values_file(&document, with_values.contains(&directory(&document))) {
             found if found.is_empty() => objects.push(document),
@@ -64,7 +66,9 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
     releases.append(&mut of_files);
     // The operator's version decides what the resources may hold.
     releases.sort_by_key(|it| it.chart != Chart::Operator);
-    files.unread.extend(drivers_chart::missing(&releases, &objects));
+    files.has_drivers =
+        releases.iter().any(|it| it.chart == Chart::Drivers) || objects.iter().any(|it| it.kind() == "Driver");
+    files.unread.extend(drivers_chart::missing(&releases).filter(|_| !files.has_drivers));
     files.drivers = drivers_chart::drivers(&releases);
     files.reasons.extend(chart_pair::faults(&releases));
     for mut release in releases {
@@ -76,6 +80,7 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
         if release.chart != Chart::Drivers && parse_version(&release.version).is_some() {
             files.rook.get_or_insert_with(|| release.version.clone());
         }
+        files.pins.extend(Pin::of(&release));
         match release.chart {
             Chart::Cluster => objects.extend(cluster_chart::objects(&release, files)),
             Chart::Operator => operator_chart::check(&release, files),
@@ -86,7 +91,7 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
 }
 
 pub(super) fn is_values(document: &Manifest) -> bool {
-    !of_values_file(document, false).is_empty()
+    !of_values_file(document, false).is_empty() || !umbrella::dependencies(document).is_empty()
 }
 
 /// A values file names no chart: its keys do. A chart that depends on Rook's has their values under their names.
@@ -108,7 +113,7 @@ fn of_values_file(document: &Manifest, is_beside_rook: bool) -> Vec<Release> {
     nested.chain([(own, document.clone())]).filter_map(release).collect()
 }
 
-fn directory(document: &Manifest) -> Option<PathBuf> {
+pub(super) fn directory(document: &Manifest) -> Option<PathBuf> {
     Path::new(&document.spot("").file).parent().map(Path::to_owned)
 }
 
@@ -125,7 +130,12 @@ fn add_layer(releases: &mut Vec<Release>, new: Release) {
     };
     match releases.iter_mut().find(fits) {
         Some(release) => release.layers.extend(new.layers),
-        None => releases.push(new),
+        None => {
+            let mut beside =
+                releases.iter().filter(|it| it.chart == new.chart && directory(&it.origin) == directory(&new.origin));
+            let version = beside.next().map(|it| it.version.clone()).unwrap_or_default();
+            releases.push(Release { version, ..new });
+        }
     }
 }
 

@@ -9,7 +9,8 @@ use serde_json::Value;
 use super::files::Manifest;
 use super::kustomize;
 use super::releases::is_of_rook;
-use crate::yaml;
+use crate::lang::Text;
+use crate::{say, yaml};
 
 /// The documents of one file or kustomization.
 pub(super) struct Input {
@@ -51,7 +52,7 @@ impl Input {
 }
 
 /// The documents as Flux applies them. A directory that is deployed in two ways appears twice.
-pub(super) fn deployed(inputs: &[Input]) -> Vec<Manifest> {
+pub(super) fn deployed(inputs: &[Input], doubts: &mut Vec<Text>) -> Vec<Manifest> {
     let all = inputs.iter().flat_map(|it| &it.documents).filter(|it| it.group() == "kustomize.toolkit.fluxcd.io");
     let syncs: Vec<(PathBuf, &Manifest)> = all.filter_map(|it| Some((directory(it)?, it))).collect();
     let documents = |input: &Input| {
@@ -61,12 +62,27 @@ pub(super) fn deployed(inputs: &[Input]) -> Vec<Manifest> {
         let mut documents: Vec<Manifest> = Vec::new();
         for (_, flux) in syncs.iter().filter(|(directory, _)| directory == nearest) {
             let mut new = input.deployed_by(flux);
+            doubts.extend(without_namespace(&new, flux));
             new.retain(|it| documents.iter().all(|other| other.object != it.object));
             documents.append(&mut new);
         }
         documents
     };
     inputs.iter().flat_map(documents).collect()
+}
+
+/// Flux has no default namespace. A parent Kustomization may still patch one in, so this is only a doubt.
+fn without_namespace(documents: &[Manifest], flux: &Manifest) -> Option<Text> {
+    let is_namespaced =
+        |it: &Manifest| it.group().ends_with(".toolkit.fluxcd.io") || it.known().is_some_and(|kind| kind.namespaced);
+    let object = documents.iter().find(|it| is_of_rook(it) && is_namespaced(it) && it.namespace().is_empty())?;
+    Some(say!(
+        "{}: {} {} has no namespace, and Kustomization {} has no targetNamespace: Flux rejects it",
+        object.spot("/metadata"),
+        object.kind(),
+        object.name(),
+        flux.name()
+    ))
 }
 
 /// `spec.path` starts at the root of the repository. A copy of Rook's part has only the end of that path.

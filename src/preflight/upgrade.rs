@@ -3,9 +3,9 @@
 use rookdoctor_engine::actions::{self, operator_can_start};
 use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, Precondition};
-use serde_json::{Value, json};
 
 use super::aim::Aim;
+use super::ceph_upgrade::{blocker, known_bad};
 use super::installation::Installation;
 use super::order::{Stage, Start, order};
 use super::{About, Answer, Reason, Step};
@@ -14,22 +14,21 @@ use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pg
 use crate::checks::common::operator::operator;
 use crate::checks::csi::ceph_classes;
 use crate::checks::img::toolbox_stale::toolbox;
-use crate::checks::img::{known_bad_version, running, upgrade_blocked};
+use crate::checks::img::{running, upgrade_blocked};
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::net::holder_pods_left;
-use crate::checks::node::node_not_ready;
+use crate::checks::node::{kernel_too_old, node_not_ready};
 use crate::checks::opr::operator_down;
 use crate::checks::opr::version_unsupported::{self, is_older, needs, too_new};
 use crate::checks::osd::osd_down;
 use crate::diagnosis::{Scope, Status, ask, diagnose};
-use crate::facts::overlay::{Kept, Overlay};
+use crate::facts::overlay::Kept;
+use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Select, Source, kinds};
 use crate::lang::listed;
 use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::{DaemonSet, StorageClass};
-use crate::objects::rook::CephCluster;
-use crate::products::ceph::{MAJORS_AT_ONCE, switches_module_off};
-use crate::products::rook::{MOVES, WITHOUT_HOLDERS, first_to_run, is_holder, must_be_newest};
+use crate::products::rook::{MOVES, NEWEST, REQUIRES_MSGR2, WITHOUT_HOLDERS, first_to_run, is_holder, must_be_newest};
 use crate::products::version::minor;
 use crate::products::version::{Minor, Version, parse_version};
 use crate::shell::Command;
@@ -62,6 +61,7 @@ pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim) -> Answe
             answer.blind.push(reason.unwrap_or_else(|| say!("there is no CephCluster")));
             continue;
         };
+        let aim = &aim.in_repository_of(diagnosis.object.as_ref().map_or("", |it| &it.spec.ceph_version.image));
         answer.reasons.extend(diagnosis.findings.iter().map(|placed| Reason::found(placed.check, &placed.finding)));
         answer.add_degraded(&diagnosis, |_| true);
         let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
@@ -91,46 +91,12 @@ pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim) -> Answe
             }
             Ok(None) | Err(_) => answer.blind.push(say!("it cannot be ruled out that {}", harm)),
         }
-        if let Some(object) = diagnosis.object.as_ref().filter(|_| aim.ceph.is_some()) {
-            known_bad(&kept, &scope, object, aim, diagnosis.operator_version.as_deref(), &mut answer).await;
+        if let Some((object, target)) = diagnosis.object.as_ref().zip(aim.ceph_release()) {
+            let rook = aim.rook.as_deref().or(diagnosis.operator_version.as_deref()).and_then(parse_version);
+            known_bad(&kept, &scope, object, (rook, target), &mut answer).await;
         }
     }
     answer.sorted()
-}
-
-/// Runs the check for bad versions against the cluster as it would be.
-async fn known_bad(
-    kept: &Kept<'_>,
-    scope: &Scope,
-    cluster: &CephCluster,
-    aim: &Aim,
-    operator: Option<&str>,
-    answer: &mut Answer,
-) {
-    let Some((major, minor, patch)) = aim.ceph_release() else { return };
-    let mut versions: serde_json::Map<String, Value> = cluster
-        .status
-        .ceph
-        .versions
-        .get("overall")
-        .into_iter()
-        .flatten()
-        .map(|(text, _)| (text.clone(), Value::Null))
-        .collect();
-    versions.insert(format!("ceph version {major}.{minor}.{patch}"), 1.into());
-    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-    let object =
-        json!({"metadata": {"namespace": ns, "name": name}, "status": {"ceph": {"versions": {"overall": versions}}}});
-    let laid = Overlay::new(kept, [(kinds::CEPH_CLUSTER, &object)]);
-    let scope = Scope { namespace: Some(ns.clone()), cluster_name: Some(name.clone()), ..scope.clone() };
-    let rook = aim.rook.as_deref().or(operator).and_then(parse_version);
-    for diagnosis in diagnose(&laid, &[&known_bad_version::CHECK], &scope, &|_, _| {}).await {
-        let is_off = |detail: Option<&str>| detail == Some("module-rook") && rook.is_some_and(switches_module_off);
-        let found = diagnosis.findings.iter().filter(|placed| !is_off(placed.finding.detail.as_deref()));
-        answer.reasons.extend(found.map(|placed| Reason::found(placed.check, &placed.finding)));
-        let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
-        answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
-    }
 }
 
 /// The current state and the upgrade target.
@@ -200,6 +166,11 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         ceph: way.ceph.map(|ceph| (ceph.0, ceph.1)),
         has_holders: way.block_on_holders(holders.unwrap_or_default(), &mut answer),
     };
+    let newest = to.max(rook);
+    if newest > (NEWEST.0, NEWEST.1) {
+        answer.blind.push(say!("Rook {} is unknown to this tool: see its own upgrade guide", dotted(newest)));
+        return Ok(answer);
+    }
     let rook_target = (aim.rook.is_some() && to >= rook).then_some(to);
     let stages = order(start, rook_target, aim.ceph_release().map(|ceph| (ceph.0, ceph.1)));
     answer.before = way.steps(&stages, aim);
@@ -219,6 +190,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
                     );
                     Reason::of(&version_unsupported::CHECK, Some(&ObjectRef::node(&node.name)), summary)
                 }));
+                answer.reasons.extend(way.without_msgr2(to, nodes));
                 // No reason to stay: the Rook that runs is older still.
                 let new = too_new(target, nodes.iter().map(|it| (&*it.name, &*it.version)));
                 answer.notes.extend(new.map(|(_, text)| text));
@@ -279,6 +251,21 @@ impl Way<'_> {
         Reason::of(check, Some(&ObjectRef::cluster(self.installed.cluster)), summary)
     }
 
+    /// A chart wrote `requireMsgr2: false` by default, so there it shows no decision.
+    fn without_msgr2(&self, to: Minor, nodes: &[NodeRow]) -> Option<Reason> {
+        let set = self.installed.object.spec.all["network"]["connections"]["requireMsgr2"].as_bool();
+        let is_decided = set.is_some_and(|it| it || self.installed.is_applied_by_hand());
+        let is_new = self.rook < REQUIRES_MSGR2 && REQUIRES_MSGR2 <= to && !is_decided;
+        let node = nodes.iter().find(|it| is_new && kernel_too_old::lacks_msgr2(it))?;
+        let summary = say!(
+            "kernel {} on {} is too old for msgr2, which Rook 1.21 requires by default: upgrade it to 5.11, or set network.connections.requireMsgr2 to false. For Helm values, check that with `preflight -f`",
+            node.kernel,
+            node.name
+        );
+        let reason = Reason::of(&kernel_too_old::CHECK, Some(&ObjectRef::node(&node.name)), summary);
+        Some(Reason { severity: Severity::Warning, ..reason })
+    }
+
     /// Whether there are holder pods, of any CephCluster of this operator.
     fn block_on_holders(&self, daemon_sets: &[DaemonSet], answer: &mut Answer) -> bool {
         let all = daemon_sets.iter().map(|it| &it.metadata).filter(|it| it.deletion_timestamp.is_none());
@@ -299,26 +286,14 @@ impl Way<'_> {
         let mut ceph = Some(self.installed.object.spec.ceph_version.image.as_str()).filter(|image| !image.is_empty());
         let mut steps = Vec::new();
         for stage in stages {
-            let text = match *stage {
-                Stage::Rook(version) => {
-                    rook = format!("v{}.<patch>", dotted(version));
-                    say!(
-                        "upgrade Rook to the latest version of {}, and wait until everything is healthy",
-                        dotted(version)
-                    )
-                }
-                Stage::Kubernetes(version) => say!("upgrade Kubernetes to {}", dotted(version)),
-                Stage::Ceph(version) => {
-                    ceph = None;
-                    say!("upgrade Ceph to the latest version of {}, and wait until it is healthy", dotted(version))
-                }
-                Stage::RemoveHolders => say!(
-                    "make sure that the hosts can reach the public network, set CSI_DISABLE_HOLDER_PODS to true, and remove the holder pods as NET019 then describes"
-                ),
+            steps.extend(stage.text().map(|it| Step::new(it, [])));
+            match *stage {
+                Stage::Rook(version) => rook = format!("v{}.<patch>", dotted(version)),
+                Stage::Ceph(_) => ceph = None,
+                Stage::Kubernetes(_) | Stage::RemoveHolders => {}
                 Stage::RookTarget => {
                     rook = aim.rook.clone().unwrap_or_default();
                     steps.extend(self.installed.upgrade_rook(&rook, ceph));
-                    continue;
                 }
                 Stage::CephTarget => {
                     let Some((image, to)) = aim.ceph.as_deref().zip(aim.ceph_release()) else { continue };
@@ -326,10 +301,8 @@ impl Way<'_> {
                         say!("upgrade Ceph to {}, once everything is healthy", format!("{}.{}.{}", to.0, to.1, to.2));
                     steps.extend(self.installed.upgrade_ceph(what, image, &rook));
                     ceph = Some(image);
-                    continue;
                 }
-            };
-            steps.push(Step::new(text, []));
+            }
         }
         steps
     }
@@ -362,20 +335,10 @@ impl Way<'_> {
         let written = |it: Version| format!("{}.{}.{}", it.0, it.1, it.2);
         match self.ceph {
             None => answer.blind.push(say!("the running Ceph version could not be determined")),
-            Some(ceph) if target < ceph => {
-                let summary =
-                    say!("Ceph cannot be downgraded: {} is running, and {} is older", written(ceph), written(target));
-                answer.reasons.push(self.reason(&upgrade_blocked::CHECK, summary));
+            Some(ceph) => {
+                let blocker = blocker(ceph, reached.unwrap_or(ceph.0), target);
+                answer.reasons.extend(blocker.map(|it| self.reason(&upgrade_blocked::CHECK, it)));
             }
-            Some(ceph) if target.0 > reached.unwrap_or(ceph.0) + MAJORS_AT_ONCE => {
-                let summary = say!(
-                    "Ceph can be upgraded by at most two major versions: go from {} to {} first",
-                    written(ceph),
-                    ceph.0 + MAJORS_AT_ONCE
-                );
-                answer.reasons.push(self.reason(&upgrade_blocked::CHECK, summary));
-            }
-            Some(_) => {}
         }
         let rook = aim.rook.as_deref().or(self.installed.operator.image_tag()).and_then(parse_version);
         match (first_to_run(target.0), rook) {
@@ -388,9 +351,11 @@ impl Way<'_> {
                 );
                 answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             }
-            (None, _) => answer
-                .blind
-                .push(say!("Ceph {} is unknown to this tool: check which Rook version supports it", target.0)),
+            (None, _) => {
+                answer.before.clear();
+                let unknown = say!("Ceph {} is unknown to this tool: check which Rook version supports it", target.0);
+                return answer.blind.push(unknown);
+            }
             _ => {}
         }
         answer

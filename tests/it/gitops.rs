@@ -348,3 +348,53 @@ fn pools_are_compared_with_the_crush_map() {
         assert!(screen.contains(says), "{screen}");
     }
 }
+
+#[test]
+fn umbrella_chart_gives_its_versions_to_the_values() {
+    let chart = |version: &str| {
+        let of =
+            |name| format!("- {{name: {name}, alias: my-{name}, version: {version}, condition: my-{name}.enabled}}\n");
+        format!("apiVersion: v2\nname: storage\ndependencies:\n{}{}", of("rook-ceph"), of("rook-ceph-cluster"))
+    };
+    for (version, values, status, says) in [
+        ("v1.20.2", "my-rook-ceph: {logLevel: INFO}", UNKNOWN, "ceph-csi-drivers is not among the files"),
+        ("v1.19.10", "my-rook-ceph: {logLevel: INFO}", YES, "installs Ceph 19"),
+        ("v1.18.9", "my-rook-ceph-cluster: {cephImage: {tag: v19.2.3}}", NO, "ignores cephImage"),
+    ] {
+        check("-f", &[("Chart.yaml", &chart(version)), ("values.yaml", values)], status, &[says]);
+    }
+}
+
+#[test]
+fn invalid_yaml_is_a_fault_unless_it_is_a_template() {
+    for (line, status, says) in [
+        ("a: *nothing\nb: \"{{ .Release.Name }}\"", NO, "not valid YAML"),
+        ("{{- if .Values.a }}\nb: 1", UNKNOWN, "render it"),
+    ] {
+        let broken = format!("apiVersion: ceph.rook.io/v1\n{line}\n");
+        check("-f", &[("hr.yaml", RELEASE), ("pool.yaml", &broken)], status, &[says]);
+    }
+}
+
+#[test]
+fn oci_tag_has_no_v_as_of_rook_1_21() {
+    for (tag, status) in [("v1.20.6", YES), ("1.21.0", YES), ("v1.21.0", NO)] {
+        let repository = format!(
+            "apiVersion: source.toolkit.fluxcd.io/v1\nkind: OCIRepository\nmetadata: {{name: rook, namespace: rook-ceph}}\n\
+             spec: {{interval: 1h, url: 'oci://ghcr.io/rook/rook-ceph', ref: {{tag: {tag}}}}}\n"
+        );
+        check("-f", &[("hr.yaml", RELEASE), ("oci.yaml", &repository)], status, &[]);
+    }
+}
+
+#[test]
+fn flux_has_no_default_namespace() {
+    let pool = "apiVersion: ceph.rook.io/v1\nkind: CephBlockPool\nmetadata: {name: ceph-pool}\nspec: {replicated: {size: 3}}\n";
+    for (target, status, says) in [("", UNKNOWN, "no targetNamespace"), ("targetNamespace: rook-ceph, ", YES, "")] {
+        let sync = format!(
+            "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {{name: rook, namespace: flux-system}}\n\
+             spec: {{{target}interval: 1h, path: ./pools, prune: true, sourceRef: {{kind: GitRepository, name: flux-system}}}}\n"
+        );
+        check("-R -f", &[("ks.yaml", &sync), ("pools/pool.yaml", pool)], status, &[says]);
+    }
+}

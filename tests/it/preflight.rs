@@ -1,6 +1,7 @@
 //! `preflight`: what manifests would break is stopped at its line, and what is right passes.
 
 mod rules;
+mod versions;
 
 use std::fs;
 
@@ -109,7 +110,7 @@ fn host_ports_devices_and_images_are_held_against_the_cluster() {
     let pod_network = pod_network.replace("v19.2.3", "v18.2.4");
     assert_eq!(against(&ask(&[&pod_network], base())), Vec::<String>::new());
     let old = pod_network.replace("v18.2.4", "v14.2.0");
-    assert_eq!(against(&ask(&[&old], base())), ["OPR009@8"]);
+    assert_eq!(against(&ask(&[&old], base())), ["OPR009@8", "IMG004@8"]);
     let filter = |filter: &str| pod_network.replace("useAllDevices: true", &format!("deviceFilter: {filter}"));
     assert_eq!(against(&ask(&[&filter("^nothing$")], base())), ["OSD004@20"]);
     assert_eq!(against(&ask(&[&filter("'['")], base())), ["OSD004@20"]);

@@ -12,7 +12,7 @@ pub(crate) mod support;
 pub mod toolbox_stale;
 pub mod upgrade_blocked;
 
-use crate::products::version::{Version, parse_version};
+use crate::products::version::{Version, dotted, parse_version};
 use std::collections::BTreeSet;
 
 use crate::check::{Evidence, ObjectRef};
@@ -58,11 +58,6 @@ pub fn running(cluster: &CephCluster) -> BTreeSet<Version> {
 fn image_of(cluster: &CephCluster) -> Evidence {
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     Evidence::field(&object, "spec.cephVersion.image", &cluster.spec.ceph_version.image)
-}
-
-/// `20.2.4`
-fn dotted((major, minor, patch): Version) -> String {
-    format!("{major}.{minor}.{patch}")
 }
 
 /// The tag of an image; none if it has none, or only a digest.

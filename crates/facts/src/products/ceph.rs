@@ -2,6 +2,20 @@
 
 use super::version::Version;
 
+/// The newest known patch of each major version that a current Rook runs.
+const PATCHES: &[Version] = &[(19, 2, 7), NEWEST];
+pub const NEWEST: Version = (20, 2, 5);
+
+pub fn newest_patch(major: u32) -> Option<Version> {
+    PATCHES.iter().copied().find(|it| it.0 == major)
+}
+
+/// The fix for CVE-2026-54330 also rejects S3 requests that leave `Content-Type` unsigned, as many clients do. This is the
+/// version that accepts them again (tracker 79674); `None` if this one does.
+pub fn fix_for_unsigned_headers(version: Version) -> Option<Version> {
+    [(19, 2, 6), (20, 2, 4)].contains(&version).then_some((version.0, version.1, version.2 + 1))
+}
+
 /// Whether daemons of this release know the cipher AES256K. Monitors that do raise [`ENDED_BY_UPGRADE`] over those that do
 /// not.
 pub fn knows_aes256k(release: Version) -> bool {

@@ -2,6 +2,7 @@
 
 use rookdoctor_knowledge::action::Upgrade;
 
+use super::version::Version;
 use crate::shell::quoted;
 
 /// Driver name suffixes: `rook-ceph.rbd.csi.ceph.com`. NVMe-oF was added in Rook 1.19 (ceph-csi-operator
@@ -13,6 +14,9 @@ pub fn family(driver: &str) -> Option<&'static str> {
     let prefix = driver.strip_suffix(".csi.ceph.com")?;
     FAMILIES.into_iter().find(|family| prefix.rsplit('.').next() == Some(family))
 }
+
+/// The first version whose image can read keys of the type aes256k.
+pub const KNOWS_AES256K: Version = (3, 17, 1);
 
 /// The Deployment of the ceph-csi-operator, in the manifests of Rook and in its chart.
 pub const MANAGER: &str = "ceph-csi-controller-manager";

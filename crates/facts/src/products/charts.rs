@@ -1,4 +1,4 @@
-//! Rook's Helm charts: the value from which each renders a field (`deploy/charts`, 1.12 to 1.20).
+//! Rook's Helm charts: the value from which each renders a field (`deploy/charts`, 1.12 to 1.21).
 
 use std::fmt;
 
@@ -55,6 +55,37 @@ pub const LISTS: [(&str, &str); 3] = [
 /// Whether the cluster chart takes the image from `cephImage`, and not from `cephClusterSpec`.
 pub fn has_ceph_image(rook: Version) -> bool {
     rook >= (1, 19, 0) || rook == (1, 18, 3)
+}
+
+/// From each version of the cluster chart on, the Ceph that it installs unless its values name an image.
+const DEFAULT_CEPH: &[(Version, Version)] = &[
+    ((1, 14, 0), (18, 2, 2)),
+    ((1, 14, 9), (18, 2, 4)),
+    ((1, 16, 0), (19, 2, 0)),
+    ((1, 16, 4), (19, 2, 1)),
+    ((1, 16, 7), (19, 2, 2)),
+    ((1, 17, 7), (19, 2, 3)),
+    ((1, 19, 7), (19, 2, 4)),
+    ((1, 19, 9), (19, 2, 6)),
+    ((1, 20, 0), (20, 2, 1)),
+    ((1, 20, 2), (20, 2, 2)),
+    ((1, 20, 5), (20, 2, 4)),
+];
+
+/// A chart that is newer than those in [`has_exact_default`] may have a later patch.
+pub fn default_ceph(chart: Version) -> Option<Version> {
+    super::rook::newest_patch((chart.0, chart.1))?;
+    DEFAULT_CEPH.iter().rfind(|(from, _)| *from <= chart).map(|(_, ceph)| *ceph)
+}
+
+/// Whether the values of this version were read.
+pub fn has_exact_default(chart: Version) -> bool {
+    chart <= (1, 19, 10) || ((1, 20, 0)..=(1, 20, 6)).contains(&chart)
+}
+
+/// Whether the cluster chart sets the type of the CSI keys to aes.
+pub fn keeps_aes_for_csi(chart: Version) -> bool {
+    chart >= (1, 20, 5) || ((1, 19, 9)..(1, 20, 0)).contains(&chart)
 }
 
 /// The keys of rook-ceph-operator-config that hold one scalar value of the operator chart.

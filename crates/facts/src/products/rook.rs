@@ -2,7 +2,7 @@
 
 use rookdoctor_knowledge::action::Upgrade;
 
-use super::version::{Version, minor};
+use super::version::{Minor, Version, minor};
 use crate::lang::Words;
 use crate::say;
 use crate::shell::quoted;
@@ -62,6 +62,30 @@ pub fn upgrade_cluster_chart(release: &str, ns: &str, version: &str, image: &str
         quoted(&value)
     )
 }
+
+/// The newest known patch of each version.
+const PATCHES: &[Version] = &[
+    (1, 12, 11),
+    (1, 13, 10),
+    (1, 14, 12),
+    (1, 15, 9),
+    (1, 16, 9),
+    (1, 17, 9),
+    (1, 18, 11),
+    (1, 19, 12),
+    (1, 20, 10),
+    NEWEST,
+];
+pub const NEWEST: Version = (1, 21, 3);
+
+pub fn newest_patch(version: Minor) -> Option<Version> {
+    PATCHES.iter().copied().find(|it| (it.0, it.1) == version)
+}
+
+/// From this version on, the cluster chart and the examples set `requireMsgr2`.
+pub const REQUIRES_MSGR2: Minor = (1, 21);
+/// From this version on, the charts' OCI tags have no `v`.
+pub const PLAIN_OCI_TAGS: Minor = (1, 21);
 
 /// A major release of Ceph, and the first Rook that runs it (`pkg/operator/ceph/version`, `supportedVersions`).
 const RUNS: &[(u32, Version)] = &[(17, (1, 9, 0)), (18, (1, 12, 0)), (19, (1, 15, 0)), (20, (1, 18, 8))];
@@ -124,6 +148,17 @@ pub const MOVES: &[((u32, u32), Words)] = &[
     ((1, 20), || {
         say!(
             "as of Rook 1.20, you manage the Driver and OperatorConfig resources, and the operator's CSI settings are ignored: upgrade to 1.19.5 or later first, back up drivers.csi.ceph.io and operatorconfigs.csi.ceph.io, and with Helm, install the ceph-csi-drivers chart after rook-ceph and before rook-ceph-cluster"
+        )
+    }),
+    (REQUIRES_MSGR2, || {
+        say!(
+            "Rook 1.21 requires msgr2 by default, which needs Linux 5.11: for older kernels, set network.connections.requireMsgr2 to false first"
+        )
+    }),
+    (PLAIN_OCI_TAGS, || say!("as of Rook 1.21, the tags of its OCI charts have no v: {}", "1.21.0")),
+    ((1, 21), || {
+        say!(
+            "Rook 1.21 leaves the default CSI images to the ceph-csi-operator: with a private registry, check afterwards that ConfigMap rook-csi-operator-image-set-configmap still has your images. Helm needs both repository and tag of each"
         )
     }),
 ];

@@ -12,6 +12,11 @@ pub fn parse_version(text: &str) -> Option<Version> {
     Some((numbers.next()?, numbers.next()?, numbers.next()?))
 }
 
+/// `20.2.4`
+pub fn dotted((major, minor, patch): Version) -> String {
+    format!("{major}.{minor}.{patch}")
+}
+
 /// The first two numbers of `v1.13.9`, `18.2.2-0` or `6.11-rc3`.
 pub fn minor(text: &str) -> Option<Minor> {
     let mut numbers = numbers(text);

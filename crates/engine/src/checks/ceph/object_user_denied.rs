@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 
 use super::bucket_quota_reached::{USABLE, of_obc, sample};
 use super::support::gateways::{SAMPLE, ready_gateway, requests, store_of};
+use super::support::unsigned_headers;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
@@ -30,6 +31,8 @@ check! {
     /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is reported
     /// only if a pod with the Secret of an OBC has got nothing else for 15 seconds.
     /// The same goes for server errors, and for uploads that get 404 or 405.
+    /// On Ceph 19.2.6 and 20.2.4 an upload that fails to authenticate is enough, if its pod logs AccessDenied or its reads
+    /// succeed: these versions reject a header that is not signed.
     /// Of a user with more than 20 buckets, only the total is compared.
     ///
     /// # Why it matters
@@ -80,10 +83,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 
-/// The OBCs whose own pods are always refused.
+/// The OBCs whose own pods are always refused, and the clients whose uploads are.
 fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let mut findings = Vec::new();
-    for (pod, code, status) in refused_clients(facts)? {
+    let (mut findings, refused) = both(unsigned_headers::findings(facts), refused_clients(facts))?;
+    for (pod, code, status) in refused {
+        if findings.iter().any(|it| it.objects.first() == Some(&ObjectRef::pod(pod))) {
+            continue;
+        }
         let mut obcs = facts.list::<BucketClaim>(None, Select::all())?.iter();
         let Some(obc) =
             obcs.find(|it| it.metadata.namespace == pod.metadata.namespace && pod.uses_secret(&it.metadata.name))

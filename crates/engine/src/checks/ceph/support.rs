@@ -30,3 +30,4 @@ pub(crate) mod serving;
 mod silent_clients;
 pub(crate) mod trimming;
 pub(crate) mod unreported;
+pub(crate) mod unsigned_headers;

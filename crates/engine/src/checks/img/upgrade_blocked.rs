@@ -45,6 +45,7 @@ check! {
     /// Fix what the gate names: the health error, the OSDs that are down, a pool whose size equals its min_size. Do not
     /// force it with `skipUpgradeChecks`: the gate is there because stopping the next daemon would stop I/O. An error
     /// that only the upgrade clears (insecure daemon keys, old versions) should be muted instead, which Rook honors.
+    /// That setting is left for an upgrade that can pass in no other way, as on a single node; I/O then stops with each OSD.
     ///
     /// # References
     /// Rook: Upgrade/ceph-upgrade; pkg/operator/ceph/cluster/version.go and osd/update.go. Ceph: `osd ok-to-stop`.

@@ -54,6 +54,15 @@ const MSGR2: (u32, u32) = (5, 11);
 pub const QUOTAS: (u32, u32) = (4, 17);
 const SEVERAL_FILESYSTEMS: (u32, u32) = (4, 7);
 
+/// Red Hat backports it to kernels of a lower version.
+pub fn lacks_msgr2(node: &NodeRow) -> bool {
+    minor(&node.kernel).is_some_and(|kernel| kernel < MSGR2) && !node.kernel.contains(".el")
+}
+
+pub fn lacks_aes256k(node: &NodeRow) -> bool {
+    minor(&node.kernel).is_some_and(|kernel| kernel < AES256K)
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, nodes) = both(facts.ceph_cluster(), facts.nodes())?;
     let asks = msgr2_asked(cluster);
@@ -68,8 +77,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn key_type(cluster: &CephCluster, nodes: &[NodeRow]) -> Option<Finding> {
     let is_only_cipher = cluster.spec.all["security"]["cephx"]["allowedCiphers"] == json!(["aes256k"]);
     let is_used = is_only_cipher || cluster.status.cephx.get("csi").is_some_and(|it| it.key_type == "aes256k");
-    let old: Vec<&NodeRow> =
-        nodes.iter().filter(|it| is_used && minor(&it.kernel).is_some_and(|kernel| kernel < AES256K)).collect();
+    let old: Vec<&NodeRow> = nodes.iter().filter(|it| is_used && lacks_aes256k(it)).collect();
     let objects: Vec<ObjectRef> = old.iter().map(|it| ObjectRef::node(&it.name)).collect();
     let summary = say!(
         "the kernel of {} is older than 7.0, which kernel clients need for the aes256k keys of CSI",

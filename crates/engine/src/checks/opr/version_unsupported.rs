@@ -5,6 +5,7 @@ use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
 use crate::products::version::Minor;
 use crate::products::version::minor;
+use crate::products::{ceph, rook};
 use crate::say;
 
 check! {
@@ -12,11 +13,11 @@ check! {
     /// This Rook release does not support the Kubernetes or Ceph version in use.
     ///
     /// # What it looks at
-    /// The Rook version (the operator's image tag, 1.12 to 1.20) compared with the oldest Kubernetes (from the nodes'
+    /// The Rook version (the operator's image tag, 1.12 to 1.21) compared with the oldest Kubernetes (from the nodes'
     /// kubelets) and the oldest Ceph (the CephCluster's `status.version`) that its release notes support.
     ///
     /// From Rook 1.13 on, also the newest Kubernetes that the last patch release of that version supports. For a newer
-    /// Kubernetes, upgrade Rook.
+    /// Kubernetes, upgrade Rook. It also says if Rook or Ceph is newer than this tool knows.
     ///
     /// # Why it matters
     /// This is informational: such a cluster works until it does not, and nobody tests it. It results from upgrading
@@ -31,7 +32,7 @@ check! {
     /// next Rook upgrade.
     ///
     /// # References
-    /// Rook: release notes of v1.12.0 to v1.20.0, "Breaking Changes"; Getting-Started/Prerequisites, "Kubernetes Version";
+    /// Rook: release notes of v1.12.0 to v1.21.0, "Breaking Changes"; Getting-Started/Prerequisites, "Kubernetes Version";
     /// Upgrade/ceph-upgrade, "Supported Versions".
     "OPR009" "version-unsupported" Opr,
     needs: [Discovery, CephClusters, Operators, Nodes],
@@ -49,6 +50,7 @@ const SUPPORTED: &[(Minor, Minor, Minor)] = &[
     ((1, 18), (1, 29), (18, 2)),
     ((1, 19), (1, 30), (19, 2)),
     ((1, 20), (1, 31), (19, 2)),
+    ((1, 21), (1, 32), (19, 2)),
 ];
 
 /// A release of Rook, and the newest Kubernetes that its last patch release supports. 1.12 names none.
@@ -61,6 +63,7 @@ const NEWEST_KUBERNETES: &[(Minor, Minor)] = &[
     ((1, 18), (1, 34)),
     ((1, 19), (1, 35)),
     ((1, 20), (1, 36)),
+    ((1, 21), (1, 37)),
 ];
 
 /// The first of these nodes, by name and kubelet version, whose Kubernetes is newer than this Rook supports; and the summary.
@@ -98,11 +101,13 @@ pub fn is_older(version: &str, than: Minor) -> bool {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((cluster, operator), nodes) = both(both(facts.ceph_cluster(), operator(facts)), facts.nodes())?;
-    let Some(rook) = operator.and_then(|operator| operator.image_tag()) else { return Ok(Answered::passed()) };
-    let Some((kubernetes, ceph)) = needs(rook) else { return Ok(Answered::passed()) };
+    let rook = operator.and_then(|operator| operator.image_tag());
+    let mut findings = Vec::from_iter(newer_than_known(cluster, rook));
+    let Some((rook, (kubernetes, ceph))) = rook.zip(rook.and_then(needs)) else {
+        return Ok(Answered::judged(findings));
+    };
     let versions = nodes.iter().filter_map(|node| Some((minor(&node.version)?, node)));
     let oldest = versions.min_by_key(|(version, _)| *version).filter(|(version, _)| *version < kubernetes);
-    let mut findings = Vec::new();
     if let Some((_, node)) = oldest {
         let evidence = Evidence::field(&ObjectRef::node(&node.name), "status.nodeInfo.kubeletVersion", &node.version);
         findings.push(finding(cluster, rook, ("Kubernetes", &node.version, kubernetes), evidence));
@@ -120,6 +125,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.push(finding(cluster, rook, ("Ceph", running, ceph), evidence));
     }
     Ok(Answered::judged(findings))
+}
+
+fn newer_than_known(cluster: &CephCluster, rook: Option<&str>) -> Option<Finding> {
+    let products = [("Rook", rook, rook::NEWEST), ("Ceph", Some(&*cluster.status.version.version), ceph::NEWEST)];
+    let (product, running, known) = products.into_iter().find_map(|(product, running, known)| {
+        (minor(running?)? > (known.0, known.1)).then_some((product, running?, known))
+    })?;
+    let summary = say!(
+        "{} {} is newer than this tool, which knows {}: its advice may be outdated",
+        product,
+        running,
+        format!("{}.{}", known.0, known.1)
+    );
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    let evidence = Evidence::field(&object, format!("{product} version"), running);
+    let remedy = Remedy::advice(say!("upgrade this tool"));
+    Some(Finding::info(object, summary, remedy).detail("newer-than-known").evidence([evidence]))
 }
 
 fn finding(cluster: &CephCluster, rook: &str, of: (&'static str, &str, Minor), evidence: Evidence) -> Finding {

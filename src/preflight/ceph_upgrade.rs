@@ -1,0 +1,81 @@
+//! What speaks against a step from one version of Ceph to another.
+
+use serde_json::{Value, json};
+
+use super::{Answer, Reason};
+use crate::check::{ObjectRef, Severity, Text};
+use crate::checks::ceph::object_user_denied;
+use crate::checks::img::known_bad_version;
+use crate::diagnosis::{Scope, Status, diagnose};
+use crate::facts::kinds;
+use crate::facts::overlay::{Kept, Overlay};
+use crate::objects::rook::CephCluster;
+use crate::products::ceph::{MAJORS_AT_ONCE, fix_for_unsigned_headers, knows_aes256k, switches_module_off};
+use crate::products::version::{Version, dotted};
+use crate::say;
+
+/// Why Ceph cannot take this step. `major` is the one that runs by then.
+pub(super) fn blocker(running: Version, major: u32, target: Version) -> Option<Text> {
+    Some(if target < running {
+        say!("Ceph cannot be downgraded: {} is running, and {} is older", dotted(running), dotted(target))
+    } else if target.0 > major + MAJORS_AT_ONCE {
+        say!(
+            "Ceph can be upgraded by at most two major versions: go from {} to {} first",
+            dotted(running),
+            running.0 + MAJORS_AT_ONCE
+        )
+    } else if knows_aes256k(running) && !knows_aes256k(target) {
+        say!(
+            "Ceph {} cannot read the aes256k keys that {} creates: take the latest version of {}",
+            dotted(target),
+            dotted(running),
+            target.0
+        )
+    } else {
+        return None;
+    })
+}
+
+fn unsigned_headers(cluster: &CephCluster, target: Version) -> Option<Reason> {
+    let fixed = fix_for_unsigned_headers(target).filter(|_| cluster.status.ceph.versions.contains_key("rgw"))?;
+    let summary = say!(
+        "Ceph {} answers 403 to S3 clients that leave Content-Type unsigned, such as restic and Nextcloud: prefer {}",
+        dotted(target),
+        dotted(fixed)
+    );
+    let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
+    Some(Reason { severity: Severity::Info, ..Reason::of(&object_user_denied::CHECK, Some(&object), summary) })
+}
+
+/// Runs the check for bad versions against the cluster as it would be.
+pub(super) async fn known_bad(
+    kept: &Kept<'_>,
+    scope: &Scope,
+    cluster: &CephCluster,
+    (rook, target): (Option<Version>, Version),
+    answer: &mut Answer,
+) {
+    answer.reasons.extend(unsigned_headers(cluster, target));
+    let mut versions: serde_json::Map<String, Value> = cluster
+        .status
+        .ceph
+        .versions
+        .get("overall")
+        .into_iter()
+        .flatten()
+        .map(|(text, _)| (text.clone(), Value::Null))
+        .collect();
+    versions.insert(format!("ceph version {}", dotted(target)), 1.into());
+    let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
+    let object =
+        json!({"metadata": {"namespace": ns, "name": name}, "status": {"ceph": {"versions": {"overall": versions}}}});
+    let laid = Overlay::new(kept, [(kinds::CEPH_CLUSTER, &object)]);
+    let scope = Scope { namespace: Some(ns.clone()), cluster_name: Some(name.clone()), ..scope.clone() };
+    for diagnosis in diagnose(&laid, &[&known_bad_version::CHECK], &scope, &|_, _| {}).await {
+        let is_off = |detail: Option<&str>| detail == Some("module-rook") && rook.is_some_and(switches_module_off);
+        let found = diagnosis.findings.iter().filter(|placed| !is_off(placed.finding.detail.as_deref()));
+        answer.reasons.extend(found.map(|placed| Reason::found(placed.check, &placed.finding)));
+        let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
+        answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
+    }
+}
