@@ -6,7 +6,7 @@
 //!   `chart_pair` compares two releases, and `flux` checks the resources that deploy them; `sync` applies their changes.
 //! - `references`, `constraints`, `crush_roots`, `gateway_ports`: whether names resolve, pools fit and ports differ.
 //! - `required`, `ceph_settings`, `storage_class`, `device_selection`: single values.
-//! - `bump`, `key_rotation`: the versions and keys in the files, against those that run.
+//! - `bump`, `key_rotation`: the versions (`pin`) and keys in the files, against those that run.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
 //! - `upgrade`: the way between two releases; `aim` is where to, `order` what comes first, and `installation`
@@ -44,6 +44,7 @@ pub mod manifests;
 pub mod node;
 mod operator_chart;
 mod order;
+mod pin;
 mod planned;
 mod references;
 mod releases;

@@ -2,11 +2,11 @@
 
 use super::ceph_upgrade::{blocker, known_bad};
 use super::files::{Files, Manifest};
-use super::order::{Start, order};
-use super::releases::Release;
+use super::installation::DRIVERS_CHART;
+use super::order::{Start, dotted_minor, order};
+use super::pin::Pin;
 use super::{Answer, Reason, key_rotation};
-use crate::check::{Check, ObjectRef, Severity, Text};
-use crate::checks::common::operator::OPERATOR;
+use crate::check::{ObjectRef, Severity, Text};
 use crate::checks::img::{running, tag, upgrade_blocked};
 use crate::checks::opr::version_unsupported;
 use crate::diagnosis::{Diagnosis, Scope, ask};
@@ -14,73 +14,39 @@ use crate::facts::overlay::Kept;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::clauses;
 use crate::objects::rook::CephCluster;
-use crate::products::charts::{Chart, default_ceph, has_ceph_image, has_exact_default};
+use crate::products::ceph::newest_patch;
+use crate::products::charts::{Chart, default_ceph, has_exact_default};
 use crate::products::rook::{MOVES, NEWEST, is_holder, must_be_newest};
-use crate::products::version::{Minor, Version, dotted, image_version, minor, parse_version};
+use crate::products::version::{Minor, Version, dotted, minor, parse_version};
 use crate::say;
 use crate::trace::Asking;
 
-/// The version of Rook that a release or the operator's Deployment asks for.
-#[derive(Clone, Debug)]
-pub(super) struct Pin {
-    chart: Chart,
-    version: Version,
-    namespace: String,
-    /// Points at the line of the version.
-    place: Manifest,
-    is_complete: bool,
-}
-
-impl Pin {
-    pub fn of(release: &Release) -> Option<Self> {
-        let values = release.values();
-        let image = values.part("/image/tag").filter(|_| release.chart == Chart::Operator);
-        let (version, spot) = match image.filter(|it| !it.text_at("").is_empty()) {
-            Some(tag) => (parse_version(tag.text_at("")), tag.spot("")),
-            None => (parse_version(&release.version), release.origin.spot("/spec/chart/spec/version")),
-        };
-        Some(Self {
-            chart: release.chart,
-            version: version.filter(|_| release.chart != Chart::Drivers)?,
-            namespace: release.namespace.clone(),
-            place: Manifest::generated(release.origin.object.clone(), spot),
-            is_complete: release.is_complete,
-        })
-    }
-
-    fn of_deployment(manifest: &Manifest) -> Option<Self> {
-        let image = manifest.part("/spec/template/spec/containers/0/image");
-        let image = image.filter(|_| manifest.kind() == "Deployment" && manifest.name() == OPERATOR)?;
-        Some(Self {
-            chart: Chart::Operator,
-            version: image_version(image.text_at(""))?,
-            namespace: manifest.namespace().to_owned(),
-            place: Manifest::generated(manifest.object.clone(), image.spot("")),
-            is_complete: true,
-        })
-    }
-
-    fn minor(&self) -> Minor {
-        (self.version.0, self.version.1)
-    }
-
-    fn reason(&self, check: &Check, severity: Severity, summary: Text) -> Reason {
-        Reason { check: Some((check.code, check.name)), severity, ..Reason::at(&self.place, "", summary) }
-    }
-
-    /// The value of the cluster chart that names the image.
-    fn image_key(&self) -> &'static str {
-        if has_ceph_image(self.version) { "cephImage.tag" } else { "cephClusterSpec.cephVersion.image" }
-    }
-}
-
 pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, scope: &Scope, answer: &mut Answer) {
     let pins = Vec::from_iter(files.pins.iter().cloned().chain(files.manifests.iter().filter_map(Pin::of_deployment)));
-    let pin = |chart, ns: &str| pins.iter().find(|it| it.chart == chart && it.namespace == ns);
-    for pin in pins.iter().filter(|it| it.minor() > (NEWEST.0, NEWEST.1)) {
-        answer.blind.push(say!("Rook {} is unknown to this tool: see its own upgrade guide", dotted(pin.version)));
-    }
+    let of = |chart, ns: &str| Vec::from_iter(pins.iter().filter(|it| it.chart == chart && it.namespace == ns));
+    let pin = |chart, ns: &str| {
+        let all = of(chart, ns);
+        all.first().copied().filter(|first| all.iter().all(|it| it.version == first.version))
+    };
     let live = before.iter().filter_map(|it| Some((it.cluster.as_ref()?, it.object.as_ref()?, &it.operator_version)));
+    for it in &pins {
+        let has_rook = live.clone().any(|(cluster, ..)| [&cluster.ns, &cluster.operator_ns].contains(&&it.namespace));
+        answer.blind.extend(match live.clone().next() {
+            _ if it.minor() > (NEWEST.0, NEWEST.1) => {
+                Some(say!("Rook {} is unknown to this tool: see its own upgrade guide", dotted(it.version)))
+            }
+            Some(_) if it.is_namespace_assumed && !has_rook => {
+                Some(say!("the files name no namespace, and no Rook runs in {}: name it with -n", it.namespace))
+            }
+            Some(_) if has_rook && pin(it.chart, &it.namespace).is_none() => {
+                Some(say!("the files have several versions of {}: check each cluster on its own", it.chart.name()))
+            }
+            None if it.chart == Chart::Operator && pins.iter().any(|it| it.chart == Chart::Cluster) => {
+                without_drivers(files, it)
+            }
+            _ => None,
+        });
+    }
     let mut new = Vec::from_iter(files.manifests.iter().filter(|it| it.known() == Some(kinds::CEPH_CLUSTER)));
     for (cluster, object, rook) in live {
         let (from, to) = (rook.as_deref().and_then(parse_version), pin(Chart::Operator, &cluster.operator_ns));
@@ -95,13 +61,20 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
             let summary = say!("the operator would still be {}: upgrade the chart rook-ceph first", dotted(rook));
             answer.reasons.push(chart.reason(&version_unsupported::CHECK, Severity::Warning, summary));
         }
-        let at = new.iter().position(|it| it.is(&ObjectRef::cluster(cluster)));
-        let Some(manifest) = at.map(|at| new.remove(at)) else { continue };
-        let target = of_ceph(manifest, object, chart, answer);
-        if let Some(target) = target.filter(|it| !running(object).contains(it)) {
-            known_bad(kept, scope, object, (rook, target), answer).await;
+        let own = Vec::from_iter(new.extract_if(.., |it| it.is(&ObjectRef::cluster(cluster))));
+        // Those that differ are reported where the files are read.
+        let is_only = |first: &&&Manifest| own.iter().all(|it| it.object["spec"] == first.object["spec"]);
+        let Some(&manifest) = own.first().filter(is_only).filter(|_| !cluster.external) else { continue };
+        let target = Target::of(manifest, object, chart);
+        match &target {
+            Some(target) => target.judge(manifest, object, answer),
+            None => answer.notes.extend(unpinned(manifest, None)),
         }
-        let change = key_rotation::Change { manifest, object, target, chart: chart.map(|it| it.version) };
+        if let Some(target) = target.as_ref().filter(|it| it.is_exact && !running(object).contains(&it.version)) {
+            known_bad(kept, scope, object, (rook, target.version), answer).await;
+        }
+        let (target, chart) = (target.map(|it| it.version), chart.map(|it| it.version));
+        let change = key_rotation::Change { manifest, object, target, chart };
         match ask(kept, cluster, scope.timeout, |facts| change.faults(facts)).await {
             Ok(faults) => answer.reasons.extend(faults),
             Err(gap) => answer.blind.extend(Asking::default().ask::<()>(Err(gap)).err()),
@@ -128,7 +101,7 @@ fn start(facts: &Facts<'_>, object: &CephCluster, from: Version, to: Minor) -> R
 
 fn of_rook(files: &Files, start: Start, to: &Pin, answer: &mut Answer) {
     let reason = |summary| to.reason(&version_unsupported::CHECK, Severity::Critical, summary);
-    let from = format!("{}.{}", start.rook.0, start.rook.1);
+    let from = dotted_minor(start.rook);
     if to.minor() < start.rook {
         return answer.reasons.push(reason(say!("Rook cannot be downgraded, and {} is running", from)));
     }
@@ -138,54 +111,73 @@ fn of_rook(files: &Files, start: Start, to: &Pin, answer: &mut Answer) {
         answer.reasons.push(reason(summary));
     }
     answer.notes.extend(MOVES.iter().filter(|(at, _)| start.rook < *at && *at <= to.minor()).map(|(_, text)| text()));
-    let is_of_helm = to.place.kind() != "Deployment";
-    if is_of_helm && start.rook < (1, 20) && to.minor() >= (1, 20) && !files.has_drivers {
-        answer.blind.push(super::drivers_chart::absent(to.place.spot("")));
-    }
+    answer.blind.extend(without_drivers(files, to).filter(|_| start.rook < DRIVERS_CHART));
 }
 
-/// Returns the version of Ceph that would run, as far as it is known.
-fn of_ceph(manifest: &Manifest, object: &CephCluster, chart: Option<&Pin>, answer: &mut Answer) -> Option<Version> {
-    const IMAGE: &str = "/spec/cephVersion/image";
-    let (image, running) = (manifest.text_at(IMAGE), running(object));
-    if object.spec.external.enable || image == object.spec.ceph_version.image {
-        return None;
+/// They may be in files that were not passed.
+fn without_drivers(files: &Files, operator: &Pin) -> Option<Text> {
+    (operator.is_of_helm() && operator.minor() >= DRIVERS_CHART && !files.has_drivers).then(|| {
+        say!(
+            "{}: as of 1.20 Rook deploys no CSI driver, and the chart ceph-csi-drivers is not among the files",
+            operator.place.spot("")
+        )
+    })
+}
+
+/// The version of Ceph that the files would install.
+struct Target<'p> {
+    version: Version,
+    /// Otherwise only its major version is sure, and its patch may be a later one.
+    is_exact: bool,
+    /// The chart, if it is its default.
+    default_of: Option<&'p Pin>,
+}
+
+impl<'p> Target<'p> {
+    const IMAGE: &'static str = "/spec/cephVersion/image";
+
+    /// `None` if the image stays, or does not show a version.
+    fn of(manifest: &Manifest, object: &CephCluster, chart: Option<&'p Pin>) -> Option<Self> {
+        let image = Some(manifest.text_at(Self::IMAGE)).filter(|it| *it != object.spec.ceph_version.image)?;
+        if let Some(chart) = chart.filter(|it| image.is_empty() && it.is_complete) {
+            let (version, is_exact) = (default_ceph(chart.version)?, has_exact_default(chart.version));
+            return Some(Self { version, is_exact, default_of: Some(chart) });
+        }
+        let (tag, exact) = (tag(image)?, tag(image).and_then(parse_version));
+        let moving = || {
+            let major = tag.strip_prefix('v')?.split('.').next()?.parse().ok()?;
+            Some(newest_patch(major).unwrap_or((major, 2, 0)))
+        };
+        Some(Self { version: exact.or_else(moving)?, is_exact: exact.is_some(), default_of: None })
     }
-    let default =
-        chart.filter(|it| image.is_empty() && it.is_complete).and_then(|it| Some((it, default_ceph(it.version)?)));
-    let Some(target) = default.map(|it| it.1).or_else(|| parse_version(tag(image)?)) else {
-        answer.notes.extend(unpinned(manifest, None));
-        return None;
-    };
-    let (Some(&oldest), Some(&newest)) = (running.first(), running.last()) else {
-        answer.blind.push(say!("the running Ceph version could not be determined"));
-        return None;
-    };
-    let is_exact = default.is_none_or(|(chart, _)| has_exact_default(chart.version));
-    let blocker = blocker(newest, oldest.0, target).filter(|_| is_exact || target.0 != newest.0);
-    let check = &upgrade_blocked::CHECK;
-    if let Some((chart, _)) = default.filter(|_| target.0 != newest.0 || blocker.is_some()) {
-        let effect = blocker
-            .unwrap_or_else(|| say!("that starts a major upgrade from {}, which cannot be undone", dotted(newest)));
-        let summary = say!(
-            "without {}, this chart installs Ceph {}; {}. Set it to keep {}",
-            chart.image_key(),
-            target.0,
-            effect,
-            object.spec.ceph_version.image
-        );
-        answer.reasons.push(chart.reason(check, Severity::Critical, summary));
-    } else {
-        let major = (target.0 > newest.0).then(|| {
-            (Severity::Info, say!("that starts a major upgrade from {}, which cannot be undone", dotted(newest)))
+
+    fn judge(&self, manifest: &Manifest, object: &CephCluster, answer: &mut Answer) {
+        let running = running(object);
+        let (Some(&oldest), Some(&newest)) = (running.first(), running.last()) else {
+            return answer.blind.push(say!("the running Ceph version could not be determined"));
+        };
+        let is_major = self.version.0 != newest.0;
+        let blocker = blocker(newest, oldest.0, self.version).filter(|_| self.is_exact || is_major);
+        let severity = if blocker.is_some() || self.default_of.is_some() { Severity::Critical } else { Severity::Info };
+        let major = || say!("that starts a major upgrade from {}, which cannot be undone", dotted(newest));
+        let Some(effect) = blocker.or_else(|| is_major.then(major)) else { return };
+        let check = &upgrade_blocked::CHECK;
+        answer.reasons.push(match self.default_of {
+            Some(chart) => {
+                let summary = say!(
+                    "without {}, this chart installs Ceph {}; {}. Set it to the version that runs, v{}",
+                    chart.image_key(),
+                    self.version.0,
+                    effect,
+                    dotted(newest)
+                );
+                chart.reason(check, severity, summary)
+            }
+            None => {
+                Reason { check: Some((check.code, check.name)), severity, ..Reason::at(manifest, Self::IMAGE, effect) }
+            }
         });
-        answer.reasons.extend(blocker.map(|it| (Severity::Critical, it)).or(major).map(|(severity, summary)| Reason {
-            check: Some((check.code, check.name)),
-            severity,
-            ..Reason::at(manifest, IMAGE, summary)
-        }));
     }
-    Some(target).filter(|_| is_exact || target.0 > newest.0)
 }
 
 /// For a CephCluster without an image, where nothing can be compared with it.

@@ -4,13 +4,14 @@ use serde_json::{Value, json};
 
 use super::{Answer, Reason};
 use crate::check::{ObjectRef, Severity, Text};
-use crate::checks::ceph::object_user_denied;
-use crate::checks::img::known_bad_version;
+use crate::checks::ceph::{insecure_auth, object_user_denied};
+use crate::checks::img::{known_bad_version, running};
 use crate::diagnosis::{Scope, Status, diagnose};
 use crate::facts::kinds;
 use crate::facts::overlay::{Kept, Overlay};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::{MAJORS_AT_ONCE, fix_for_unsigned_headers, knows_aes256k, switches_module_off};
+use crate::products::rook::knows_key_types;
 use crate::products::version::{Version, dotted};
 use crate::say;
 
@@ -36,6 +37,19 @@ pub(super) fn blocker(running: Version, major: u32, target: Version) -> Option<T
     })
 }
 
+/// The new Ceph reports the old daemon keys as HEALTH_ERR, and only a newer Rook can rotate them.
+fn old_operator(cluster: &CephCluster, rook: Option<Version>, target: Version) -> Option<Reason> {
+    let is_new = knows_aes256k(target) && !running(cluster).into_iter().any(knows_aes256k);
+    let rook = rook.filter(|it| is_new && !knows_key_types(*it))?;
+    let summary = say!(
+        "Ceph {} reports the present daemon keys as HEALTH_ERR, and Rook {} cannot rotate them to the new type: upgrade Rook to 1.19.10, 1.20.6 or later first",
+        dotted(target),
+        dotted(rook)
+    );
+    let reason = Reason::of(&insecure_auth::CHECK, Some(&ObjectRef::of::<CephCluster>(&cluster.metadata)), summary);
+    Some(Reason { severity: Severity::Warning, ..reason })
+}
+
 fn unsigned_headers(cluster: &CephCluster, target: Version) -> Option<Reason> {
     let fixed = fix_for_unsigned_headers(target).filter(|_| cluster.status.ceph.versions.contains_key("rgw"))?;
     let summary = say!(
@@ -55,7 +69,7 @@ pub(super) async fn known_bad(
     (rook, target): (Option<Version>, Version),
     answer: &mut Answer,
 ) {
-    answer.reasons.extend(unsigned_headers(cluster, target));
+    answer.reasons.extend(unsigned_headers(cluster, target).into_iter().chain(old_operator(cluster, rook, target)));
     let mut versions: serde_json::Map<String, Value> = cluster
         .status
         .ceph

@@ -2,9 +2,9 @@
 
 use super::Reason;
 use super::fields::is_open;
-use super::files::{Files, Manifest, Spot};
+use super::files::{Files, Manifest};
 use super::releases::Release;
-use crate::lang::{Text, listed};
+use crate::lang::listed;
 use crate::products::ceph_csi::family;
 use crate::products::charts::Chart;
 use crate::products::version::parse_version;
@@ -78,16 +78,4 @@ pub(super) fn unserved(files: &Files) -> Vec<Reason> {
         Some(Reason::at(class, pointer, summary))
     };
     files.manifests.iter().chain(&files.chart_defaults).filter_map(fault).collect()
-}
-
-/// For a whole installation without drivers. They may be in files that were not passed.
-pub(super) fn missing(releases: &[Release]) -> Option<Text> {
-    let of = |chart| releases.iter().find(|it| it.chart == chart);
-    let operator =
-        of(Chart::Cluster).and(of(Chart::Operator)).filter(|it| parse_version(&it.version) >= Some((1, 20, 0)))?;
-    Some(absent(operator.origin.spot("/spec/chart/spec/version")))
-}
-
-pub(super) fn absent(version: Spot) -> Text {
-    say!("{}: as of 1.20 Rook deploys no CSI driver, and the chart ceph-csi-drivers is not among the files", version)
 }

@@ -8,9 +8,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::bump::Pin;
 use super::drivers_chart::Driver;
 pub use super::manifest::{Manifest, Spot};
+use super::pin::Pin;
 use super::sync::{self, Input};
 use super::{Reason, flux, kustomize, releases, yaml_lines};
 use crate::check::Text;

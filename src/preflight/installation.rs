@@ -17,7 +17,7 @@ use crate::say;
 use crate::shell::Command;
 
 /// From this Rook on the CSI drivers have a chart of their own.
-const DRIVERS_CHART: (u32, u32) = (1, 20);
+pub(super) const DRIVERS_CHART: (u32, u32) = (1, 20);
 
 pub(super) struct Installation<'f> {
     pub cluster: &'f Cluster,

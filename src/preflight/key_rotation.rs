@@ -8,12 +8,12 @@ use crate::check::Text;
 use crate::checks::ceph::insecure_auth;
 use crate::checks::img::running;
 use crate::checks::node::kernel_too_old::lacks_aes256k;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::knows_aes256k;
 use crate::products::ceph_csi::KNOWS_AES256K;
-use crate::products::charts::keeps_aes_for_csi;
-use crate::products::version::{Version, dotted, image_version};
+use crate::products::rook::knows_key_types;
+use crate::products::version::{Version, dotted, image_version, parse_version};
 use crate::say;
 
 const CEPHX: &str = "/spec/security/cephx";
@@ -31,8 +31,11 @@ pub(super) struct Change<'c> {
 
 impl Change<'_> {
     pub fn faults(&self, facts: &Facts<'_>) -> Result<Vec<Reason>, Gap> {
-        let all =
-            [("daemon", self.old_daemons()), ("csi", self.old_clients(facts)?), ("allowedCiphers", self.lockout())];
+        let all = [
+            ("daemon", self.old_daemons()),
+            ("csi", self.old_clients(facts)?),
+            ("allowedCiphers", self.lockout(facts)?),
+        ];
         let check = Some((insecure_auth::CHECK.code, insecure_auth::CHECK.name));
         let reason = |(key, summary): (&str, Option<Text>)| {
             Some(Reason { check, ..Reason::at(self.manifest, &format!("{CEPHX}/{key}"), summary?) })
@@ -69,7 +72,7 @@ impl Change<'_> {
     }
 
     fn old_clients(&self, facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
-        let has_default = self.written("csi")["keyType"].is_null() && self.chart.is_some_and(keeps_aes_for_csi);
+        let has_default = self.written("csi")["keyType"].is_null() && self.chart.is_some_and(knows_key_types);
         if has_default || !self.rotates("csi", "csi") || !self.creates_aes256k("csi") {
             return Ok(None);
         }
@@ -88,12 +91,21 @@ impl Change<'_> {
         }))
     }
 
-    fn lockout(&self) -> Option<Text> {
+    fn lockout(&self, facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
         let allowed = self.written("allowedCiphers");
-        let is_new = *allowed != self.object.spec.all["security"]["cephx"]["allowedCiphers"];
         let drops_aes = allowed.as_array().is_some_and(|all| !all.is_empty() && all.iter().all(|it| it != "aes"));
-        let (keys, _) = self.object.status.cephx.iter().find(|(_, it)| is_new && drops_aes && it.key_type == "aes")?;
-        Some(say!("the keys of {} are still of type aes, and would be rejected: rotate them first", keys))
+        if !drops_aes || *allowed == self.object.spec.all["security"]["cephx"]["allowedCiphers"] {
+            return Ok(None);
+        }
+        let metadata = &self.object.metadata;
+        let whole = facts.whole(kinds::CEPH_CLUSTER, &metadata.namespace, &metadata.name)?.unwrap_or(&Value::Null);
+        // Rook records a type only if the spec names one. Otherwise it is the best of the Ceph that created the key.
+        let is_aes = |status: &Value| match status["keyType"].as_str().filter(|it| !it.is_empty()) {
+            Some(key_type) => key_type == "aes",
+            None => !status["keyCephVersion"].as_str().and_then(parse_version).is_some_and(knows_aes256k),
+        };
+        let old = ["csi", "osd", "mon"].into_iter().find(|it| is_aes(&whole["status"]["cephx"][it]));
+        Ok(old.map(|it| say!("the keys of {} are still of type aes, and would be rejected: rotate them first", it)))
     }
 }
 

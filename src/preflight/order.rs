@@ -35,14 +35,16 @@ pub(super) enum Stage {
 impl Stage {
     /// What a stage on the way asks for; `None` for a target.
     pub fn text(self) -> Option<Text> {
-        let dotted = |it: Minor| format!("{}.{}", it.0, it.1);
         Some(match self {
             Self::Rook(version) => {
-                say!("upgrade Rook to the latest version of {}, and wait until everything is healthy", dotted(version))
+                say!(
+                    "upgrade Rook to the latest version of {}, and wait until everything is healthy",
+                    dotted_minor(version)
+                )
             }
-            Self::Kubernetes(version) => say!("upgrade Kubernetes to {}", dotted(version)),
+            Self::Kubernetes(version) => say!("upgrade Kubernetes to {}", dotted_minor(version)),
             Self::Ceph(version) => {
-                say!("upgrade Ceph to the latest version of {}, and wait until it is healthy", dotted(version))
+                say!("upgrade Ceph to the latest version of {}, and wait until it is healthy", dotted_minor(version))
             }
             Self::RemoveHolders => say!(
                 "make sure that the hosts can reach the public network, set CSI_DISABLE_HOLDER_PODS to true, and remove the holder pods as NET019 then describes"
@@ -50,6 +52,10 @@ impl Stage {
             Self::RookTarget | Self::CephTarget => return None,
         })
     }
+}
+
+pub(super) fn dotted_minor(version: Minor) -> String {
+    format!("{}.{}", version.0, version.1)
 }
 
 /// The stages to these versions of Rook and Ceph. The Rook is not older than the one that runs.

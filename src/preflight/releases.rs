@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use super::bump::Pin;
 use super::files::{Files, Manifest};
+use super::pin::Pin;
 use super::{
     chart_keys, chart_pair, cluster_chart, driver_values, drivers_chart, operator_chart, umbrella, values_file,
 };
@@ -54,7 +54,7 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
         releases.extend(found);
     }
     let with_values: BTreeSet<_> = documents.iter().filter(|it| is_values(it)).map(directory).collect();
-    let (mut objects, mut of_files) = (Vec::new(), umbrella::releases(&documents, &mut used));
+    let (mut objects, mut of_files) = (Vec::new(), umbrella::releases(&documents, &mut used, files));
     for (_, document) in documents.into_iter().enumerate().filter(|(at, _)| !used.contains(at)) {
         match of_values_file(&document, with_values.contains(&directory(&document))) {
             found if found.is_empty() => objects.push(document),
@@ -68,19 +68,19 @@ pub(super) fn expand(documents: Vec<Manifest>, namespace: &str, files: &mut File
     releases.sort_by_key(|it| it.chart != Chart::Operator);
     files.has_drivers =
         releases.iter().any(|it| it.chart == Chart::Drivers) || objects.iter().any(|it| it.kind() == "Driver");
-    files.unread.extend(drivers_chart::missing(&releases).filter(|_| !files.has_drivers));
     files.drivers = drivers_chart::drivers(&releases);
     files.reasons.extend(chart_pair::faults(&releases));
     for mut release in releases {
         files.has_values = true;
         files.reasons.extend(chart_keys::faults(&release));
+        let is_assumed = release.namespace.is_empty() && namespace == "default";
         if release.namespace.is_empty() {
             release.namespace = if namespace == "default" { "rook-ceph" } else { namespace }.to_owned();
         }
         if release.chart != Chart::Drivers && parse_version(&release.version).is_some() {
             files.rook.get_or_insert_with(|| release.version.clone());
         }
-        files.pins.extend(Pin::of(&release));
+        files.pins.extend(Pin::of(&release, is_assumed));
         match release.chart {
             Chart::Cluster => objects.extend(cluster_chart::objects(&release, files)),
             Chart::Operator => operator_chart::check(&release, files),
@@ -122,21 +122,24 @@ fn chart_by_keys(values: &Manifest) -> Option<Chart> {
 }
 
 /// Values files in one directory are layers of one release, unless they contradict each other, as those of two clusters do.
+/// Any of them may override the values of an umbrella chart.
 fn add_layer(releases: &mut Vec<Release>, new: Release) {
+    let is_beside = |it: &Release| it.chart == new.chart && directory(&it.origin) == directory(&new.origin);
+    let added = new.values().object;
     let fits = |it: &&mut Release| {
-        let [old, added] = [it.values().object, new.values().object];
-        let agrees = changes(&[], &old, &added).iter().all(|it| it.before.is_null() || it.after.is_null());
-        it.chart == new.chart && directory(&it.origin) == directory(&new.origin) && agrees
+        let mut old = Manifest::generated(json!({}), it.origin.spot(""));
+        it.layers.iter().filter(|layer| !umbrella::is_default(it, layer)).for_each(|layer| old.merge("", layer));
+        let changes = changes(&[], &old.object, &added);
+        is_beside(it) && changes.iter().all(|it| it.before.is_null() || it.after.is_null())
     };
-    match releases.iter_mut().find(fits) {
-        Some(release) => release.layers.extend(new.layers),
-        None => {
-            let mut beside =
-                releases.iter().filter(|it| it.chart == new.chart && directory(&it.origin) == directory(&new.origin));
-            let version = beside.next().map(|it| it.version.clone()).unwrap_or_default();
-            releases.push(Release { version, ..new });
-        }
+    if let Some(release) = releases.iter_mut().find(fits) {
+        return release.layers.extend(new.layers);
     }
+    let other = releases.iter().find(|it| is_beside(it));
+    let version = other.map(|it| it.version.clone()).unwrap_or_default();
+    let defaults = other.into_iter().flat_map(|it| it.layers.iter().filter(|layer| umbrella::is_default(it, layer)));
+    let layers = defaults.cloned().chain(new.layers.iter().cloned()).collect();
+    releases.push(Release { version, layers, ..new });
 }
 
 struct Reader<'r> {

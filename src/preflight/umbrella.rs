@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use super::files::Manifest;
+use super::files::{Files, Manifest};
 use super::releases::{Release, directory};
 use crate::products::charts::Chart;
+use crate::say;
 
 /// The items of `dependencies` that are charts of Rook.
 pub(super) fn dependencies(document: &Manifest) -> Vec<(Chart, Manifest)> {
@@ -14,12 +15,17 @@ pub(super) fn dependencies(document: &Manifest) -> Vec<(Chart, Manifest)> {
 }
 
 /// One for each dependency that is enabled, with its part of `values.yaml`. Adds the documents that it has read to `used`.
-pub(super) fn releases(documents: &[Manifest], used: &mut BTreeSet<usize>) -> Vec<Release> {
+pub(super) fn releases(documents: &[Manifest], used: &mut BTreeSet<usize>, files: &mut Files) -> Vec<Release> {
     let mut releases = Vec::new();
     for (at, umbrella) in documents.iter().enumerate() {
         let values =
             documents.iter().position(|it| is_named(it, "values.yaml") && directory(it) == directory(umbrella));
-        for (chart, dependency) in dependencies(umbrella) {
+        let (dependencies, spot) = (dependencies(umbrella), umbrella.spot(""));
+        let file = Path::new(&spot.file).with_file_name("values.yaml");
+        if !dependencies.is_empty() && values.is_none() && file.metadata().is_ok_and(|it| it.len() > 0) {
+            files.unread.push(say!("{}: {} is not among the files, and was not read", spot, "values.yaml"));
+        }
+        for (chart, dependency) in dependencies {
             used.extend(values.into_iter().chain([at]));
             let part = |path: &str| documents[values?].part(&format!("/{}", path.trim().replace('.', "/")));
             let mut conditions = dependency.text_at("/condition").split(',');
@@ -38,6 +44,11 @@ pub(super) fn releases(documents: &[Manifest], used: &mut BTreeSet<usize>) -> Ve
         }
     }
     releases
+}
+
+/// Whether this layer is the `values.yaml` of an umbrella chart.
+pub(super) fn is_default(release: &Release, layer: &Manifest) -> bool {
+    is_named(&release.origin, "Chart.yaml") && is_named(layer, "values.yaml")
 }
 
 fn is_named(document: &Manifest, name: &str) -> bool {

@@ -7,7 +7,7 @@ use rookdoctor_knowledge::action::{self, Precondition};
 use super::aim::Aim;
 use super::ceph_upgrade::{blocker, known_bad};
 use super::installation::Installation;
-use super::order::{Stage, Start, order};
+use super::order::{Stage, Start, dotted_minor, order};
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Severity, Text};
 use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable};
@@ -30,7 +30,7 @@ use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::{DaemonSet, StorageClass};
 use crate::products::rook::{MOVES, NEWEST, REQUIRES_MSGR2, WITHOUT_HOLDERS, first_to_run, is_holder, must_be_newest};
 use crate::products::version::minor;
-use crate::products::version::{Minor, Version, parse_version};
+use crate::products::version::{Minor, Version, dotted, parse_version};
 use crate::shell::Command;
 use crate::trace::Asking;
 use crate::{plural, say};
@@ -168,7 +168,15 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     };
     let newest = to.max(rook);
     if newest > (NEWEST.0, NEWEST.1) {
-        answer.blind.push(say!("Rook {} is unknown to this tool: see its own upgrade guide", dotted(newest)));
+        answer.blind.push(say!("Rook {} is unknown to this tool: see its own upgrade guide", dotted_minor(newest)));
+        return Ok(answer);
+    }
+    let patches = [operator.image_tag(), aim.rook.as_deref()].map(|it| it.and_then(parse_version));
+    if let [Some(running), Some(target)] = patches
+        && to == rook
+        && target < running
+    {
+        answer.blind.push(say!("Rook {} is running, which is newer than {}", dotted(running), dotted(target)));
         return Ok(answer);
     }
     let rook_target = (aim.rook.is_some() && to >= rook).then_some(to);
@@ -190,7 +198,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
                     );
                     Reason::of(&version_unsupported::CHECK, Some(&ObjectRef::node(&node.name)), summary)
                 }));
-                answer.reasons.extend(way.without_msgr2(to, nodes));
+                way.block_on_msgr2(to, nodes, &mut answer);
                 // No reason to stay: the Rook that runs is older still.
                 let new = too_new(target, nodes.iter().map(|it| (&*it.name, &*it.version)));
                 answer.notes.extend(new.map(|(_, text)| text));
@@ -242,28 +250,29 @@ fn mounted_in_plugin<'c>(classes: impl Iterator<Item = &'c StorageClass>) -> Opt
     })
 }
 
-fn dotted(version: Minor) -> String {
-    format!("{}.{}", version.0, version.1)
-}
-
 impl Way<'_> {
     fn reason(&self, check: &'static Check, summary: Text) -> Reason {
         Reason::of(check, Some(&ObjectRef::cluster(self.installed.cluster)), summary)
     }
 
     /// A chart wrote `requireMsgr2: false` by default, so there it shows no decision.
-    fn without_msgr2(&self, to: Minor, nodes: &[NodeRow]) -> Option<Reason> {
+    fn block_on_msgr2(&self, to: Minor, nodes: &[NodeRow], answer: &mut Answer) {
         let set = self.installed.object.spec.all["network"]["connections"]["requireMsgr2"].as_bool();
         let is_decided = set.is_some_and(|it| it || self.installed.is_applied_by_hand());
         let is_new = self.rook < REQUIRES_MSGR2 && REQUIRES_MSGR2 <= to && !is_decided;
-        let node = nodes.iter().find(|it| is_new && kernel_too_old::lacks_msgr2(it))?;
+        let Some(node) = nodes.iter().find(|it| is_new && kernel_too_old::lacks_msgr2(it)) else { return };
         let summary = say!(
-            "kernel {} on {} is too old for msgr2, which Rook 1.21 requires by default: upgrade it to 5.11, or set network.connections.requireMsgr2 to false. For Helm values, check that with `preflight -f`",
+            "kernel {} on {} is too old for msgr2, which Rook 1.21 requires by default: upgrade it to 5.11, or set network.connections.requireMsgr2 to false",
             node.kernel,
             node.name
         );
+        if set.is_some() {
+            return answer
+                .blind
+                .push(say!("{}. It is false now, but that may be the default of the old chart", summary));
+        }
         let reason = Reason::of(&kernel_too_old::CHECK, Some(&ObjectRef::node(&node.name)), summary);
-        Some(Reason { severity: Severity::Warning, ..reason })
+        answer.reasons.push(Reason { severity: Severity::Warning, ..reason });
     }
 
     /// Whether there are holder pods, of any CephCluster of this operator.
@@ -288,7 +297,7 @@ impl Way<'_> {
         for stage in stages {
             steps.extend(stage.text().map(|it| Step::new(it, [])));
             match *stage {
-                Stage::Rook(version) => rook = format!("v{}.<patch>", dotted(version)),
+                Stage::Rook(version) => rook = format!("v{}.<patch>", dotted_minor(version)),
                 Stage::Ceph(_) => ceph = None,
                 Stage::Kubernetes(_) | Stage::RemoveHolders => {}
                 Stage::RookTarget => {
@@ -297,8 +306,7 @@ impl Way<'_> {
                 }
                 Stage::CephTarget => {
                     let Some((image, to)) = aim.ceph.as_deref().zip(aim.ceph_release()) else { continue };
-                    let what =
-                        say!("upgrade Ceph to {}, once everything is healthy", format!("{}.{}.{}", to.0, to.1, to.2));
+                    let what = say!("upgrade Ceph to {}, once everything is healthy", dotted(to));
                     steps.extend(self.installed.upgrade_ceph(what, image, &rook));
                     ceph = Some(image);
                 }
@@ -309,7 +317,7 @@ impl Way<'_> {
 
     fn to_rook(&self, target: &str, to: Minor, aim: &Aim, answer: &mut Answer) {
         if to < self.rook {
-            let summary = say!("Rook cannot be downgraded, and {} is running", dotted(self.rook));
+            let summary = say!("Rook cannot be downgraded, and {} is running", dotted_minor(self.rook));
             answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             return;
         }
@@ -320,8 +328,8 @@ impl Way<'_> {
             let summary = say!(
                 "Rook {} rejects Ceph older than {}, and {} is running: add --to ceph=IMAGE with a supported version to plan both upgrades together",
                 target,
-                dotted(needed),
-                format!("{}.{}.{}", ceph.0, ceph.1, ceph.2)
+                dotted_minor(needed),
+                dotted(ceph)
             );
             answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
         }
@@ -332,7 +340,6 @@ impl Way<'_> {
         // The major version that an earlier stage has brought.
         let earlier = stages.iter().take_while(|stage| **stage != Stage::CephTarget);
         let reached = earlier.filter_map(|stage| if let Stage::Ceph(to) = stage { Some(to.0) } else { None }).max();
-        let written = |it: Version| format!("{}.{}.{}", it.0, it.1, it.2);
         match self.ceph {
             None => answer.blind.push(say!("the running Ceph version could not be determined")),
             Some(ceph) => {
@@ -346,8 +353,8 @@ impl Way<'_> {
                 let summary = say!(
                     "Ceph {} needs Rook {} or later, and {} would be running",
                     target.0,
-                    written(first),
-                    written(rook)
+                    dotted(first),
+                    dotted(rook)
                 );
                 answer.reasons.push(self.reason(&version_unsupported::CHECK, summary));
             }

@@ -363,6 +363,10 @@ fn umbrella_chart_gives_its_versions_to_the_values() {
     ] {
         check("-f", &[("Chart.yaml", &chart(version)), ("values.yaml", values)], status, &[says]);
     }
+    let base = "my-rook-ceph-cluster: {cephClusterSpec: {mgr: {count: 1}}}";
+    let own = "my-rook-ceph-cluster: {cephClusterSpec: {mgr: {count: 2}}, cephImage: {tag: v19.2.7}}";
+    let files = [("Chart.yaml", &*chart("v1.19.10")), ("values.yaml", base), ("values-prod.yaml", own)];
+    assert!(!check("-f", &files, YES, &[]).contains("installs Ceph"));
 }
 
 #[test]

@@ -298,3 +298,15 @@ fn disks_that_are_damaged_on_several_nodes_at_once_are_kept() {
         assert_eq!(remedies.iter().any(|it| it.starts_with("keep every disk")), is_shared, "{remedies:?}");
     }
 }
+
+#[test]
+fn refused_upload_is_no_unsigned_header_with_another_error_or_another_ceph() {
+    let log = "namespaces/default/pods/uploader-7b866c568b-cks4b/uploader/uploader/logs/current.log";
+    let clusters = "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml";
+    for (path, from, to) in [(log, "AccessDenied", "SignatureDoesNotMatch"), (clusters, "20.2.4", "20.2.5")] {
+        let mut tree = capture("s3-unsigned-header");
+        let text = String::from_utf8_lossy(&tree.file(path).unwrap().bytes().unwrap()).replace(from, to);
+        tree.write(path, text.into_bytes());
+        assert!(!roots(tree).contains("unsigned"), "{to}");
+    }
+}

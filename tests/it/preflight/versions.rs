@@ -29,7 +29,7 @@ fn cluster(rook: &str, ceph: &str, kernel: &str) -> Tree {
         it["spec"]["network"]["connections"] = json!({});
         it["status"]["version"]["version"] = ceph.into();
         it["status"]["ceph"]["versions"]["overall"] = json!({format!("ceph version {ceph}"): 13});
-        it["status"]["cephx"] = json!({"osd": {"keyGeneration": 1}, "csi": {"keyGeneration": 1, "keyType": "aes"}});
+        it["status"]["cephx"] = json!({"osd": {"keyGeneration": 1}, "csi": {"keyGeneration": 1, "keyCephVersion": "19.2.3-0"}});
     });
     let nodes = Vec::from_iter(tree.below("cluster-scoped-resources/core/nodes").map(|(path, _)| path.to_owned()));
     nodes.iter().fold(tree, |tree, path| {
@@ -59,7 +59,10 @@ fn default_image_must_not_start_a_major_upgrade() {
     assert_says(&on("20.2.2", json!({})), WORDS, false);
     assert_says(&on("20.2.5", json!({})), "cannot be downgraded", true);
     assert_says(&on("19.2.6", json!({"cephImage": {"tag": "v20.2.2"}})), "cannot read the aes256k keys", true);
+    assert_says(&on("20.2.2", json!({"cephImage": {"tag": "v19"}})), "cannot be downgraded", true);
     assert_says(&ask(&[&chart(json!({}))], None), WORDS, true);
+    let range = release("rook-ceph-cluster", "1.20.x", json!({}));
+    assert_says(&ask(&[&range], Some(cluster("1.20.6", "19.2.3", "6.8.0"))), WORDS, true);
 }
 
 #[test]
@@ -103,6 +106,26 @@ fn keys_are_rotated_only_for_those_who_can_read_them() {
 }
 
 #[test]
+fn rotation_is_stopped_also_with_the_default_image_of_a_later_chart() {
+    let daemon = json!({"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2});
+    let chart = release("rook-ceph-cluster", "v1.20.8", json!({"cephClusterSpec": {"security": {"cephx": {"daemon": daemon}}}}));
+    assert_says(&ask(&[&chart], Some(cluster("1.20.8", "20.2.2", "7.0.0"))), "Upgrade Ceph first", true);
+}
+
+#[test]
+fn ceph_with_the_new_key_type_needs_a_rook_that_knows_it() {
+    for (rook, to, expected) in [("1.20.4", "ceph=20.2.4", true), ("1.20.4", "ceph=20.2.3", false), ("1.20.6", "ceph=20.2.4", false)] {
+        assert_says(&upgrade(cluster(rook, "20.2.2", "6.8.0"), &[to]), "cannot rotate them", expected);
+    }
+}
+
+#[test]
+fn versions_of_several_clusters_are_not_judged_as_one() {
+    let [one, other] = ["v1.19.10", "1.21.3"].map(|it| release("rook-ceph", it, json!({})));
+    assert_eq!(ask(&[&one, &other], Some(cluster("1.19.4", "19.2.3", "6.8.0"))).may(), May::Unknown);
+}
+
+#[test]
 fn msgr2_by_default_needs_a_newer_kernel() {
     for (kernel, expected) in [("5.4.0-150-generic", true), ("5.15.0", false), ("4.18.0-553.el8_10", false)] {
         let answer = upgrade(cluster("1.20.6", "19.2.3", kernel), &["rook=1.21"]);
@@ -122,7 +145,7 @@ fn unknown_upgrade_has_no_commands() {
         answer.before.iter().flat_map(|it| &it.commands).cloned().collect::<String>()
     };
     assert!(commands("1.20.6", "ceph=20.2.5").contains("mirror.example.org/ceph:v20.2.5"));
-    for (rook, to) in [("1.21.3", "rook=1.22.0"), ("1.22.0", "ceph=20.2.5"), ("1.21.3", "ceph=21.2.0")] {
+    for (rook, to) in [("1.20.99", "rook=1.20"), ("1.21.3", "rook=1.22.0"), ("1.22.0", "ceph=20.2.5"), ("1.21.3", "ceph=21.2.0")] {
         assert_eq!(commands(rook, to), "", "{rook} {to}");
     }
 }

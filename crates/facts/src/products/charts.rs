@@ -83,11 +83,6 @@ pub fn has_exact_default(chart: Version) -> bool {
     chart <= (1, 19, 10) || ((1, 20, 0)..=(1, 20, 6)).contains(&chart)
 }
 
-/// Whether the cluster chart sets the type of the CSI keys to aes.
-pub fn keeps_aes_for_csi(chart: Version) -> bool {
-    chart >= (1, 20, 5) || ((1, 19, 9)..(1, 20, 0)).contains(&chart)
-}
-
 /// The keys of rook-ceph-operator-config that hold one scalar value of the operator chart.
 const SETTINGS: &[(&str, &str)] = &[
     ("ROOK_LOG_LEVEL", "logLevel"),

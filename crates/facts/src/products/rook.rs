@@ -87,6 +87,11 @@ pub const REQUIRES_MSGR2: Minor = (1, 21);
 /// From this version on, the charts' OCI tags have no `v`.
 pub const PLAIN_OCI_TAGS: Minor = (1, 21);
 
+/// Whether it knows cephx keys of the type aes256k. Its cluster chart then sets the type of the CSI keys to aes.
+pub fn knows_key_types(version: Version) -> bool {
+    version >= (1, 20, 5) || ((1, 19, 9)..(1, 20, 0)).contains(&version)
+}
+
 /// A major release of Ceph, and the first Rook that runs it (`pkg/operator/ceph/version`, `supportedVersions`).
 const RUNS: &[(u32, Version)] = &[(17, (1, 9, 0)), (18, (1, 12, 0)), (19, (1, 15, 0)), (20, (1, 18, 8))];
 

@@ -125,7 +125,7 @@ messages:
   cure: Wait until it is finished, and do not restart the MDS, since it would start over. If the MDS runs out of memory, raise its limit in spec.metadataServer.resources of the CephFilesystem.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<higher mds limit>"}}}}}''', if: 'if it is close to its memory limit, and its hosts have room'}
+  - {disrupts: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"resources":{"limits":{"memory":"<higher mds limit>"}}}}}''', if: 'only if it was OOMKilled during replay, and its hosts have room'}
   seen: '[WRN] MDS_ESTIMATED_REPLAY_TIME: replay: 50.0446% complete - elapsed time: 582s, estimated time remaining: 581s'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-read-only

@@ -5,7 +5,7 @@ use super::support::gateways::{SAMPLE, ready_gateway, requests, store_of};
 use super::support::unsigned_headers;
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::checks::common::age::older;
 use crate::checks::common::commands::data_call;
 use crate::checks::common::failed;
@@ -31,8 +31,8 @@ check! {
     /// whether each is suspended, and compares its buckets with its own quota and theirs. A 403 alone is reported
     /// only if a pod with the Secret of an OBC has got nothing else for 15 seconds.
     /// The same goes for server errors, and for uploads that get 404 or 405.
-    /// On Ceph 19.2.6 and 20.2.4 an upload that fails to authenticate is enough, if its pod logs AccessDenied or its reads
-    /// succeed: these versions reject a header that is not signed.
+    /// On Ceph 19.2.6 and 20.2.4 an upload that fails to authenticate is enough, if its pod logs AccessDenied: these versions
+    /// reject a header that is not signed. Without that log it is information, if the client's reads succeed.
     /// Of a user with more than 20 buckets, only the total is compared.
     ///
     /// # Why it matters
@@ -87,7 +87,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
     let (mut findings, refused) = both(unsigned_headers::findings(facts), refused_clients(facts))?;
     for (pod, code, status) in refused {
-        if findings.iter().any(|it| it.objects.first() == Some(&ObjectRef::pod(pod))) {
+        if findings.iter().any(|it| it.severity > Severity::Info && it.objects.first() == Some(&ObjectRef::pod(pod))) {
             continue;
         }
         let mut obcs = facts.list::<BucketClaim>(None, Select::all())?.iter();

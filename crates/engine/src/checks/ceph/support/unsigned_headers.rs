@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::gateways::{Logged, SAMPLE, requests};
-use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::img::running;
 use crate::facts::{Facts, Gap, LogLine, Select, kinds, optional};
 use crate::objects::kube::Pod;
@@ -39,7 +39,9 @@ pub(crate) fn findings(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
         let error = pod.map(|it| last_error(facts, it)).transpose()?.flatten();
         let is_denied = error.as_ref().map(|(line, _)| OTHER_ERRORS.iter().all(|it| !line.text.contains(it)));
         let is_cause = is_denied.unwrap_or_else(|| still_reads(all, upload));
-        Ok(is_cause.then(|| finding(upload, pod, versions).evidence(error.map(|it| it.1))))
+        // Without the client's own error it may be an expired URL, or one of many clients behind an ingress.
+        let severity = if error.is_some() { Severity::Warning } else { Severity::Info };
+        Ok(is_cause.then(|| Finding { severity, ..finding(upload, pod, versions) }.evidence(error.map(|it| it.1))))
     })?;
     Ok(read.seen.into_iter().filter_map(|(_, it)| it).collect())
 }
