@@ -9,6 +9,7 @@
 #[path = "../../tests/it/double.rs"]
 #[expect(dead_code, reason = "the tests use the rest")]
 mod double;
+mod journals;
 mod sizes;
 mod synthetic;
 
@@ -62,6 +63,7 @@ fn main() {
         Ok("live") => live(&at),
         Ok("raw") => raw(&at),
         Ok("sizes") => sizes::compare(),
+        Ok("journals") => journals::compare(),
         Ok("archive") => sizes::write(Path::new(&at)),
         _ => compare(),
     }
@@ -87,6 +89,7 @@ fn compare() {
     }
     drop(server.kill());
     drop(server.wait());
+    journals::compare();
     sizes::compare();
 }
 

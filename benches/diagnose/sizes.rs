@@ -29,11 +29,11 @@ pub fn compare() {
         writer.env(super::PART, "archive").env(super::AT, directory.path()).env(OSDS, osds.to_string());
         print(&String::from_utf8_lossy(&writer.output().expect("written").stdout));
         let recording = path("large.tar.gz");
-        measure(osds, "diagnose", &["--bundle", &recording, "-q"]);
+        measure(&format!("{osds} OSDs"), "diagnose", &["--bundle", &recording, "-q"]);
         for view in ["volumes", "osds", "space"] {
-            measure(osds, &format!("top {view}"), &["top", view, "--bundle", &recording]);
+            measure(&format!("{osds} OSDs"), &format!("top {view}"), &["top", view, "--bundle", &recording]);
         }
-        measure(osds, "diff", &["diff", &recording, &path("later.tar.gz")]);
+        measure(&format!("{osds} OSDs"), "diff", &["diff", &recording, &path("later.tar.gz")]);
         serve(osds, &recording, &path("config"), &path("captured.tar.gz"));
     }
 }
@@ -65,12 +65,12 @@ pub fn write(directory: &Path) {
 }
 
 /// Runs the program and tells what it took.
-fn measure(osds: usize, what: &str, args: &[&str]) {
+pub fn measure(input: &str, what: &str, args: &[&str]) {
     let mut command = Command::new("/usr/bin/time");
     command.args(["-f", "%U s user, %S s system, %e s, %M KiB", PROGRAM]).args(args);
     let output = command.stdout(Stdio::null()).output().expect("GNU time");
     let said = String::from_utf8_lossy(&output.stderr);
-    println!("{osds} OSDs, {what}: {}", said.lines().last().unwrap_or_default());
+    println!("{input}, {what}: {}", said.lines().last().unwrap_or_default());
 }
 
 /// Serves the recording, and records what is served.
@@ -81,8 +81,12 @@ fn serve(osds: usize, recording: &str, kubeconfig: &str, captured: &str) {
     // It says so when it serves.
     let mut said = BufReader::new(server.stderr.take().expect("piped"));
     said.read_line(&mut String::new()).expect("text");
-    measure(osds, "diagnose what is served", &["--kubeconfig", kubeconfig, "-q"]);
-    measure(osds, "capture", &["capture", "-f", captured, "--kubeconfig", kubeconfig, "--timeout", "10m"]);
+    measure(&format!("{osds} OSDs"), "diagnose what is served", &["--kubeconfig", kubeconfig, "-q"]);
+    measure(
+        &format!("{osds} OSDs"),
+        "capture",
+        &["capture", "-f", captured, "--kubeconfig", kubeconfig, "--timeout", "10m"],
+    );
     println!("{osds} OSDs, serve: peak {:.0} MiB", super::peak_mib(&server.id().to_string()));
     drop(server.kill());
     drop(server.wait());

@@ -142,6 +142,9 @@ fn asking(
 /// Opens the target and queries all clusters in it.
 pub(super) async fn ask(target: Target, question: Question, progress: Progress) -> Result<Document, Failed> {
     let started = Instant::now();
+    if matches!(target, Target::Recorded(_)) {
+        progress.say("reading the bundle");
+    }
     let all = open_all(target, question.scope.timeout).await?;
     if let [opened] = &all[..] {
         return Ok(Document::new(question.ask(opened, started, &progress).await?.reports));

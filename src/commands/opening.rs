@@ -3,7 +3,7 @@
 use std::io;
 use std::path::Path;
 use std::pin::pin;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::Context;
 use futures::FutureExt;
@@ -37,16 +37,19 @@ pub(super) enum Target {
     Redacted(Box<Target>, Box<Subject>),
 }
 
+type Open = dyn FnOnce(Option<Instant>) -> Result<Vec<Recorded>, Failed> + Send;
+
 /// An unopened source that may contain bundles.
 pub(super) struct Recording {
     name: String,
-    open: Box<dyn FnOnce() -> Result<Vec<Recorded>, Failed> + Send>,
+    /// It takes the deadline for loose texts.
+    open: Box<Open>,
 }
 
 impl Recording {
     /// The one cluster in it.
     pub fn one(self) -> Result<Recorded, Failed> {
-        recordings::one(&self.name, (self.open)()?).map_err(Failed::unseen)
+        recordings::one(&self.name, (self.open)(None)?).map_err(Failed::unseen)
     }
 }
 
@@ -216,12 +219,15 @@ pub(super) fn to_diagnose(cli: &Cli) -> Options {
 pub(super) fn recording(bundle: Option<&Path>, example: Option<&str>) -> Result<Option<Recording>, Failed> {
     if let Some(name) = example {
         let example = examples::find(name).ok_or_else(|| Failed::usage(no_example(name)))?;
-        let open = || recordings::of_archive(example.name, example.archive).map_err(Failed::from);
+        let open = |_| recordings::of_archive(example.name, example.archive).map_err(Failed::from);
         return Ok(Some(Recording { name: name.to_owned(), open: Box::new(open) }));
     }
     let Some(path) = bundle.map(Path::to_owned) else { return Ok(None) };
     let name = path.display().to_string();
-    Ok(Some(Recording { name, open: Box::new(move || recordings::open(&path).map_err(Failed::unseen)) }))
+    Ok(Some(Recording {
+        name,
+        open: Box::new(move |deadline| recordings::open_until(&path, deadline).map_err(Failed::unseen)),
+    }))
 }
 
 fn no_example(name: &str) -> anyhow::Error {
@@ -250,7 +256,8 @@ fn recorded(recorded: Recorded, is_one: bool) -> Opened {
 pub(super) async fn open_all(target: Target, at_most: Duration) -> Result<Vec<Opened>, Failed> {
     match target {
         Target::Recorded(recording) => {
-            let all = (recording.open)()?;
+            // The rest of the time is for the diagnosis.
+            let all = (recording.open)(Instant::now().checked_add(at_most.mul_f32(0.8)))?;
             let is_one = all.len() == 1;
             Ok(all.into_iter().map(|one| recorded(one, is_one)).collect())
         }

@@ -196,3 +196,30 @@ fn a_folder_of_outputs_is_read() {
     assert!(read.iter().any(|piece| piece.contains("ceph osd tree (ceph_osd_tree lines")), "{read:?}");
     assert_eq!(roots(&run(&bundle)), ["MON002"]);
 }
+
+/// A journal of many lines, with one fault in its middle.
+fn journal() -> tempfile::NamedTempFile {
+    let line = |at: usize| match at {
+        5000 => {
+            "May 02 08:10:00 elm1 ceph-osd[41]: bluestore _read_fsid unparsable uuid: Error: bad label\n".to_owned()
+        }
+        _ => format!("May 02 08:{:02}:00 elm1 agent[7]: level=debug msg=\"probe {at} done\" failed=0\n", at / 500),
+    };
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, (0..10_000).map(line).collect::<String>()).unwrap();
+    file
+}
+
+#[test]
+fn fault_in_the_middle_of_a_long_journal_is_found() {
+    let recorded = rookdoctor::facts::recordings::open(journal().path()).unwrap();
+    let said = &recorded[0].bundle.tree().notes().unwrap().pieces.said;
+    assert!(matches!(&said[..], [only] if only.words.contains("bad label")), "{said:?}");
+}
+
+#[test]
+fn text_that_is_not_read_by_the_deadline_is_named() {
+    let error = rookdoctor::facts::recordings::open_until(journal().path(), Some(std::time::Instant::now()));
+    let left = error.map(|it| it[0].bundle.tree().notes().unwrap().pieces.left.clone());
+    assert!(left.as_ref().unwrap().iter().any(|it| it.contains("not read within --timeout")), "{left:?}");
+}

@@ -32,6 +32,7 @@ mod of_message;
 mod of_release;
 mod onset;
 mod origin;
+mod other_program;
 mod own_volumes;
 pub mod pasted;
 mod peers;

@@ -22,6 +22,9 @@ pub(crate) fn brief(report: &Report) -> Option<Text> {
 }
 
 /// All of it, with what would make it available.
+/// More checks than these are listed only with `-v`.
+const CODES: usize = 12;
+
 pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
     if report.unknowns.is_empty() {
         return;
@@ -47,9 +50,13 @@ fn unseen(page: &mut Page, group: &[&Unseen], look: Look, lang: Lang) {
     let mut blinds: Vec<&str> = group.iter().flat_map(|unseen| &unseen.blinds).map(String::as_str).collect();
     let mut known = BTreeSet::new();
     blinds.retain(|code| known.insert(*code));
+    let codes = match blinds.len() {
+        count if count > CODES && !look.verbose => say!("{} and {} more", blinds[..CODES].join(", "), count - CODES),
+        _ => say!("{}", blinds.join(", ")),
+    };
     page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &say!("{}: {}", facts, first.message).told(lang));
     let [affects, to_see] = aligned([say!("affects"), say!("to see it")].map(|label| label.told(lang)));
-    page.hang(&[(Ink::Dim, &format!("  {affects}  "))], Ink::Dim, &blinds.join(", "));
+    page.hang(&[(Ink::Dim, &format!("  {affects}  "))], Ink::Dim, &codes.told(lang));
     page.hang(&[(Ink::Dim, &format!("  {to_see}  "))], Ink::Plain, &first.need);
 }
 

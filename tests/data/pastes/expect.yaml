@@ -61,3 +61,29 @@ corosync-cold-start: {codes: [EXT006], exit: 2, says: [no other node since it st
 corosync-link-down: {codes: [EXT006], exit: 1, says: [link 1 to node3]}
 corosync-config-version: {codes: [EXT006], exit: 2, says: [its config_version differs]}
 corosync-removed-node: {codes: [EXT006], says: [node3 was probably removed]}
+prepare-disk-with-filesystem: {codes: [OSD003], says: [skips disk sdb]}
+prepare-only-system-disks: {codes: [], never: [skips disk]}
+prepare-foreign-osd: {codes: [NODE019], says: [another Ceph cluster]}
+prepare-own-osd: {codes: [OSD003], says: [own OSDs], never: [wipe]}
+second-pod-has-the-error: {codes: [NODE017], says: [Stale file handle]}
+mon-status-moved: {codes: [MON001], exit: 2, says: [lacks the present address of mon.b]}
+mon-status-electing: {codes: [MON001], exit: 2, says: [clock skew]}
+mon-status-other-fsid: {codes: [MON001], says: [different fsids]}
+mon-status-in-quorum: {codes: [], says: [mon_status of mon.b]}
+ip-address-no-carrier: {codes: [NET027, OSD007], says: [ens19 on elm2 has no carrier]}
+ip-route-spare-port: {codes: [OSD007], never: [has no carrier]}
+bold-inside-a-message: {codes: [NODE019], says: [probable cause]}
+counters-of-zero: {codes: [], never: [contains an error]}
+counter-above-zero: {codes: [NODE019], says: [failed=3]}
+old-error-while-healthy: {codes: [], says: [a day or more]}
+old-error-while-failing: {codes: [NODE017, NODE019], says: [failed to get node info], never: [a day or more]}
+oom-without-limit: {codes: [NODE009], says: [node ran out of memory], never: [probably because the MDS]}
+oom-with-limit: {codes: [NODE009], never: [node ran out of memory]}
+output-gives-another-reason: {codes: [NODE019], says: [reports something new], never: [probably because]}
+network-pod-gets-no-fix-for-rook: {codes: [NODE017, NODE019], says: [read-only], never: [dataDirHostPath]}
+kube-ovn-in-its-own-namespace: {codes: [NODE017], says: [-n sdn delete pod], never: [-n kube-system]}
+mon-status-failed-over: {codes: [MON001], says: [it was removed]}
+mon-status-one-outside: {codes: [MON001], says: [mon.c is out of quorum]}
+empty-error-in-json: {codes: []}
+indented-after-no-carrier: {codes: [NET027, OSD007], says: [osd.1 is down]}
+prepare-error-beside-skipped-disk: {codes: [NODE019], says: [something else went wrong], never: [skips disk]}

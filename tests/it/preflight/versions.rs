@@ -29,7 +29,8 @@ fn cluster(rook: &str, ceph: &str, kernel: &str) -> Tree {
         it["spec"]["network"]["connections"] = json!({});
         it["status"]["version"]["version"] = ceph.into();
         it["status"]["ceph"]["versions"]["overall"] = json!({format!("ceph version {ceph}"): 13});
-        it["status"]["cephx"] = json!({"osd": {"keyGeneration": 1}, "csi": {"keyGeneration": 1, "keyCephVersion": "19.2.3-0"}});
+        it["status"]["cephx"] =
+            json!({"osd": {"keyGeneration": 1}, "csi": {"keyGeneration": 1, "keyCephVersion": "19.2.3-0"}});
     });
     let nodes = Vec::from_iter(tree.below("cluster-scoped-resources/core/nodes").map(|(path, _)| path.to_owned()));
     nodes.iter().fold(tree, |tree, path| {
@@ -108,13 +109,19 @@ fn keys_are_rotated_only_for_those_who_can_read_them() {
 #[test]
 fn rotation_is_stopped_also_with_the_default_image_of_a_later_chart() {
     let daemon = json!({"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2});
-    let chart = release("rook-ceph-cluster", "v1.20.8", json!({"cephClusterSpec": {"security": {"cephx": {"daemon": daemon}}}}));
+    let chart = release(
+        "rook-ceph-cluster",
+        "v1.20.8",
+        json!({"cephClusterSpec": {"security": {"cephx": {"daemon": daemon}}}}),
+    );
     assert_says(&ask(&[&chart], Some(cluster("1.20.8", "20.2.2", "7.0.0"))), "Upgrade Ceph first", true);
 }
 
 #[test]
 fn ceph_with_the_new_key_type_needs_a_rook_that_knows_it() {
-    for (rook, to, expected) in [("1.20.4", "ceph=20.2.4", true), ("1.20.4", "ceph=20.2.3", false), ("1.20.6", "ceph=20.2.4", false)] {
+    for (rook, to, expected) in
+        [("1.20.4", "ceph=20.2.4", true), ("1.20.4", "ceph=20.2.3", false), ("1.20.6", "ceph=20.2.4", false)]
+    {
         assert_says(&upgrade(cluster(rook, "20.2.2", "6.8.0"), &[to]), "cannot rotate them", expected);
     }
 }
@@ -145,7 +152,9 @@ fn unknown_upgrade_has_no_commands() {
         answer.before.iter().flat_map(|it| &it.commands).cloned().collect::<String>()
     };
     assert!(commands("1.20.6", "ceph=20.2.5").contains("mirror.example.org/ceph:v20.2.5"));
-    for (rook, to) in [("1.20.99", "rook=1.20"), ("1.21.3", "rook=1.22.0"), ("1.22.0", "ceph=20.2.5"), ("1.21.3", "ceph=21.2.0")] {
+    for (rook, to) in
+        [("1.20.99", "rook=1.20"), ("1.21.3", "rook=1.22.0"), ("1.22.0", "ceph=20.2.5"), ("1.21.3", "ceph=21.2.0")]
+    {
         assert_eq!(commands(rook, to), "", "{rook} {to}");
     }
 }

@@ -71,6 +71,8 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
         placed.check.is_symptom,
         placed.check.area,
         placed.check.code,
+        // Of two pods that fail alike, the one with an error of its own says more.
+        !placed.finding.evidence.iter().any(|it| it.source().is_log()),
         placed.id.clone(),
     )
 }

@@ -2,6 +2,9 @@
 //! data; the health code, down OSD, failing pod or error that it would have explained is reported here instead.
 
 mod common_cause;
+mod disks;
+mod links;
+mod mons;
 
 use super::{Outcome, Status};
 use crate::check::{Check, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -22,12 +25,15 @@ type Found = (&'static Check, Finding);
 pub(super) fn add(facts: &Facts<'_>, pieces: &Pieces, outcomes: &mut [Outcome], findings: &mut Vec<Found>) {
     let judged = findings.len();
     findings.extend(common_cause::find(facts, findings));
+    findings.extend(mons::find(facts));
+    findings.extend(disks::find(facts, &pieces.said, findings));
     health_codes(facts, findings);
     down_osds(facts, findings);
     for object in pieces.not_ready.iter().cloned().chain(cluster_phase(facts, outcomes)) {
         not_ready(&object, findings);
     }
     errors(facts, pieces, judged, findings);
+    findings.extend(links::find(facts, findings.iter().any(|(_, it)| it.severity > Severity::Info)));
     let added = findings.split_off(judged);
     for (check, finding) in added {
         let Some(outcome) = outcomes.iter_mut().find(|outcome| outcome.check == check) else { continue };
@@ -133,10 +139,12 @@ fn errors(facts: &Facts<'_>, pieces: &Pieces, judged: usize, findings: &mut Vec<
         match findings.iter().position(is_about) {
             Some(at) if at < judged && findings[at].1.remedy.is_proved => {}
             Some(at) => {
+                let is_only_status = at >= judged && findings[at].0 == &pod_failing::CHECK;
                 let evidence = &mut findings[at].1.evidence;
                 let is_new = |error: &Evidence| !evidence.iter().any(|it| error.excerpt.contains(&it.excerpt));
                 let new: Vec<Evidence> = errors.into_iter().filter(is_new).collect();
-                evidence.extend(new);
+                let end = if is_only_status { 0 } else { evidence.len() };
+                evidence.splice(end..end, new);
             }
             None => findings.extend(pasted_error::finding(&cluster, errors).map(|it| (&pasted_error::CHECK, it))),
         }

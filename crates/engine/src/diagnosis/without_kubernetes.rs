@@ -6,7 +6,8 @@ use crate::facts::Fact;
 use crate::say;
 use crate::shell::{Command, Platform, RunsOn, quoted};
 
-const WORDS: [&str; 15] = [
+const WORDS: [&str; 16] = [
+    "datadirhostpath",
     "pod",
     "deployment",
     "rook",

@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Cause, Specificity};
 
 use super::of_message::PERMISSION_DENIED;
-use super::{Analysis, only_looks};
+use super::{Analysis, only_looks, other_program};
 use crate::action::{Mutation, Object};
 use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
 use crate::checks::common::commands::{ceph, cluster_object};
@@ -87,7 +87,9 @@ impl Candidate {
                 let cause = message.means.text(&words);
                 let cause = versions.as_ref().map_or(cause.clone(), |versions| say!("{} (in {})", cause, versions));
                 let changes: Option<Vec<Change>> = message.fix.iter().map(|it| it.change(&words)).collect();
-                (cause, remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default()))
+                let remedy =
+                    remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default());
+                (cause, other_program::fit(facts, finding, remedy))
             }
             Cause::Missing(object, origin) => (
                 say!("{} does not exist, or lacks what is needed from it", object),

@@ -1,6 +1,6 @@
 //! The candidates that one message yields: known facts, a denied permission, a missing object, a blocked connection.
 
-use super::candidate::{Candidate, Cause, Rank, Specificity};
+use super::candidate::{Candidate, Cause, Proximity, Rank, Specificity};
 use super::decided::{self, Verdict};
 use super::observations::Observation;
 use super::{Analysis, deleted_account, egress_policy, host_path, names, redundant, scope};
@@ -10,6 +10,7 @@ use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::refusal::{Refusal, granted, misbound, refusal, unbound};
 use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions, Words};
+use crate::objects::kube::Pod;
 use crate::say;
 use crate::status::is_driver_error;
 
@@ -59,6 +60,14 @@ pub(super) fn add(
     analysis
         .others
         .extend(host_path::behind(facts, observation).map(|found| rule("host-path-mounted-elsewhere", found)));
+    if is_killed_without_limit(facts, finding, observation) {
+        let remedy =
+            Remedy::guided(say!("find out what uses the memory of its node, and give this container a memory request"));
+        let cause = say!("its node ran out of memory, as it has no limit of its own");
+        let cause = Cause::Rule { id: "killed-without-limit", cause, remedy: Box::new(remedy) };
+        let evidence = observation.evidence.clone();
+        analysis.others.push(Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Health));
+    }
     // A looser match of the same line says more only if it is more certain.
     let mut surest = None;
     for candidate in known.into_iter().map(|meaning| of_fact(meaning, observation, versions, denied.is_some())) {
@@ -138,6 +147,9 @@ fn known(
         let message = meaning.message;
         let because = match verdict {
             Verdict::Refuted(because) => Some(because),
+            _ if message.releases.is_empty() && is_killed_without_limit(facts, finding, observation) => {
+                Some(say!("the container has no memory limit"))
+            }
             _ if redundant::is_applied(facts, message, &words) => Some(say!("its fix is already in place")),
             _ if message.scope == Some(Scope::Cluster) => scope::works_elsewhere(facts, finding),
             _ => None,
@@ -152,6 +164,24 @@ fn known(
     Ok(survivors)
 }
 
+/// Then its node has run out of memory. Only a leak in some version says more.
+fn is_killed_without_limit(facts: &Facts<'_>, finding: &Finding, observation: &Observation) -> bool {
+    let is_failed = |pod: &&Pod| finding.objects.first() == Some(&ObjectRef::pod(pod));
+    let has_no_limit = |pod: &Pod| {
+        let killed = pod.statuses().find(|it| it.terminated().is_some_and(|end| end.reason == "OOMKilled"));
+        let container = killed.and_then(|killed| pod.container(&killed.name));
+        container.is_some_and(|it| !it.resources.limits.contains_key("memory"))
+    };
+    observation.text().contains("OOMKilled")
+        && facts.at_hand::<Pod>().into_iter().find(is_failed).is_some_and(has_no_limit)
+}
+
+/// Whether a fact matches only the words before a command's exit status, while its output follows and may give another reason.
+fn ignores_output(message: &Message, text: &str) -> bool {
+    let output = text.rsplit_once("exit status ").map(|(_, it)| it).filter(|it| it.split_whitespace().count() > 3);
+    output.is_some_and(|it| message.says.find(it).is_none()) && !message.seen.contains("exit status")
+}
+
 fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_denied: bool) -> Candidate {
     let message = meaning.message;
     let is_version_unknown = message.releases.hold(versions).is_none();
@@ -159,7 +189,8 @@ fn of_fact(meaning: Meaning, observation: &Observation, versions: &Versions, is_
     let source = observation.evidence.source();
     let needs_program = !message.said_in.is_empty() && message.says.length() < DISTINCT;
     let is_pasted = matches!(source, Source::PastedLog { .. } | Source::PastedText);
-    let is_guess = (source.is_anonymous() && needs_program) || (is_pasted && is_version_unknown);
+    let is_guess = (source.is_anonymous() && needs_program)
+        || (is_pasted && (is_version_unknown || ignores_output(message, observation.text())));
     let is_generic = message.weak || observation.is_aside || is_guess;
     // When the API server refuses a request or a pod, its message is the decision itself.
     let is_decision =

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use ipnet::IpNet;
+use serde_json::Value;
 
 use super::Facts;
 
@@ -13,7 +14,51 @@ pub(super) const CLUSTER: &str = "ceph";
 #[derive(Debug, Default)]
 pub(super) struct Hosts {
     pub is_without_kubernetes: bool,
+    /// It shows the programs of the network, and nothing of Rook or Ceph.
+    pub is_only_of_network: bool,
     pub corosync: Corosync,
+    pub mons: Vec<MonStatus>,
+    pub dead_links: Vec<DeadLink>,
+}
+
+/// What a mon says of itself in `mon_status`.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct MonStatus {
+    pub name: String,
+    pub state: String,
+    pub fsid: String,
+    /// The mons of its monmap, with their addresses.
+    pub peers: BTreeMap<String, String>,
+    /// Those of them that are not in its quorum.
+    pub outside: Vec<String>,
+}
+
+impl MonStatus {
+    pub(super) fn of(value: &Value) -> Option<Self> {
+        let text = |it: &Value| it.as_str().map(str::to_owned);
+        let (mons, quorum) = (value["monmap"]["mons"].as_array()?, value["quorum"].as_array()?);
+        let peers = mons.iter().filter_map(|it| Some((text(&it["name"])?, text(&it["addr"]).unwrap_or_default())));
+        let outside = mons.iter().filter(|it| !quorum.contains(&it["rank"])).filter_map(|it| text(&it["name"]));
+        Some(Self {
+            name: text(&value["name"])?,
+            state: text(&value["state"])?,
+            fsid: text(&value["monmap"]["fsid"])?,
+            peers: peers.collect(),
+            outside: outside.collect(),
+        })
+    }
+}
+
+/// An interface that is enabled and has no carrier.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct DeadLink {
+    /// Empty if no prompt names it.
+    pub host: String,
+    pub interface: String,
+    pub networks: Vec<IpNet>,
+    pub line: String,
 }
 
 #[derive(Debug, Default)]
@@ -115,6 +160,18 @@ impl<'s> Facts<'s> {
     /// Whether the input is of a Ceph cluster on plain hosts.
     pub fn is_without_kubernetes(&self) -> bool {
         self.store.hosts.is_without_kubernetes
+    }
+
+    pub fn is_only_of_network(&self) -> bool {
+        self.store.hosts.is_only_of_network
+    }
+
+    pub fn pasted_mons(&self) -> &'s [MonStatus] {
+        &self.store.hosts.mons
+    }
+
+    pub fn pasted_dead_links(&self) -> &'s [DeadLink] {
+        &self.store.hosts.dead_links
     }
 
     pub fn corosync(&self) -> &'s Corosync {

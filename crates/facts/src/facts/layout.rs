@@ -71,7 +71,9 @@ enum Place {
 }
 
 /// Files beside the bundle that say something of it.
-const BESIDE: [&str; 3] = ["timestamp", "gather.log", "aggregated-discovery-apis.yaml"];
+const BESIDE: [&str; 4] = ["timestamp", "gather.log", "gather-debug.log", "aggregated-discovery-apis.yaml"];
+/// An empty file, if the log of a must-gather says that ODF has no StorageCluster.
+pub(super) const NO_STORAGE_CLUSTER: &str = "rookdoctor/no-storage-cluster";
 const DAMAGED: &str = "damaged or cut off gzip, not read";
 const TOO_LARGE: &str = "unpacks to more than 1 GiB, not read";
 const NO_ROOM: &str = "the bundle contains more than 1 GiB, not read";

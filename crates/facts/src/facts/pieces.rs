@@ -13,6 +13,7 @@ mod describe;
 mod events;
 mod gather;
 mod health;
+mod links;
 mod logs;
 mod loose;
 mod markup;
@@ -21,10 +22,12 @@ mod objects;
 mod printed_rows;
 mod report;
 mod said;
+mod skim;
 mod table;
 mod wrapped;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Instant;
 
 use super::hosts::Hosts;
 pub use super::notes::{NotReady, Pieces, Said};
@@ -38,7 +41,7 @@ pub(super) use printed_rows::{Chosen, chosen};
 
 /// Supported input, for messages.
 pub const KNOWN: &str = "`kubectl get` (text, -o yaml, -o json), `kubectl describe`, `kubectl logs`, `ceph status`, \
-    `ceph health detail`, `ceph osd tree`, `ceph osd df`, `ceph versions`, `ceph mon dump`, `ceph report`, `pvecm status`";
+    `ceph health detail`, `ceph osd tree`, `ceph osd df`, `ceph versions`, `ceph mon dump`, `mon_status`, `ceph report`, `pvecm status`";
 
 /// Signs of where Ceph runs. Without any, it is taken to run in Rook.
 const OF_HOSTS: [&str; 17] = [
@@ -61,6 +64,9 @@ const OF_HOSTS: [&str; 17] = [
     "\"crushmap\"",
 ];
 const OF_KUBERNETES: [&str; 5] = ["kubectl", "kubelet", "rook-ceph", "rpc error", " | op-"];
+
+const OF_NETWORK: [&str; 5] = ["multus", "kube-ovn", "whereabouts", "ovs-ovn", "cilium"];
+const OF_STORAGE: [&str; 4] = ["rook", "ceph", "Ceph", "rbd"];
 
 /// Bytes checked to detect a text file.
 const START: usize = 4096;
@@ -96,17 +102,28 @@ pub(super) fn first_line(text: &[u8]) -> String {
 fn plain_text(bytes: &[u8]) -> String {
     let text = decoded(bytes);
     let text = if text.trim_end().contains('\n') { text } else { text.replace('\r', "\n").into() };
-    anstream::adapter::strip_str(&text).to_string()
+    let is_plain = !text.bytes().any(|it| it.is_ascii_control() && ![b'\n', b'\t'].contains(&it));
+    if is_plain { text.into_owned() } else { anstream::adapter::strip_str(&text).to_string() }
 }
 
 /// Builds the cluster from these texts, each with its file name; `None` if no output is recognised. Unreadable parts are
 /// reported with the rest.
-pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String]) -> Option<Tree> {
+pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline: Option<Instant>) -> Option<Tree> {
     let mut pieces: Vec<(String, Piece)> = Vec::new();
     let mut told = Pieces { left: refused.to_vec(), ..Pieces::default() };
     let (mut hosts, mut names_hosts, mut names_kubernetes) = (Hosts::default(), false, false);
+    let (mut ends, mut names_network, mut names_storage) = (BTreeMap::new(), false, false);
     for (file, bytes) in files {
+        if deadline.is_some_and(|it| Instant::now() > it) {
+            told.left.push(format!("{file}: {}", cut::TIMED_OUT));
+            continue;
+        }
         let mut text = markup::remove(&plain_text(bytes));
+        ends.extend(text.lines().rev().take(100).find_map(logs::time_of).map(|it| (file.as_str(), it)));
+        names_network = names_network || OF_NETWORK.iter().any(|it| text.contains(it));
+        names_storage = names_storage || OF_STORAGE.iter().any(|it| text.contains(it));
+        let links = links::take(&mut text, &mut hosts.dead_links);
+        told.read.extend(links.map(|lines| format!("links without a carrier ({})", place(file, lines))));
         names_hosts |= OF_HOSTS.iter().any(|it| text.contains(it));
         names_kubernetes |= OF_KUBERNETES.iter().any(|it| text.contains(it));
         if let Some(lines) = corosync::take(&mut text, file, &mut hosts.corosync) {
@@ -114,11 +131,12 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String]) -> Option
             names_hosts = true;
         }
         let text = wrapped::join(text);
-        let cut = cut::cut(&text);
+        let cut = cut::cut(&text, deadline);
         told.left.extend(cut.left.iter().map(|left| place(file, left.lines) + &because(left)));
         pieces.extend(cut.pieces.into_iter().map(|piece| (file.clone(), piece)));
     }
-    if pieces.is_empty() && told.read.is_empty() {
+    let late = told.left.iter().find(|it| it.ends_with(cut::TIMED_OUT)).cloned();
+    if pieces.is_empty() && told.read.is_empty() && late.is_none() {
         return None;
     }
     let has_objects = pieces.iter().any(|(_, it)| {
@@ -127,9 +145,18 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String]) -> Option
     });
     hosts.is_without_kubernetes = names_hosts && !names_kubernetes && !has_objects;
     told.read.extend(pieces.iter().map(|(file, piece)| format!("{} ({})", what(piece), place(file, piece.lines))));
-    let (mut tree, mut notes) = gather::gather(&pieces, hosts.is_without_kubernetes);
-    notes.pieces = Pieces { read: told.read, left: told.left, ..notes.pieces };
+    hosts.is_only_of_network = names_network && !names_storage;
+    hosts.mons.extend(pieces.iter().filter_map(|(_, it)| match &it.found {
+        Recognized::MonStatus(status) => Some(status.clone()),
+        _ => None,
+    }));
+    let (mut tree, mut notes) = gather::gather(&pieces, &ends, hosts.is_without_kubernetes);
+    notes.pieces.left.append(&mut told.left);
+    notes.pieces.read = told.read;
     tree.set_notes(notes);
+    if let Some(late) = late {
+        tree.cut_off(late);
+    }
     tree.hosts = hosts.into();
     Some(tree)
 }
@@ -160,6 +187,7 @@ fn what(piece: &Piece) -> String {
         Recognized::Answer(answer) => format!("ceph {}", answer.command),
         Recognized::Report(_) => "ceph report".to_owned(),
         Recognized::MonMap(_) => "ceph mon dump".to_owned(),
+        Recognized::MonStatus(status) => format!("mon_status of mon.{}", status.name),
         Recognized::Failure(_) => "Ceph's error".to_owned(),
         Recognized::Described(described) => {
             let kind = described.kind.map_or("object", |kind| kind.kind);
@@ -167,6 +195,7 @@ fn what(piece: &Piece) -> String {
         }
         Recognized::Events(_) => "Events".to_owned(),
         Recognized::Log(_) => "log".to_owned(),
+        Recognized::Messages(lines) if lines.is_empty() => "a journal without errors, to its end".to_owned(),
         Recognized::Messages(_) => "error message".to_owned(),
     }
 }

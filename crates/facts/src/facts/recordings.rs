@@ -1,6 +1,8 @@
 //! The bundles at a path: the most informative one per cluster, regardless of what else is there.
 
+use std::collections::BTreeSet;
 use std::path::Path;
+use std::time::Instant;
 
 use super::Source;
 use super::archive::{self, BundleError, Contents, Located, joined, title};
@@ -23,12 +25,18 @@ pub struct Recorded {
 
 /// Opens a path: a directory or an archive, with one or more clusters.
 pub fn open(path: &Path) -> Result<Vec<Recorded>, BundleError> {
-    chosen(arranged(&title(path), archive::read(path)?)?)
+    open_until(path, None)
+}
+
+/// The same. Of loose texts it has what was read by the deadline, and says what was not.
+#[doc(hidden)]
+pub fn open_until(path: &Path, deadline: Option<Instant>) -> Result<Vec<Recorded>, BundleError> {
+    chosen(arranged(&title(path), archive::read(path)?, deadline)?)
 }
 
 /// Opens an archive in memory; `name` is for messages.
 pub fn of_archive(name: &str, bytes: &[u8]) -> Result<Vec<Recorded>, BundleError> {
-    chosen(arranged(name, archive::read_bytes(name, bytes)?)?)
+    chosen(arranged(name, archive::read_bytes(name, bytes)?, None)?)
 }
 
 impl Recorded {
@@ -41,7 +49,22 @@ impl Recorded {
         let elsewhere = (self.bundle.format() == Some(Format::Dump) && !has_rook(self.bundle.tree())).then(|| {
             say!("This dump contains no Rook namespace: capture it again with `kubectl cluster-info dump -A`")
         });
-        cut.into_iter().chain(others).chain(elsewhere).collect()
+        cut.into_iter().chain(others).chain(elsewhere).chain(self.without_cluster()).collect()
+    }
+
+    /// What a must-gather holds in place of a CephCluster.
+    fn without_cluster(&self) -> Option<Text> {
+        let tree = self.bundle.tree();
+        (self.bundle.format() == Some(Format::MustGather) && !has_ceph_cluster(tree)).then_some(())?;
+        let namespaces = BTreeSet::from_iter(tree.below("namespaces/").filter_map(|(path, _)| path.split('/').nth(1)));
+        let holds = say!(
+            "It has no CephCluster; its namespaces are: {}",
+            Vec::from_iter(namespaces.into_iter().take(8)).join(", ")
+        );
+        Some(match tree.file(layout::NO_STORAGE_CLUSTER) {
+            Some(_) => say!("{}. Its log says that ODF has no StorageCluster: create one", holds),
+            None => holds,
+        })
     }
 }
 
@@ -70,7 +93,7 @@ impl Tree {
 }
 
 fn only(name: &str, contents: Contents) -> Result<Tree, BundleError> {
-    let mut trees = arranged(name, contents)?;
+    let mut trees = arranged(name, contents, None)?;
     match trees.pop() {
         Some((_, tree)) if trees.is_empty() => Ok(tree),
         last => {
@@ -92,7 +115,7 @@ pub fn one(path: &str, mut recorded: Vec<Recorded>) -> Result<Recorded, BundleEr
 
 /// Every bundle, in our layout. Nested content, such as archives in a must-gather, is part of its bundle. If there is none,
 /// all texts are treated as pieces of one.
-fn arranged(path: &str, contents: Contents) -> Result<Vec<(String, Tree)>, BundleError> {
+fn arranged(path: &str, contents: Contents, deadline: Option<Instant>) -> Result<Vec<(String, Tree)>, BundleError> {
     let Contents { found, texts, refused } = contents;
     let mut all: Vec<(String, Tree)> = Vec::new();
     for found in &found {
@@ -110,7 +133,11 @@ fn arranged(path: &str, contents: Contents) -> Result<Vec<(String, Tree)>, Bundl
             .is_some_and(|rest| !rest.is_empty() && (outer.is_empty() || rest.starts_with('/')))
     };
     all.retain(|(name, _)| !names.iter().any(|outer| is_within(name, outer)));
-    if all.is_empty() { pasted(path, &found, texts, refused).map(|tree| vec![(String::new(), tree)]) } else { Ok(all) }
+    if all.is_empty() {
+        pasted(path, &found, texts, refused, deadline).map(|tree| vec![(String::new(), tree)])
+    } else {
+        Ok(all)
+    }
 }
 
 /// The cluster described by loose text files. Some may be named like bundle files.
@@ -119,6 +146,7 @@ fn pasted(
     found: &[Located],
     mut texts: Vec<(String, Vec<u8>)>,
     mut refused: Vec<String>,
+    deadline: Option<Instant>,
 ) -> Result<Tree, BundleError> {
     for Located { name, tree } in found {
         for (path, file) in tree.below("") {
@@ -133,7 +161,7 @@ fn pasted(
     }
     texts.sort();
     let cut = found.iter().find_map(|found| found.tree.cut());
-    if let Some(mut tree) = pieces::arrange(&texts, &refused) {
+    if let Some(mut tree) = pieces::arrange(&texts, &refused, deadline) {
         if let Some(cut) = cut {
             tree.cut_off(cut.to_owned());
         }

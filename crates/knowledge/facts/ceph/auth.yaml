@@ -12,7 +12,7 @@ messages:
 - id: ceph-auth-error-parsing-file-cannot-parse-buffer
   says: 'auth: error parsing file {file}: cannot parse buffer'
   lasts: true
-  means: 'the file {file} is not a keyring: the Secret that it comes from holds something else, usually text that was encoded twice or truncated'
+  means: 'the file {file} is not a keyring: it holds something else, usually text that was encoded twice or truncated'
   cure: 'Compare the Secret with the output of "ceph auth get" for this daemon, and rewrite it: a line with the name in square brackets, and below it "key = ...". Never delete the Secret rook-ceph-mon, which Rook cannot recreate.'
   risky:
     loses: a deleted Secret may hold the only copy of a key, so save it first
@@ -254,7 +254,7 @@ messages:
 - id: ceph-monclient-hunting-authenticate-timed-out-after
   says: 'monclient(hunting): authenticate timed out after'
   means: the program cannot reach any mon in quorum; despite the wording, this is not a key problem
-  cure: 'Bring back mons until more than half are running. If they are, open ports 3300 and 6789 from this pod to them: a firewall, a NetworkPolicy or an MTU fault is in the way.'
+  cure: 'Bring back mons until more than half are running. If they are, open ports 3300 and 6789 from this program to them: a firewall, a network policy or an MTU fault is in the way.'
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph-mon', on: 'each node with a mon', if: 'if firewalld closes the ports'}
@@ -277,7 +277,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-no-keyring-found-disabling-cephx
   says: 'no keyring found at {path} disabling cephx'
-  means: the keyring file is missing from the pod, so Ceph will reject the program
+  means: the keyring file is missing where the program runs, so Ceph will reject it
   cure: Restart the operator, which writes the keyrings of its pods again, then delete the pod, unless it is a CSI plugin. For another pod correct the Secret or path that it mounts for {path}.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -341,7 +341,7 @@ messages:
   says: 'possible clock skew, rotating keys expired way too early'
   lasts: true
   means: the clock of this daemon's node is ahead of the mons' clocks, so that each new key looks expired
-  cure: Let chrony or systemd-timesyncd set the clocks of all nodes from the same servers; also check whether the hypervisor or the BIOS sets a wrong time at boot. If the clocks agree and the line keeps appearing, delete the pod.
+  cure: Let chrony or systemd-timesyncd set the clocks of all hosts from the same servers; also check whether the hypervisor or the BIOS sets a wrong time at boot. If the clocks agree and the line keeps appearing, restart the daemon.
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree'}
@@ -420,7 +420,7 @@ messages:
   says: 'verify_reply couldn''t decrypt with error'
   lasts: true
   means: 'two daemons or a client and a daemon have different keys: a clock is wrong, or an address now belongs to another cluster'
-  cure: 'Synchronize the clocks of the nodes with NTP (chrony), then delete the pod that logs this line: daemons one at a time, and no CSI node plugin. If the clocks agree, see whether the address in the line belongs to a daemon of another Ceph cluster.'
+  cure: 'Synchronize the clocks of the hosts with NTP (chrony), then restart the daemon or client that logs this line: daemons one at a time, and no CSI node plugin. If the clocks agree, see whether the address in the line belongs to a daemon of another Ceph cluster.'
   run:
   - {changes: 'timedatectl set-ntp true', on: '{node}', if: 'if no time service runs there'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the clocks agree, unless the pod is a CSI node plugin'}

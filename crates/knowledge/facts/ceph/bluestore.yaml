@@ -28,7 +28,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the storage backing this OSD''s disk is full: the volume is thin-provisioned and overcommitted'
-  cure: Enlarge the thin pool (LVM, VDO, ZFS, the array or the hypervisor) that holds the volume, then delete the pod. Give OSDs volumes whose space is fully reserved.
+  cure: Enlarge the thin pool (LVM, VDO, ZFS, the array or the hypervisor) that holds the volume, then restart the OSD. Give OSDs volumes whose space is fully reserved.
   run:
   - {reads: 'lvs -a -o lv_name,vg_name,data_percent', on: '{node}'}
   - {changes: 'lvextend -L +<size> <group>/<thin-pool>', on: '{node}', if: 'for a thin pool of LVM whose group has room'}
@@ -87,7 +87,7 @@ messages:
   says: '/block.wal symlink exists but target unusable'
   lasts: true
   means: 'this OSD writes its journal (WAL) to a second disk, and that disk is missing on the node or cannot be opened'
-  cure: 'Look for that disk with "lsblk" and "lvs" on {node}, bring it back and delete the pod. Never remove the link block.wal: the last writes are on that disk. If it is dead, all OSDs that had their journal there are lost; replace them once all PGs are active+clean without them.'
+  cure: 'Look for that disk with "lsblk" and "lvs" on {node}, bring it back and restart the OSD. Never remove the link block.wal: the last writes are on that disk. If it is dead, all OSDs that had their journal there are lost; replace them once all PGs are active+clean without them.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE; lvs', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
@@ -400,7 +400,7 @@ messages:
 - id: ceph-open-got-16-device-resource-busy
   says: 'open open got: (16) Device or resource busy'
   in: [rook-ceph-osd]
-  means: another process still holds the disk of this OSD, usually its former pod or a second OSD pod
+  means: another process still holds the disk of this OSD, usually its former instance or a second OSD
   cure: Wait until the former pod of this OSD has terminated; if the node hangs, drain and reboot it when Ceph can spare it. If two Deployments use the same disk, scale the one whose OSD is down to 0, never the one that is up. Multipath or a mount on the host can hold a disk too (lsblk).
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
@@ -521,7 +521,7 @@ messages:
 - id: ceph-read-bdev-label-open-13-permission-denied
   says: '_read_bdev_label failed to open {path} (13) Permission denied'
   in: [rook-ceph-osd]
-  means: the device belongs to root again, as the host changed its owner after the pod had started
+  means: the device belongs to root again, as the host changed its owner after the OSD was activated
   cure: Delete the OSD pod; its init containers give the device to the ceph user again. If it comes back, look for a udev rule on the node that resets the owner.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}'}

@@ -139,7 +139,7 @@ messages:
 - id: ceph-evicting-unresponsive-client
   says: 'evicting unresponsive client'
   means: 'a CephFS client did not answer within the filesystem''s session_autoclose and was evicted; its node or network hangs'
-  cure: 'Restart the pods that use CephFS on the node of the named client, once it is back: their mounts are dead. If many clients are named at once, fix the network of the MDS.'
+  cure: 'Restart the workloads that use CephFS on the host of the named client with new mounts, once it is back: their old mounts are dead. If many clients are named at once, fix the network of the MDS.'
   run:
   - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'when its node is back, for each pod there that uses CephFS'}
   seen: 'log_channel(cluster) log [WRN] : evicting unresponsive client node-3 (44152), after 302.173 seconds'

@@ -9,7 +9,7 @@ messages:
 - id: ceph-ca-not-resize-subvolume-group-new-size
   says: 'Can''t resize the subvolume group. The new size ''{size}'' would be lesser than the current used size ''{used}'''
   lasts: true
-  means: 'the volumes of this CephFilesystemSubVolumeGroup hold {used} bytes already, more than its quota {size} allows'
+  means: 'the volumes of this subvolume group hold {used} bytes already, more than its quota {size} allows'
   cure: 'Raise spec.quota of the CephFilesystemSubVolumeGroup well above what is used: at the quota, writes to all of its volumes fail.'
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'with well more than {used} bytes, so that its volumes can grow'}

@@ -14,7 +14,7 @@ messages:
   says: 'can''t start new thread'
   in: ['rook-ceph']
   lasts: true
-  means: 'the node does not let this pod start more threads: its PID limit is reached, or its container runtime is too old for the Ceph image'
+  means: 'the host does not let this program start more threads: its PID limit is reached, or its container runtime is too old for the Ceph image'
   cure: If the pod has run before with the same image, raise podPidsLimit of the kubelet on {node}, if one is set. If the fault came with a new image, drain {node} when Ceph can spare it, and upgrade its container runtime and libseccomp.
   look: ['Node status.nodeInfo.containerRuntimeVersion']
   seen: 'RuntimeError: can''t start new thread'
@@ -40,7 +40,7 @@ messages:
 - id: ceph-changing-ownership-permission-denied
   says: 'changing ownership of ''{path}'': Permission denied'
   in: [rook-ceph]
-  means: SELinux on the node prevents the pod from writing to the directory under dataDirHostPath
+  means: SELinux on the host prevents the daemon from writing to its directory there
   cure: Set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged), so that Ceph pods may write there. The pods are recreated automatically. A new installation on OpenShift should use operator-openshift.yaml, which has it.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux (the pods of Ceph restart and run privileged)', hazard: loosen-security}
@@ -179,7 +179,7 @@ messages:
 - id: ceph-parse-error-expected-line-position
   says: 'parse error: expected {...} in line {line} at position'
   lasts: true
-  means: 'the ceph.conf that Rook writes has a line {line} which Ceph cannot read: it comes from the ConfigMap rook-config-override, usually due to a last line without a newline'
+  means: 'ceph.conf has a line {line} which Ceph cannot read, usually because the last line of the custom settings has no newline'
   cure: 'Correct the text in the ConfigMap rook-config-override (with Helm configOverride in the values of rook-ceph-cluster): one setting per line, and a newline after the last. Then delete the pods that crash. Do not restart any running daemon before that, or it crashes the same way.'
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
@@ -189,7 +189,7 @@ messages:
 - id: ceph-parse-error-setting
   says: 'parse error setting "{option}" to "{value}"'
   lasts: true
-  means: the ConfigMap rook-config-override gives {option} the value {value}, which Ceph cannot read, so the default applies
+  means: ceph.conf gives {option} the value {value}, which Ceph cannot read, so the default applies
   cure: Correct {option} in the ConfigMap rook-config-override, or remove it there; numbers take no unit, sizes as 4294967296. Then restart the daemons, one at a time, and let Ceph recover in between.
   run:
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
@@ -225,7 +225,7 @@ messages:
 - id: ceph-pthread-create-failed-error-11
   says: pthread_create failed with error 11
   lasts: true
-  means: 'the daemon cannot start another thread: the PID limit of its pod or node is reached'
+  means: 'the daemon cannot start another thread: the PID limit of its container, unit or host is reached'
   cure: If podPidsLimit of the kubelet or pids_limit of CRI-O is set on {node}, raise it and restart that service; do not set one where there is none. If the whole node is at its limit, look for what starts so many threads and at kernel.pid_max.
   run:
   - {reads: 'cat /proc/sys/kernel/pid_max; ps -eLf | wc -l', on: '{node}'}
@@ -279,7 +279,7 @@ messages:
 - id: ceph-xfs-superblock-unknown-compatible-features
   says: 'XFS ({device}): Superblock has unknown {kind} compatible features'
   lasts: true
-  means: the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not support its XFS features
+  means: the kernel of this host is older than the mkfs.xfs that formatted the volume, and does not support its XFS features
   cure: Run the pod on a node with a newer kernel, or drain this one when Ceph can spare it and upgrade its kernel. For new volumes set csi.storage.k8s.io/fstype to ext4, or mkfsOptions such as "-m reflink=0", in the StorageClass.
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/fstype']
   run:

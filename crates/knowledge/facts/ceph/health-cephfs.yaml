@@ -17,7 +17,7 @@ messages:
 - id: ceph-fs-degraded
   says: 'FS_DEGRADED'
   means: an MDS rank is not active yet; clients of this CephFS wait
-  cure: Wait while the state of the rank changes from replay to active. If it stalls, look at the PGs of the metadata pool and at the memory limit of the MDS pods.
+  cure: Wait while the state of the rank changes from replay to active. If it stalls, look at the PGs of the metadata pool and at the memory limit of the MDS daemons.
   look: ['Pods {ns} app=rook-ceph-mds', 'CephFilesystem/{filesystem} spec.metadataServer.resources']
   seen: '[WRN] FS_DEGRADED: 1 filesystem is degraded'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
@@ -131,7 +131,7 @@ messages:
 - id: ceph-mds-read-only
   says: 'MDS_READ_ONLY'
   means: an MDS could not write to its metadata pool and went read-only
-  cure: Read the error after "unhandled write error" in the log of the MDS, and fix that first. Then delete the MDS pod that the detail names, since it does not leave this mode on its own.
+  cure: Read the error after "unhandled write error" in the log of the MDS, and fix that first. Then restart the MDS that the detail names, since it does not leave this mode on its own.
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-mds,mds=<name>''', if: 'when the cause is repaired, with the MDS that is named'}
   seen: '[WRN] MDS_READ_ONLY: 1 MDSs are read only'

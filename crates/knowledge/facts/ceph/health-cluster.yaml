@@ -32,7 +32,7 @@ messages:
 - id: ceph-auth-insecure-client-key-type
   says: 'AUTH_INSECURE_CLIENT_KEY_TYPE'
   releases: 'ceph >=19.2.6'
-  means: clients such as CSI still have cephx keys of the old type aes; nothing is broken
+  means: some clients, such as those that mount volumes, still have cephx keys of the old type aes; nothing is broken
   cure: Leave the CSI keys at type aes until all nodes run Linux 7.0 or newer, otherwise volumes no longer mount. Mute the warning until then with spec.healthCheck.muteHealthWarning of the CephCluster.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"healthCheck":{"muteHealthWarning":{"AUTH_INSECURE_CLIENT_KEY_TYPE":{"policy":"mute"}}}}}'''}
@@ -205,7 +205,7 @@ messages:
 - id: ceph-module-crash-dictionary-changed-size-during
   says: 'Module ''crash'' has failed: dictionary changed size during iteration'
   restart_cures: true
-  means: crash reports came in while the mgr module crash was pruning its list, and it stopped; the HEALTH_ERR also holds up upgrades by Rook
+  means: crash reports came in while the mgr module crash was pruning its list, and it stopped; the HEALTH_ERR can also hold up upgrades
   cure: Fail over to another mgr; the error then clears. Archive old reports, so that the list stays short. If it comes back, see which daemon keeps crashing.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
@@ -242,7 +242,7 @@ messages:
 - id: ceph-mon-disk-low
   says: 'MON_DISK_LOW'
   means: 'free space on the file system that holds a mon''s store has dropped to mon_data_avail_warn or below'
-  cure: Free space on the node of the named mon; container images, logs and core dumps usually fill it. Delete nothing in the mon and OSD directories under dataDirHostPath. If the mon's store is itself large, bring all PGs to active+clean first, because the store shrinks only then.
+  cure: Free space on the host of the named mon; container images, logs and core dumps usually fill it. Delete nothing in the data directories of mons and OSDs. If the mon's store is itself large, bring all PGs to active+clean first, because the store shrinks only then.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}

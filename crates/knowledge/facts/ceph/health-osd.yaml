@@ -194,7 +194,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-osd-flags
   says: 'OSD_FLAGS'
-  means: flags such as noout are set for individual OSDs or hosts; Rook does that itself while a node is drained
+  means: flags such as noout are set for individual OSDs or hosts, by hand or automatically while a host is drained or in maintenance
   cure: Wait until the drained node is back; Rook then unsets noout. If no node is being drained, unset the flag for the host or OSD that the detail names.
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd unset-group <flag> <host-or-osd>', if: 'if no node is being drained, with the flag and the host or OSD that are named'}
@@ -217,7 +217,7 @@ messages:
 - id: ceph-osd-host-down
   says: 'OSD_HOST_DOWN'
   means: all OSDs of a node are down together, so the node itself or its storage network failed, not individual disks
-  cure: Bring back the node that the detail names; look at its power, kubelet and network. If its OSD pods are still running, the storage network of this node is down.
+  cure: Bring back the host that the detail names; look at its power, its network and what starts the OSDs (kubelet or systemd). If its OSDs are still running, the storage network of this host is down.
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: '[WRN] OSD_HOST_DOWN: 1 host (2 osds) down'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

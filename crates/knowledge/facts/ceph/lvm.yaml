@@ -152,7 +152,7 @@ messages:
   in: ['rook-ceph-osd']
   lasts: true
   means: 'this OSD keeps its {kind} on a second disk, and the volume with that id is not on the node'
-  cure: Look for the metadata disk with "lvs" and "lsblk" on {node}, bring it back and delete the pod. If that disk is dead, all OSDs that used it are lost; replace them once all PGs are active+clean without them.
+  cure: Look for the metadata disk with "lvs" and "lsblk" on {node}, bring it back and restart the OSD. If that disk is dead, all OSDs that used it are lost; replace them once all PGs are active+clean without them.
   run:
   - {reads: 'lvs -o lv_name,vg_name,lv_uuid,lv_tags', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
@@ -367,7 +367,7 @@ messages:
 - id: ceph-xfs-superblock-unknown-incompatible-features
   says: 'XFS ({device}): Superblock has unknown incompatible features'
   lasts: true
-  means: the kernel of this node is older than the mkfs.xfs of the CSI image that formatted the volume, and does not support its XFS features
+  means: the kernel of this host is older than the mkfs.xfs that formatted the volume, and does not support its XFS features
   cure: Run the pod on a node with a newer kernel, or drain this node and upgrade its kernel. For new volumes set csi.storage.k8s.io/fstype to ext4 in the StorageClass.
   look: ['Node status.nodeInfo.kernelVersion', 'StorageClass/{storageclass} parameters.csi\.storage\.k8s\.io/fstype']
   run:

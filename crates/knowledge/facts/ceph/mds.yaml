@@ -31,7 +31,7 @@ messages:
 - id: ceph-bind-any-port-range-cannot-assign-requested
   says: 'unable to bind to {address} on any port in range {...}Cannot assign requested address'
   in: [rook-ceph-osd, rook-ceph-mgr, rook-ceph-mds]
-  means: 'the daemon must listen on {address}, which its pod or node does not have: the node got a new address, or the pod lacks its storage interface'
+  means: 'the daemon must listen on {address}, which its host or container does not have: the host got a new address, or the storage interface is missing'
   cure: Delete the pod, so that it starts with the current address; with Multus it then gets its interface. If the message persists, remove the fixed addresses (public_addr, cluster_addr) of this daemon only from ConfigMap rook-config-override and "ceph config dump".
   look: ['Setting public_addr', 'Setting cluster_addr']
   run:
@@ -133,7 +133,7 @@ messages:
   says: 'ERROR: failed to authenticate: (13)'
   in: [rook-ceph-mds]
   lasts: true
-  means: 'the mons reject the key of this MDS: the Secret with its keyring and the key in Ceph differ'
+  means: 'the mons reject the key of this MDS: the key in its keyring and the key in Ceph differ'
   cure: Restart the operator, which writes the keyring of each MDS again, then delete the pod of the MDS. If it persists, compare "ceph auth get mds.NAME" with the Secret that the pod mounts.
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
@@ -249,7 +249,7 @@ messages:
 - id: ceph-health-warnings-could-extend-recovery-mds-trim
   says: 'health warnings which could extend recovery: MDS_TRIM or MDS_CACHE_OVERSIZED'
   lasts: true
-  means: the operator has to restart an MDS, and Ceph refuses to stop it while its journal or its cache is too large, since the next one would take a long time to start
+  means: an MDS is to be restarted, and Ceph refuses to stop it while its journal or its cache is too large, since the next one would take a long time to start
   cure: 'Let the journal shrink first: see with "ceph health detail" which clients hold it up, and give the MDS more memory if the cache is too large. The operator then continues automatically.'
   risky:
     interrupts: the filesystem is offline until the next MDS has replayed the whole journal, which can take hours, so choose a quiet time
@@ -263,7 +263,7 @@ messages:
 - id: ceph-insufficent-standby-mds-daemons-stop-active-gids
   says: 'insufficent standby MDS daemons to stop active gids'
   lasts: true
-  means: no other MDS is ready to take over, so the operator does not restart this one for the update
+  means: no other MDS is ready to take over, so this one cannot be stopped safely, and an update waits
   cure: 'Get the second MDS to run: Rook creates two for each activeCount, and they usually need different nodes. If a pod is Pending, add a node or loosen spec.metadataServer.placement of the CephFilesystem; if OOMKilled, raise the memory limit in spec.metadataServer.resources. The update continues once it is there.'
   look: ['Pods {ns} app=rook-ceph-mds']
   seen: 'deployment rook-ceph-mds-myfs-a cannot be stopped. . Error EBUSY: insufficent standby MDS daemons to stop active gids 4242 and/or standby gids : exit status 16'
@@ -273,7 +273,7 @@ messages:
   in: [rook-ceph-mds]
   lasts: true
   means: 'this MDS cannot read its journal in the metadata pool, so the filesystem stays offline'
-  cure: Get all PGs of the metadata pool active first, and delete the pod of the MDS. If it still fails, copy the journal with "cephfs-journal-tool journal export" before anything else. Do not reset the journal.
+  cure: Get all PGs of the metadata pool active first, and restart the MDS. If it still fails, copy the journal with "cephfs-journal-tool journal export" before anything else. Do not reset the journal.
   risky:
     loses: the repair tools of CephFS can discard metadata for good, so save the journal first and run them only while the filesystem is offline
     advice: Only if the rank still does not start, follow Ceph's guide for CephFS disaster recovery, which recovers the dentries before any reset.
@@ -371,7 +371,7 @@ messages:
 - id: ceph-one-more-file-system-health-warnings-present
   says: 'One or more file system health warnings are present. Modifying'
   lasts: true
-  means: 'the operator has to change the number of active MDS (max_mds), as in each update, and Ceph refuses that while the filesystem has a health warning'
+  means: 'the number of active MDS (max_mds) is to be changed, as in each update, and Ceph refuses that while the filesystem has a health warning'
   cure: Clear the warnings that "ceph health detail" shows for the MDS; the operator then continues automatically.
   risky:
     interrupts: one MDS takes over the load of all ranks while the filesystem is unhealthy, which can stall it, so give it enough memory first
@@ -474,7 +474,7 @@ messages:
 - id: ceph-use-erasure-coded-pools-cephfs-metadata-not-permitted
   says: 'Use of erasure-coded pools for CephFS metadata is not permitted'
   lasts: true
-  means: 'metadataPool of the CephFilesystem is not replicated, often because its size came out as 0 from a template'
+  means: 'the metadata pool of the filesystem is not replicated: it was created erasure-coded, or its size came out as 0 from a template'
   cure: Set spec.metadataPool.replicated.size to 3. If the wrong pool was already created, delete the CephFilesystem and recreate it, but only if "ceph fs ls" does not list it and "ceph df" shows all its pools empty.
   look: ['CephFilesystem/{filesystem} spec.metadataPool']
   run:

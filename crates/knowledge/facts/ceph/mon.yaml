@@ -170,7 +170,7 @@ messages:
   in: [rook-ceph-mon]
   lasts: true
   means: the disk that holds the store of this mon is full, so it cannot start
-  cure: Free space on the node (container images, logs, core dumps) or enlarge the PVC of the mon, then delete its pod. Do not delete anything in its directory.
+  cure: Free space on the host (container images, logs, core dumps) or enlarge the volume of the mon, then restart the mon. Do not delete anything in its directory.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
@@ -304,7 +304,7 @@ messages:
 - id: ceph-marked-down-after-no-beacon
   says: 'marked down after no beacon for'
   means: the mons heard nothing from this OSD for fifteen minutes, though other OSDs still reached it
-  cure: Check whether the OSD hangs (log, disk) and whether its node can reach ports 3300 and 6789 of the mons. Restart the pod of the OSD if it hangs.
+  cure: Check whether the OSD hangs (log, disk) and whether its host can reach ports 3300 and 6789 of the mons. Restart the OSD if it hangs.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod -l ''app=rook-ceph-osd,ceph-osd-id=<id>''', if: 'if the OSD that the line names hangs'}
@@ -313,8 +313,8 @@ messages:
 - id: ceph-monitor-data-filesystem-reached-concerning-levels
   says: 'monitor data filesystem reached concerning levels of available storage space'
   in: [rook-ceph-mon]
-  means: free space on the disk that holds dataDirHostPath, or on the PVC of the mon, has dropped to mon_data_avail_crit or below, so the mon does not start
-  cure: Free space on the node of this mon (container images, logs, core dumps), or enlarge its PVC. Do not delete anything under dataDirHostPath. The mon then starts automatically.
+  means: free space on the filesystem of the mon's data directory has dropped to mon_data_avail_crit or below, so the mon does not start
+  cure: Free space on the host of this mon (logs, core dumps, container images), or enlarge its volume. Delete nothing in the data directories of mons and OSDs. The mon then starts again.
   run:
   - {changes: 'crictl rmi --prune', on: '{node}', if: 'if container images fill the disk, and the node can pull them again'}
   - {changes: 'journalctl --vacuum-size=500M', on: '{node}', if: 'if the journal does'}
@@ -352,7 +352,7 @@ messages:
 - id: ceph-not-monmap-quorum-before-must-removed
   says: 'not in monmap and have been in a quorum before; must have been removed'
   in: [rook-ceph-mon]
-  means: this mon was replaced while it was away, and its old pod still tries to come back
+  means: this mon was replaced while it was away, and its old instance still tries to come back
   cure: 'Delete the Deployment of this mon if the others have quorum and the ConfigMap rook-ceph-mon-endpoints does not list it: it is a leftover. If it is listed, Rook replaces it after 10 minutes. Without a quorum change nothing and follow the disaster recovery guide.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
@@ -372,7 +372,7 @@ messages:
 - id: ceph-opening-mon-data-directory-13-permission-denied
   says: 'error opening mon data directory at ''{path}'': (13) Permission denied'
   in: [rook-ceph-mon]
-  means: SELinux on the node, or a wrong owner, keeps the mon out of its directory under dataDirHostPath
+  means: SELinux on the host, or a wrong owner, keeps the mon out of its data directory
   cure: With SELinux set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" in the environment of the operator (chart rook-ceph, hostpathRequiresPrivileged); the mons and other Ceph pods then restart as privileged. Without SELinux see who owns the directory on the node; it is user 167.
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux', hazard: loosen-security}
@@ -431,7 +431,7 @@ messages:
 - id: ceph-still-up-must-down-before-removal
   says: '{osd} is still up; must be down before removal'
   means: '{osd} is still running, and Ceph removes only OSDs that are down'
-  cure: Check that this is the OSD that is to go, and that the others have room for its data. Mark it out and wait until "ceph osd safe-to-destroy" agrees. Then scale its Deployment to 0 and run the removal again.
+  cure: Check that this is the OSD that is to go, and that the others have room for its data. Mark it out and wait until "ceph osd safe-to-destroy" agrees. Then stop the OSD and run the removal again.
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out {osd}', if: 'if it is to go, and the others have room for its data', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy {osd}'}
@@ -508,7 +508,7 @@ messages:
 - id: ceph-while-lock-file-store-db-resource-temporarily
   says: 'While lock file: {path}/store.db/LOCK: Resource temporarily unavailable'
   in: [rook-ceph-mon]
-  means: another process on this node still has the store of this mon open, usually its former pod
+  means: another process on this host still has the store of this mon open, usually its former instance
   cure: Wait until the former pod has terminated, or force-delete it only when its processes are gone from the node. If two clusters use the same dataDirHostPath there, stop only the mon that does not own the store, and only if its cluster keeps a quorum without it. Do not change the path or delete anything in the directory.
   look: ['Pods {ns} app=rook-ceph-mon']
   run:

@@ -45,7 +45,7 @@ messages:
   says: 'failed to bind the UNIX domain socket to ''{path}'': (13) Permission denied'
   in: ['rook-ceph']
   lasts: true
-  means: the daemon may not write its admin socket on the node, usually because SELinux forbids it; the probe that queries it then kills the daemon
+  means: the daemon may not write its admin socket on the host, usually because SELinux forbids it; a probe that queries it, if there is one, then kills the daemon
   cure: 'With SELinux set ROOK_HOSTPATH_REQUIRES_PRIVILEGED to "true" for the operator. Without it look at the exporter directory under dataDirHostPath on {node}: the user ceph (167) must be able to write there.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} set env deployment/rook-ceph-operator ROOK_HOSTPATH_REQUIRES_PRIVILEGED=true', if: 'with SELinux', hazard: loosen-security}
@@ -117,7 +117,7 @@ messages:
 - id: ceph-failed-pick-cluster-address
   says: 'Failed to pick cluster address'
   in: [rook-ceph-osd]
-  means: the pod has no address in the cluster network that Ceph is told to use
+  means: the daemon has no address in the cluster network that Ceph is told to use
   cure: Compare the addresses of the pod with spec.network.addressRanges.cluster, and with cluster_network in rook-config-override. If daemons on other nodes run, fix the interface or network attachment of this node.
   risky:
     interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
@@ -131,7 +131,7 @@ messages:
 - id: ceph-failed-pick-public-address
   says: 'Failed to pick public address'
   in: [rook-ceph]
-  means: the pod has no address in the public network that Ceph is told to use
+  means: the daemon has no address in the public network that Ceph is told to use
   cure: Compare the addresses of the pod with spec.network.addressRanges.public, and with public_network in rook-config-override. If daemons on other nodes run, fix the interface or network attachment of this node.
   risky:
     interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
@@ -178,7 +178,7 @@ messages:
   says: 'heartbeat_check: no reply from {addr} {osd} since back'
   in: [rook-ceph-osd]
   means: an OSD that was reachable no longer answers, since its node or one of the two networks failed
-  cure: 'Bring back the pod or node of {osd}. If it runs, fix the network between the two nodes: the older of the two times in the line names it, back for the cluster network and front for the public one.'
+  cure: 'Bring back {osd} or its host. If it runs, fix the network between the two hosts: the older of the two times in the line names it, back for the cluster network and front for the public one.'
   look: ['Pods {ns} app=rook-ceph-osd']
   seen: 'osd.0 412 heartbeat_check: no reply from 10.1.2.3:6804 osd.5 since back 2026-02-09T14:25:07.212716+0000 front 2026-02-09T14:25:27.212716+0000'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-osd.rst
@@ -186,7 +186,7 @@ messages:
   says: 'heartbeat_check: no reply from {addr} {osd} ever on either front or back'
   in: [rook-ceph-osd]
   means: this OSD has never reached that one, so the network between their nodes does not work for the ports of OSDs
-  cure: Open TCP ports 6800 to 7568 between the nodes. Or correct the pod network or the Multus attachment of the node of {osd}. If many OSDs cannot reach the same one, look at that node; if this OSD cannot reach any, look at its own.
+  cure: Open TCP ports 6800 to 7568 between the hosts. Or correct the container network or the network attachment, if there is one, on the host of {osd}. If many OSDs cannot reach the same one, look at that host; if this OSD cannot reach any, look at its own.
   run:
   - {changes: 'firewall-cmd --add-port=6800-7568/tcp && firewall-cmd --permanent --add-port=6800-7568/tcp', on: 'each node with OSDs', if: 'if firewalld closes them'}
   seen: 'osd.0 6629 heartbeat_check: no reply from 192.168.249.44:6800 osd.2 ever on either front or back, first ping sent 2026-02-09T14:25:07.212716+0000'
@@ -212,7 +212,7 @@ messages:
 - id: ceph-marked-down-but-still-running
   says: 'marked {osd} down, but it is still running'
   means: an OSD runs but its peers cannot reach it, usually because the cluster network of its node is down
-  cure: Fix the cluster network of the node that holds {osd} (interface, VLAN, Multus attachment, MTU). The OSD rejoins automatically.
+  cure: Fix the cluster network of the host that holds {osd} (interface, VLAN, network attachment, MTU). The OSD rejoins automatically.
   seen: 'cluster [WRN] Monitor daemon marked osd.2 down, but it is still running'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-mon-msgr2-not-enabled
@@ -238,7 +238,7 @@ messages:
   says: 'no public_addr or public_network specified, and {mon} not present in monmap'
   in: [rook-ceph-mon]
   lasts: true
-  means: '{mon} was removed from the monmap, but its pod still starts from its old directory'
+  means: '{mon} was removed from the monmap, but it still starts from its old directory'
   cure: 'If the others have quorum, delete the Deployment of this mon if ConfigMap rook-ceph-mon-endpoints does not list it; if it does, Rook replaces it after 10 minutes. Without a quorum change nothing and follow the disaster recovery guide.'
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
@@ -272,7 +272,7 @@ messages:
 - id: ceph-unable-bind-any-port-range
   says: 'unable to bind to {addr} on any port in range'
   means: the daemon cannot listen on its address; the address is not on this node any more, or other processes use all its ports
-  cure: 'Delete the pod if the line ends with "Cannot assign requested address": its address has changed. With "Address already in use" find what uses the ports 6800 to 7568 of the node, such as daemons of an older cluster, and stop it if nobody needs it.'
+  cure: 'Restart the daemon if the line ends with "Cannot assign requested address": its address has changed. With "Address already in use" find what uses the ports 6800 to 7568 of the host, such as daemons of an older cluster, and stop it if nobody needs it.'
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'after "Cannot assign requested address"'}
   - {reads: 'ss -ltnp ''sport >= :6800 and sport <= :7568''', on: '{node}', if: 'after "Address already in use"'}
@@ -281,7 +281,7 @@ messages:
 - id: ceph-unable-bind-monitor-v2
   says: 'bind unable to bind to v2:{addr}/{...}Cannot assign requested address'
   in: [rook-ceph-mon]
-  means: 'the mon is known by {addr}, which its pod does not have any more: spec.network was changed on the running cluster (host network), or the node got another address'
+  means: 'the mon is known by {addr}, which it does not have any more: the network settings were changed on the running cluster (such as host networking), or its host got another address'
   cure: Revert the change to spec.network.provider in the CephCluster, if there was one and no mon has moved to the new network yet, or give the node its former address, if that is free. Otherwise let Rook fail over the mons one by one while the others have quorum. If all mons lost their addresses, do not delete them; follow the disaster recovery guide.
   look: ['CephCluster spec.network.provider', 'ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
@@ -290,7 +290,7 @@ messages:
   source: https://github.com/rook/rook/issues/6206
 - id: ceph-unable-find-any-ipv6-address-networks
   says: 'unable to find any IPv6 address in networks'
-  means: the pod has no IPv6 address in the network that Ceph is told to use, so the daemon cannot start
+  means: the daemon has no IPv6 address in the network that Ceph is told to use, so it cannot start
   cure: Compare the addresses of the pod with spec.network.ipFamily and spec.network.addressRanges of the CephCluster. If daemons on other nodes run, give this node its IPv6 address in that network.
   risky:
     interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
@@ -352,8 +352,8 @@ messages:
 - id: ceph-wrong-client-addr
   says: 'had wrong client addr ('
   in: [rook-ceph-osd]
-  means: Ceph has a different address for this OSD than its actual one, usually because a second pod of the same OSD runs on a node that was presumed dead
-  cure: Look for two pods of the same OSD. Stop the one on the node that came back, and let only one write to the disk; never start an OSD by hand alongside its pod.
+  means: Ceph has a different address for this OSD than its actual one, usually because a second instance of the same OSD runs on a host that was presumed dead
+  cure: Look for two instances of the same OSD. Stop the one on the host that came back, and let only one write to the disk; never start an OSD by hand alongside its managed instance.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
   - {disrupts: 'kubectl -n {ns} delete pod <old-pod>', if: 'for the second pod of this OSD, on the node that came back'}

@@ -120,14 +120,14 @@ messages:
   says: 'No key available with this passphrase.'
   in: [rook-ceph-osd]
   lasts: true
-  means: the disk of this OSD is encrypted with a different passphrase than the one that its Secret or the key store holds now
+  means: the disk of this OSD is encrypted with a different passphrase than the one that is stored for it now
   cure: 'Save the present passphrase, then restore the old one of this OSD alone from a backup: the Secret rook-ceph-osd-encryption-key of the PVC, the entry in the key store, or "ceph config-key get dm-crypt/osd/UUID/luks". Never delete or renew it. If it is lost, replace the OSD once all PGs are active+clean without it.'
   seen: 'No key available with this passphrase.'
   source: https://github.com/rook/rook/pull/11338
 - id: ceph-not-enough-available-memory-open-keyslot
   says: 'Not enough available memory to open a keyslot'
   lasts: true
-  means: 'unlocking an encrypted disk takes up to 1 GiB of memory, more than the limit of this pod or the node has left'
+  means: 'unlocking an encrypted disk takes up to 1 GiB of memory, more than the memory limit of this process allows or the host has left'
   cure: Raise the memory limit of the OSDs (spec.resources.osd) to 4Gi, and that of prepareosd to 2Gi, where one is set and lower. Otherwise free memory on {node}.
   look: ['CephCluster spec.resources.osd', 'CephCluster spec.resources.prepareosd']
   run:
@@ -172,7 +172,7 @@ messages:
 - id: ceph-use-already-mapped-mounted
   says: 'which is in use (already mapped or mounted)'
   in: [rook-ceph-osd]
-  means: 'the encrypted disk of this OSD is still open on the node, held by its former pod'
+  means: 'the encrypted disk of this OSD is still open on the host, held by its former instance'
   cure: Wait until the former pod has terminated, then delete the new one. If it persists, close the mapping that lsblk shows below the disk with "cryptsetup close NAME", but only if no OSD process runs there; a reboot of the drained node does the same.
   run:
   - {reads: 'lsblk', on: '{node}'}

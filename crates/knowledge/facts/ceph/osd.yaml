@@ -15,7 +15,7 @@ messages:
 - id: ceph-another-ceph-osd-still-running
   says: 'is another ceph-osd still running?'
   in: [rook-ceph-osd]
-  means: another pod on this node is still using the disk of this OSD, so the new one must not touch it
+  means: another OSD process on this host is still using the disk of this OSD, so the new one must not touch it
   cure: Delete the old pod of this OSD if it is stuck in Terminating. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically. If an OSD of another Rook cluster holds the disk, leave it running, and find out whose disk it is.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
@@ -60,7 +60,7 @@ messages:
   says: '/block.db symlink exists but target unusable'
   lasts: true
   means: 'this OSD keeps its database on a second disk, and that disk is missing on the node or cannot be opened'
-  cure: 'Look for the metadata disk with "lsblk" and "lvs" on {node}, bring it back and delete the pod. Never remove the link block.db: the OSD would then work with half of its data. If the metadata disk is dead, all OSDs that had their database there are lost; replace them once all PGs are active+clean without them.'
+  cure: 'Look for the metadata disk with "lsblk" and "lvs" on {node}, bring it back and restart the OSD. Never remove the link block.db: the OSD would then work with half of its data. If the metadata disk is dead, all OSDs that had their database there are lost; replace them once all PGs are active+clean without them.'
   run:
   - {reads: 'lsblk -o NAME,SIZE,SERIAL,FSTYPE; lvs', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when that disk is back'}
@@ -112,7 +112,7 @@ messages:
   source: https://docs.ceph.com/en/latest/rados/configuration/mclock-config-ref/
 - id: ceph-currently-use-ceph-osd-already-running
   says: 'is currently in use. (Is ceph-osd already running?)'
-  means: another pod on this node is still using the disk of this OSD, so the new one must not touch it
+  means: another OSD process on this host is still using the disk of this OSD, so the new one must not touch it
   cure: Delete the old pod of this OSD if it is stuck in Terminating. If its node is gone, force-delete it only after the node is off. The OSD then starts automatically. If an OSD of another Rook cluster holds the disk, leave it running, and find out whose disk it is.
   look: ['Pods {ns} app=rook-ceph-osd']
   run:
@@ -260,8 +260,8 @@ messages:
 - id: ceph-failed-lock-11
   says: 'failed to lock {path}: (11)'
   in: [rook-ceph-osd]
-  means: 'another process holds the disk {path} of this OSD: its former pod has not terminated yet, or a second OSD was set up on the same disk'
-  cure: Wait a minute, since udev and a terminating pod release the disk on their own. If it persists, look on {node} for a second OSD pod that uses the same disk, and of these two leave running only the one that "ceph osd tree" shows as up. Never let two OSDs write to one disk.
+  means: 'another process holds the disk {path} of this OSD: its former instance has not terminated yet, or a second OSD was set up on the same disk'
+  cure: Wait a minute, since udev and a terminating OSD release the disk on their own. If it persists, look on {node} for a second OSD that uses the same disk, and of these two leave running only the one that "ceph osd tree" shows as up. Never let two OSDs write to one disk.
   run:
   - {reads: 'pgrep -af ceph-osd', on: '{node}'}
   - {disrupts: 'kubectl -n {ns} scale deployment <other> --replicas=0', if: 'if a second OSD was set up on the disk'}
@@ -349,7 +349,7 @@ messages:
   says: 'map says i do not exist'
   in: [rook-ceph-osd]
   lasts: true
-  means: this OSD was removed from Ceph (purged), but its Deployment is still there and keeps restarting it
+  means: this OSD was removed from Ceph (purged), but its daemon is still deployed and keeps being restarted
   cure: 'If it was meant to be removed, delete its Deployment; the operator does not do that. If it was removed by mistake while PGs are not active, leave the disk untouched: its data may be needed.'
   risky:
     loses: the disk may hold the last replica of some data, so wait until all PGs are active+clean
@@ -504,7 +504,7 @@ messages:
   says: 'OSD::init() : unable to read osd superblock'
   in: [rook-ceph-osd]
   means: the superblock of the OSD is damaged on its disk, so this OSD cannot start
-  cure: 'Replace this OSD once all PGs are active+clean without it: remove it and let Rook create a new one. While PGs are inactive or objects unfound, leave the disk untouched.'
+  cure: 'Replace this OSD once all PGs are active+clean without it: remove it and have a new one created. While PGs are inactive or objects unfound, leave the disk untouched.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.{osd}'}
   seen: 'osd.3 0 OSD::init() : unable to read osd superblock'
@@ -546,7 +546,7 @@ messages:
 - id: ceph-osdmap-says-i-am-destroyed
   says: 'osdmap says I am destroyed'
   in: [rook-ceph-osd]
-  means: this OSD was marked as destroyed, but its pod still starts with the old disk
+  means: this OSD was marked as destroyed, but its daemon still starts with the old disk
   cure: If the OSD was meant to be replaced, finish the replacement as Rook's OSD guide describes. If it was destroyed by mistake, leave the disk untouched and ask for help before anything is recreated, since its data may still be intact.
   seen: 'osd.2 1216 osdmap says I am destroyed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc

@@ -206,7 +206,7 @@ messages:
 - id: ceph-pg-num-must-greater-than-0-less
   says: '''pg_num'' must be greater than 0 and less than or equal to {most}'
   lasts: true
-  means: pg_num under spec.parameters of the pool is 0 or above {most}, the maximum that Ceph allows
+  means: the pg_num requested for the pool is 0 or above {most}, the maximum that Ceph allows
   cure: Remove pg_num from spec.parameters and let the autoscaler choose it, or set a power of two that fits the number of OSDs, such as 32 or 128, and is not below what the pool has now.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -317,7 +317,7 @@ messages:
 - id: ceph-specified-pgp-num-pg
   says: 'specified pgp_num {wanted} > pg_num {now}'
   lasts: true
-  means: 'pgp_num under spec.parameters of the pool is {wanted}, and the pool has only {now} placement groups'
+  means: 'the pgp_num requested for the pool is {wanted}, and the pool has only {now} placement groups'
   cure: Remove pgp_num from spec.parameters; Ceph keeps it equal to pg_num automatically.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:

@@ -58,7 +58,7 @@ messages:
 - id: ceph-ec-overwrites-cannot-disabled-once-enabled
   says: 'ec overwrites cannot be disabled once enabled'
   lasts: true
-  means: 'allow_ec_overwrites is false under spec.parameters of the pool, and Ceph cannot switch it off any more'
+  means: 'allow_ec_overwrites is to be set to false for the pool, and Ceph cannot switch it off any more'
   cure: Remove allow_ec_overwrites from spec.parameters of the pool; block volumes and files in it need it.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -128,7 +128,7 @@ messages:
 - id: ceph-invalid-command-not-size-min
   says: 'Invalid command: {option} not in size|min_size|'
   lasts: true
-  means: spec.parameters of the pool names {option}, which is not a pool setting
+  means: '{option} is to be set on the pool, but it is not a pool setting'
   cure: Correct the name under spec.parameters of the CephBlockPool, CephFilesystem or CephObjectStore, or remove it. The message itself lists all names that this version accepts.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:
@@ -161,7 +161,7 @@ messages:
 - id: ceph-pool-min-size-must-between-set
   says: 'pool min_size must be between {least} and size, which is set to {size}'
   lasts: true
-  means: min_size under spec.parameters of the pool does not fit its {size} replicas or chunks
+  means: the min_size requested for the pool does not fit its {size} replicas or chunks
   cure: Remove min_size from spec.parameters, so that Ceph uses its default; or set a value from {least} to {size}. A value of 1 risks data.
   look: ['CephBlockPool/{pool} spec.parameters']
   run:

@@ -154,7 +154,7 @@ messages:
 - id: ceph-no-ssl-certificate-configured-port
   says: no ssl_certificate configured for ssl_port
   lasts: true
-  means: the object store has a securePort, but its gateway finds no usable certificate in its Secret
+  means: the gateway is given a port for TLS, but finds no usable certificate
   cure: 'Restart rook-ceph-operator if the Secret was created after the object store: Rook looks at its type only once. Otherwise the lines above this one show what is wrong with the certificate. The Secret in spec.gateway.sslCertificateRef of the CephObjectStore must be of type kubernetes.io/tls, or hold certificate, chain and private key together under the key cert.'
   look: ['CephObjectStore/{store} spec.gateway.sslCertificateRef']
   run:

@@ -104,7 +104,7 @@ messages:
   says: 'bluefs mount failed to replay log'
   in: [rook-ceph-osd]
   means: the database of the OSD is damaged on its disk, for example because two pods wrote to it at once
-  cure: Restarts do not help. Make sure that no second OSD pod uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
+  cure: Restarts do not help. Make sure that no second OSD process uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
   risky:
     loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
     advice: Then replace the OSD.
@@ -210,7 +210,7 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: the journal of BlueFS allocates the same area of the disk to two files, so the database of the OSD is damaged
-  cure: Restarts do not help. Make sure that no second OSD pod uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
+  cure: Restarts do not help. Make sure that no second OSD process uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
   risky:
     loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
     advice: Then replace the OSD.

@@ -90,6 +90,15 @@ messages:
   - {changes: 'kubectl edit provider-networks.kubeovn.io <name>', if: 'or, if no node has it, to take it out of vlanInterfaces', hazard: stop-io}
   seen: 'Explicitly specified VLAN interface bond0.30 does not exist, skipping'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/controller.go
+- id: kube-ovn-no-bridge-named
+  says: 'ovs-vsctl: no bridge named {bridge}'
+  means: 'the bridge {bridge} does not exist in Open vSwitch on this node'
+  cure: Read the earlier errors in the log of kube-ovn-cni, which creates the bridge, and check that ovs-ovn on this node is Ready and has not restarted since.
+  look: ['Pods kube-system app=ovs']
+  run:
+  - {reads: 'kubectl ko vsctl {node} list-br'}
+  seen: 'ovs-vsctl: no bridge named br-provider'
+  source: https://github.com/openvswitch/ovs/blob/v3.5.0/utilities/ovs-vsctl.c
 - id: kube-ovn-failed-add-nic-external-bridge
   says: 'failed to add nic {nic} to external bridge'
   means: 'interface {nic} of this node cannot be put into the bridge of the provider network'

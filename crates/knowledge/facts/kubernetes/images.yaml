@@ -232,6 +232,14 @@ messages:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<tag>"}}}''', if: 'if spec.cephVersion.image is no image of Ceph, with the version that the daemons run'}
   seen: 'container create failed: executable file `ceph-mon` not found in $PATH: No such file or directory'
   source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/utils.c
+- id: kubernetes-exec-stat-no-such-file
+  says: 'exec: "{program}": stat {...}: no such file or directory'
+  lasts: true
+  means: 'the image lacks {program}, which the manifest starts'
+  cure: Use a manifest and an image of the same version, and pin the image to it. Never choose an older version of Ceph or Rook than the one that runs.
+  look: ['Object spec.containers.*.image']
+  seen: 'unable to start container process: exec: "/entrypoint.sh": stat /entrypoint.sh: no such file or directory'
+  source: https://github.com/opencontainers/runc/blob/v1.2.0/libcontainer/standard_init_linux.go
 - id: kubernetes-executable-file-not-found-path
   says: 'executable file not found in $PATH'
   weak: true

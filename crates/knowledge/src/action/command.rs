@@ -407,6 +407,20 @@ impl Command {
         self.with_body(body)
     }
 
+    /// The same for objects that are in another namespace than it names.
+    #[doc(hidden)]
+    pub fn in_namespace(mut self, from: &str, to: &str) -> Self {
+        if !placeholder::is_plain(to) {
+            return self;
+        }
+        let moved = |text: &str| {
+            if text == from { to.to_owned() } else { text.replace(&format!("-n {from} "), &format!("-n {to} ")) }
+        };
+        self.text = moved(&self.text);
+        let body = self.body.clone().filled(&moved);
+        self.with_body(body)
+    }
+
     /// Derives its hazard again, from the values that it would replace. Until then it is assumed to weaken what it sets.
     #[doc(hidden)]
     pub fn compared_with(self, current: Current<'_>) -> Self {

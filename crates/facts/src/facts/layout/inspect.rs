@@ -73,6 +73,12 @@ pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut N
         failures(found, ns, tree);
     }
     coverage(found, tree, notes);
+    let log = found.source.file(&format!("{}gather-debug.log", found.root)).and_then(|it| it.bytes().ok());
+    if log.is_some_and(|it| {
+        String::from_utf8_lossy(&it).to_lowercase().replace(' ', "").contains("storageclusterisnotpresent")
+    }) {
+        tree.write(super::NO_STORAGE_CLUSTER, Vec::new());
+    }
 }
 
 /// A log that was read without checking the certificate, where there is no other.

@@ -89,6 +89,8 @@ const OF_CEPH: [&str; 22] = [
 impl Command {
     /// The command of a line, if it is one: behind a prompt, or alone.
     pub fn of(line: &str) -> Option<Self> {
+        // Most lines of a long text have no program.
+        ["kube", "ceph", "oc", "k "].iter().any(|it| line.contains(it)).then_some(())?;
         let line = line.trim().trim_matches('`').trim_end_matches(':').trim();
         let (line, is_marked) = line.strip_prefix('$').map_or((line, false), |rest| (rest.trim_start(), true));
         let words: Vec<&str> = line.split_whitespace().collect();

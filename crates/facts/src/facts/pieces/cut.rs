@@ -1,13 +1,18 @@
 //! Splits a paste into pieces: text after a prompt, in a code fence, or on its own.
 
+use std::collections::BTreeMap;
+use std::time::Instant;
+
 use serde_json::Value;
 
 use super::ceph::{self, Answer};
 use super::command::{Command, PastedCommand};
 use super::describe::{self, Described};
 use super::events::EventLine;
+use super::skim::Skim;
 use super::table::Table;
 use super::{bare_rows, health, logs, loose, markup, objects};
+use crate::facts::hosts::MonStatus;
 
 /// One output.
 #[derive(Debug)]
@@ -27,6 +32,7 @@ pub(super) enum Recognized {
     Answer(Answer),
     Report(super::report::Report),
     MonMap(Value),
+    MonStatus(MonStatus),
     /// An error that Ceph printed instead.
     Failure(String),
     Described(Box<Described>),
@@ -55,13 +61,33 @@ pub(super) struct Cut {
 /// A longer line is no command.
 const LINE: usize = 2000;
 
-pub(super) fn cut(text: &str) -> Cut {
+pub(super) const TIMED_OUT: &str = "not read within --timeout";
+
+/// In a longer text, lines are only skimmed after this many that belong to no output.
+const LONG: usize = 2000;
+const UNKNOWN: usize = 20;
+
+/// At the deadline it leaves the rest.
+pub(super) fn cut(text: &str, deadline: Option<Instant>) -> Cut {
     let mut lines: Vec<&str> = text.lines().map(str::trim_end).collect();
-    let commands: Vec<Option<Command>> =
-        lines.iter().map(|line| if line.len() < LINE { Command::of(line) } else { None }).collect();
+    let short = lines.iter().enumerate().filter(|(_, line)| line.len() < LINE);
+    let commands: BTreeMap<usize, Command> = short.filter_map(|(at, line)| Some((at, Command::of(line)?))).collect();
+    let fences = Vec::from_iter((0..lines.len()).filter(|at| is_fence(lines[*at]) || closes(lines[*at])));
     let (mut cut, mut command, mut is_fenced, mut at) = (Cut::default(), None::<Command>, false, 0);
+    let (mut skim, mut unknown) = (Skim::default(), 0);
     while at < lines.len() {
-        if lines[at].starts_with([' ', '\t']) && (commands[at].is_some() || begins_block(lines[at].trim_start())) {
+        if deadline.is_some_and(|it| Instant::now() > it) {
+            cut.left.push(Left { lines: (at + 1, lines.len()), why: TIMED_OUT.into() });
+            break;
+        }
+        if lines.len() > LONG && unknown > UNKNOWN && !commands.contains_key(&at) && !may_begin_output(lines[at]) {
+            skim.add(lines[at], at, || fault_in(lines[at], false).is_some());
+            at += 1;
+            cut.leave(at);
+            continue;
+        }
+        unknown = if commands.contains_key(&at) || is_fence(lines[at]) { 0 } else { unknown + 1 };
+        if lines[at].starts_with([' ', '\t']) && (commands.contains_key(&at) || begins_block(lines[at].trim_start())) {
             markup::dedent(&mut lines[at..]);
         }
         let line = lines[at];
@@ -80,8 +106,9 @@ pub(super) fn cut(text: &str) -> Cut {
             continue;
         }
         // Output without a last newline has the fence behind it.
-        let fence = lines[at..].iter().position(|line| is_fence(line) || (is_fenced && closes(line)));
-        let fence = fence.map_or(lines.len(), |end| at + end + usize::from(closes(lines[at + end])));
+        let fence =
+            fences[fences.partition_point(|it| *it < at)..].iter().find(|it| is_fenced || is_fence(lines[**it]));
+        let fence = fence.map_or(lines.len(), |&end| end + usize::from(closes(lines[end])));
         // A comment in YAML may hold a command.
         if let Some((found, length)) = objects::read(&lines[at..fence], command.as_ref()) {
             let (all, lines) = (&lines, (at + 1, at + length));
@@ -95,7 +122,7 @@ pub(super) fn cut(text: &str) -> Cut {
             at += length;
             continue;
         }
-        if let Some(next) = &commands[at] {
+        if let Some(next) = commands.get(&at) {
             command = Some(next.clone());
             at += 1;
             continue;
@@ -106,7 +133,7 @@ pub(super) fn cut(text: &str) -> Cut {
             at += 1;
             continue;
         }
-        let prompt = commands[at..fence].iter().position(Option::is_some).map_or(fence, |end| at + end);
+        let prompt = commands.range(at..fence).next().map_or(fence, |(end, _)| *end);
         match output(&lines[at..prompt], command.as_ref()) {
             Some((found, length)) => {
                 // Of a description only the status of a pod and the Events are read.
@@ -116,7 +143,7 @@ pub(super) fn cut(text: &str) -> Cut {
                     let events = lines[at..at + length].iter().position(|line| line.starts_with("Events:"));
                     cut.keep_faults(&lines[at..at + events.unwrap_or(length)], at);
                 }
-                at += length;
+                (at, unknown) = (at + length, 0);
             }
             None => {
                 let is_prose = !is_fenced && is_prose(line);
@@ -127,15 +154,38 @@ pub(super) fn cut(text: &str) -> Cut {
             }
         }
     }
+    // A journal without a fault was read too.
+    let journal = lines
+        .iter()
+        .rposition(|it| !it.is_empty())
+        .filter(|at| lines.len() > LONG && unknown > UNKNOWN && logs::time_of(lines[*at]).is_some());
+    let faults = skim.faults();
+    if let Some((last, first)) = faults.first().zip(faults.last()).or(journal.as_ref().map(|it| (it, it))) {
+        let found = Recognized::Messages(faults.iter().filter_map(|at| fault_in(lines[*at], false)).collect());
+        cut.pieces.push(Piece { command: None, found, lines: (first + 1, last + 1) });
+    }
     cut
+}
+
+/// A line of JSON that ends where it begins is a log entry, unless it is long.
+fn may_begin_output(line: &str) -> bool {
+    let is_json = line.starts_with('{') && (!line.ends_with('}') || line.len() >= LINE);
+    let line = line.trim_start();
+    is_json
+        || is_fence(line)
+        || begins_block(line)
+        || ["cluster:", "kind:", "epoch ", "ID "].iter().any(|it| line.starts_with(it))
+}
+
+fn fault_in(line: &str, is_prose: bool) -> Option<String> {
+    let line = &loose::message_in(line)?;
+    loose::blocked_process(line).or_else(|| loose::states_fault(line, is_prose).then(|| line.trim().to_owned()))
 }
 
 impl Cut {
     /// Keeps a line if it states a fault, together with those just before it.
     fn keep_fault(&mut self, line: &str, number: usize, is_prose: bool) -> bool {
-        let Some(line) = &loose::message_in(line) else { return false };
-        let stated = || loose::states_fault(line, is_prose).then(|| line.trim().to_owned());
-        let Some(line) = loose::blocked_process(line).or_else(stated) else { return false };
+        let Some(line) = fault_in(line, is_prose) else { return false };
         match self.pieces.last_mut() {
             Some(Piece { found: Recognized::Messages(messages), lines, .. }) if lines.1 + 1 == number => {
                 messages.push(line);
@@ -199,8 +249,7 @@ fn output(lines: &[&str], command: Option<&Command>) -> Option<(Recognized, usiz
         return Some((Recognized::Failure(text(&lines[..=at])), at + 1));
     }
     // What follows a log without a fence between may be another output.
-    let next = lines[1..].iter().position(|line| begins_block(line) && !logs::is_stamped(line));
-    if let Some(length) = logs::read(&lines[..next.map_or(lines.len(), |at| at + 1)]) {
+    if let Some(length) = logs::read(lines, |line| begins_block(line) && !logs::is_stamped(line)) {
         return Some((Recognized::Log(text(&lines[..length])), length));
     }
     let (answer, length) = health::read(lines).or_else(|| ceph::down_osds(lines))?;
@@ -285,7 +334,7 @@ Thanks!";
 
     #[test]
     fn an_issue_is_cut_into_its_outputs() {
-        let cut = cut(ISSUE);
+        let cut = cut(ISSUE, None);
         let lines: Vec<_> = cut.pieces.iter().map(|piece| piece.lines).collect();
         assert_eq!(lines, [(7, 8), (10, 12), (14, 14), (21, 29)], "{cut:?}");
         assert!(matches!(&cut.pieces[0], Piece { found: Recognized::Table(_), command: Some(it), .. } if !it.is_whole));

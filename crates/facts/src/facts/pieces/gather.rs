@@ -11,7 +11,7 @@ use super::cut::{Piece, Recognized};
 use super::events::EventLine;
 use super::printed_rows::{self, Rows};
 use super::table::Table;
-use super::{NotReady, Pieces, Said, health, logs, names, said};
+use super::{NotReady, Pieces, Said, has_error_word, health, logs, names, said};
 use crate::facts::layout::{directory_of, list_of};
 use crate::facts::newest::newest;
 use crate::facts::notes::{Format, Notes, PART, PARTIAL, WHOLE};
@@ -46,12 +46,16 @@ struct Log<'p> {
     file: &'p str,
 }
 
-/// The tree and its notes.
-pub(super) fn gather(pieces: &[(String, Piece)], is_without_kubernetes: bool) -> (Tree, Notes) {
+/// The tree and its notes. `ends` has the last time in each file.
+pub(super) fn gather(
+    pieces: &[(String, Piece)],
+    ends: &BTreeMap<&str, Timestamp>,
+    is_without_kubernetes: bool,
+) -> (Tree, Notes) {
     let (home, name, operator) =
         if is_without_kubernetes { [hosts::CLUSTER; 3].map(str::to_owned).into() } else { cluster(pieces) };
     let mut all = Gathered { home: home.clone(), ..Gathered::default() };
-    let (mut logs, mut now) = (Vec::new(), None);
+    let (mut logs, mut now, mut old) = (Vec::new(), None, BTreeSet::new());
     for (file, piece) in pieces {
         let command = piece.command.as_ref();
         match &piece.found {
@@ -78,8 +82,12 @@ pub(super) fn gather(pieces: &[(String, Piece)], is_without_kubernetes: bool) ->
                 all.take_events(described.events.clone(), None, false);
             }
             Recognized::Events(events) => all.said.extend(events.iter().filter_map(said::by_event)),
+            Recognized::MonStatus(_) => {}
             Recognized::Log(text) => logs.push(Log { text, command, file }),
-            Recognized::Messages(lines) => all.said.extend(lines.iter().map(|line| pasted("text", line))),
+            Recognized::Messages(lines) => {
+                old.extend(lines.iter().filter(|it| said::is_old(it, ends.get(&**file).copied())).cloned());
+                all.said.extend(lines.iter().map(|line| pasted("text", line)));
+            }
         }
     }
     let mut tree = Tree::default();
@@ -100,7 +108,14 @@ pub(super) fn gather(pieces: &[(String, Piece)], is_without_kubernetes: bool) ->
                     all.runs(&ns, &pod);
                 }
             }
-            None => said.extend(said::by_log(&log.origin(), log.text)),
+            None => {
+                let (lines, end) =
+                    (said::by_log(&log.origin(), log.text), log.text.lines().rev().find_map(logs::stamp));
+                // Ceph and Rook log a standing fault only once.
+                let is_of_host = logs::program(log.text).is_none();
+                old.extend(lines.iter().map(|it| &it.words).filter(|it| is_of_host && said::is_old(it, end)).cloned());
+                said.extend(lines);
+            }
         }
     }
     all.write(&mut tree, now);
@@ -110,6 +125,16 @@ pub(super) fn gather(pieces: &[(String, Piece)], is_without_kubernetes: bool) ->
     let mut not_ready = said::failing_pods(all.pods());
     let unwell = not_ready.iter().map(|pod| format!("{} {} {}", pod.name, pod.status, pod.detail)).collect();
     not_ready.append(&mut all.not_ready);
+    let health = all.answers.get(&CephCommand::HealthDetail).map(|it| it.value["status"] == "HEALTH_OK");
+    let osds = all.answers.get(&CephCommand::OsdTree).into_iter().flat_map(|it| printed::list(&it.value, "/nodes"));
+    let is_down = osds.into_iter().any(|it| it["status"] == "down")
+        || pieces.iter().any(|(_, it)| matches!(it.found, Recognized::MonStatus(_)));
+    let is_healthy = !is_down && not_ready.is_empty() && health.unwrap_or(!all.pods().is_empty());
+    let passed = said.extract_if(.., |it| is_healthy && old.contains(&it.words)).filter(|it| has_error_word(&it.words));
+    let left = Vec::from_iter(passed.collect::<Vec<_>>().first().map(|it| {
+        let words: String = it.words.chars().take(200).collect();
+        format!("errors that ended a day or more before their log, while all that is shown is healthy: {words}")
+    }));
     // Ceph answers, and none of its daemons is among all pods of the namespace: it runs elsewhere.
     let external = is_without_kubernetes || (all.has_no_daemon() && !all.answers.is_empty());
     let is_seen = !all.has_no_daemon() || external;
@@ -126,7 +151,7 @@ pub(super) fn gather(pieces: &[(String, Piece)], is_without_kubernetes: bool) ->
             it.from = format!("pasted log of {unit}");
         }
     }
-    notes.pieces = Pieces { unwell, said, not_ready, ..Pieces::default() };
+    notes.pieces = Pieces { unwell, said, not_ready, left, ..Pieces::default() };
     (tree, notes)
 }
 

@@ -7,18 +7,20 @@ use jiff::tz::TimeZone;
 /// How many of the following lines may lack a stamp: a stack, a message of several lines.
 const BETWEEN: usize = 60;
 
-/// How many lines of a log begin here.
-pub(super) fn read(lines: &[&str]) -> Option<usize> {
+/// How many lines of a log begin here. It ends before another output.
+pub(super) fn read(lines: &[&str], is_output: impl Fn(&str) -> bool) -> Option<usize> {
     is_stamped(lines.first()?).then_some(())?;
     let (mut end, mut at) = (1, 1);
     while at < lines.len() && at - end < BETWEEN {
         if is_stamped(lines[at]) {
             end = at + 1;
+        } else if is_output(lines[at]) {
+            break;
         }
         at += 1;
     }
     // Include the last line's continuation.
-    Some(end + lines[end..].iter().take_while(|line| !line.trim().is_empty()).count())
+    Some(end + lines[end..].iter().take(BETWEEN).take_while(|line| !line.trim().is_empty() && !is_output(line)).count())
 }
 
 /// Rook, Ceph, klog, or `--timestamps`.
@@ -36,13 +38,21 @@ pub(super) fn is_stamped(line: &str) -> bool {
 /// The time that a line begins with. Rook and Ceph write UTC, as their images have no other zone.
 pub(super) fn stamp(line: &str) -> Option<Timestamp> {
     let line = line.trim_start_matches("debug ");
-    let first = line.split_whitespace().next()?;
+    let first = line.split_whitespace().next().filter(|it| it.starts_with(|c: char| c.is_ascii_digit()))?;
     if first.contains('T') {
         let of_ceph = || Timestamp::strptime("%Y-%m-%dT%H:%M:%S%.f%z", first).ok();
         return first.parse().ok().or_else(of_ceph);
     }
     let (stamp, _) = line.split_at_checked(26).filter(|(_, rest)| rest.starts_with(' '))?;
     stamp.parse::<DateTime>().ok()?.to_zoned(TimeZone::UTC).ok().map(|at| at.timestamp())
+}
+
+/// The same for a journal too, whose lines have no year: such times can only be compared with each other.
+pub(super) fn time_of(line: &str) -> Option<Timestamp> {
+    stamp(line).or_else(|| {
+        let time = DateTime::strptime("%Y %b %e %H:%M:%S", format!("2000 {}", line.get(..15)?)).ok()?;
+        time.to_zoned(TimeZone::UTC).ok().map(|at| at.timestamp())
+    })
 }
 
 /// Whether Rook's operator wrote this.
@@ -97,7 +107,7 @@ mod tests {
         }
         let log =
             ["2024-07-09 07:50:30.120913 I | op-osd: x", "  a stack", "2024-07-09 07:50:31.120913 I | y", "", "Bye"];
-        assert_eq!((read(&log), is_of_operator(&log)), (Some(3), true));
-        assert_eq!(read(&[log[0], "  a stack", "", "Bye"]), Some(2));
+        assert_eq!((read(&log, |_| false), is_of_operator(&log)), (Some(3), true));
+        assert_eq!(read(&[log[0], "  a stack", "", "Bye"], |_| false), Some(2));
     }
 }

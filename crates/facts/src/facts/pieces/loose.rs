@@ -59,6 +59,7 @@ pub(super) fn states_fault(line: &str, is_prose: bool) -> bool {
     let is_message = if is_prose { is_like_message(&lower) } else { !line.starts_with('#') && line.contains(' ') };
     let meanings = || knowledge::all().meanings_in_any_component(line, &Versions::new());
     is_failing_pod(line)
+        || line.contains("detected an existing OSD")
         || (is_message && has_error_word(&lower))
         || meanings().iter().any(|meaning| !meaning.message.weak)
 }
@@ -83,10 +84,20 @@ pub fn has_error_word(text: &str) -> bool {
     let is_apart = |c: Option<char>| !c.is_some_and(|c| c.is_alphanumeric() || c == '-' || c == '_');
     ERROR_WORDS.iter().any(|word| {
         lower.match_indices(word).any(|(at, _)| {
-            let is_none = matches!(lower[..at].split_whitespace().next_back(), Some("0" | "no" | "without"));
+            let is_none = matches!(lower[..at].split_whitespace().next_back(), Some("0" | "no" | "without"))
+                || is_nothing(&lower[at + word.len()..]);
             !is_none && is_apart(lower[..at].chars().next_back()) && is_apart(lower[at + word.len()..].chars().next())
         })
     })
+}
+
+/// Whether what follows a word gives it no value: `failed=0`, `error: <nil>`.
+fn is_nothing(rest: &str) -> bool {
+    let Some(after) = rest.trim_start_matches('"').strip_prefix(['=', ':']).map(str::trim_start) else { return false };
+    let (value, more) = after.split_at(after.find([' ', ',', ';', ')', '}']).unwrap_or(after.len()));
+    // `error: 0 of 3 nodes are available` is a sentence.
+    ["0", "false", "nil", "<nil>", "null", "none", "\"\""].contains(&value)
+        && (rest.starts_with('=') || !more.starts_with(' '))
 }
 
 /// `failed to x: y`, `Error: …`

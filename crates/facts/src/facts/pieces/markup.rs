@@ -1,8 +1,27 @@
 //! Removes what Markdown and web pages add to pasted output. Line numbers stay the same.
 
+use std::borrow::Cow;
+use std::sync::LazyLock;
+
+use regex::Regex;
+
 pub(super) fn remove(text: &str) -> String {
-    let text = text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ").replace(['\u{200b}', '\u{feff}'], "");
-    text.lines().map(|line| unwrapped(unquoted(line.trim_end()))).collect::<Vec<_>>().join("\n")
+    let text: Cow<'_, str> = match text.is_ascii() {
+        true => text.into(),
+        false => text.replace(['\u{a0}', '\u{2007}', '\u{202f}'], " ").replace(['\u{200b}', '\u{feff}'], "").into(),
+    };
+    text.lines().map(|line| unmarked(unwrapped(unquoted(line.trim_end())))).collect::<Vec<_>>().join("\n")
+}
+
+/// A line without the marks inside it: bold, HTML's tags for emphasis, and escapes. A row of stars is a mask or a rule.
+fn unmarked(line: &str) -> Cow<'_, str> {
+    #[expect(clippy::expect_used, reason = "the pattern is constant")]
+    static MARK: LazyLock<Regex> = LazyLock::new(|| {
+        let bold = r"(^|[^*/])\*\*([^*\s/](?:[^*]*[^*\s])?)\*\*([^*]|$)";
+        Regex::new(&format!(r"{bold}|</?(?:b|strong|em|code|mark)>|(\w)\\([_*])")).expect("a valid pattern")
+    });
+    let has_mark = ["**", "</", "\\_", "\\*"].iter().any(|it| line.contains(it));
+    if has_mark { MARK.replace_all(line, "${1}${2}${3}${4}${5}") } else { line.into() }
 }
 
 /// `> > text`

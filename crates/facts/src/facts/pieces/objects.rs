@@ -6,6 +6,7 @@ use super::ceph::{self, Answer};
 use super::command::{Command, PastedCommand};
 use super::cut::Recognized;
 use super::report;
+use crate::facts::hosts::MonStatus;
 use crate::yaml;
 
 pub(super) const EMPTY: &str = "no object is in it";
@@ -45,10 +46,14 @@ pub(super) fn read(lines: &[&str], command: Option<&Command>) -> Option<(Result<
 }
 
 fn json(lines: &[&str], command: Option<&Command>) -> Option<(Result<Recognized, String>, usize)> {
-    let text = lines.join("\n");
     // A log line or a link may begin so, too.
-    let is_json = text.trim_start_matches(['{', '[']).trim_start().starts_with(['"', '{', '}', ']']);
-    is_json.then_some(())?;
+    let start = lines[..lines.len().min(3)].concat();
+    start.trim_start_matches(['{', '[']).trim_start().starts_with(['"', '{', '}', ']']).then_some(())?;
+    // One of many in a row must not cost as much as all of them.
+    let is_whole = |text: &String| serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok();
+    let indented = || Some(lines[..=lines.iter().position(|it| it.starts_with(['}', ']']))?].join("\n"));
+    let text = Some(lines[0].to_owned()).filter(is_whole).or_else(|| indented().filter(is_whole));
+    let text = text.unwrap_or_else(|| lines.join("\n"));
     let mut values = serde_json::Deserializer::from_str(&text).into_iter::<Value>();
     let value = match values.next()? {
         Ok(value) => value,
@@ -67,6 +72,9 @@ fn found(value: Value, command: Option<&Command>) -> Result<Recognized, String> 
     }
     if report::is_report(&value) {
         return Ok(Recognized::Report(report::read(value)));
+    }
+    if let Some(status) = MonStatus::of(&value) {
+        return Ok(Recognized::MonStatus(status));
     }
     if let Some(command) = ceph::command_of(&value) {
         return Ok(Recognized::Answer(Answer { command, value, is_whole: true }));

@@ -1,9 +1,13 @@
 //! Signs of trouble in the pieces themselves: unhealthy pods, warnings, last log lines.
 
-use jiff::SignedDuration;
+use std::borrow::Cow;
+use std::collections::HashSet;
+
+use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
 
 use super::events::EventLine;
+use super::skim::shape;
 use super::{NotReady, Said, logs, loose};
 use crate::facts::tables::{self, PodRow};
 use crate::facts::{Table, kinds, printed};
@@ -15,22 +19,37 @@ const AT_MOST: usize = 500;
 
 /// The last log messages, newest first, deduplicated.
 pub(super) fn by_log(from: &str, text: &str) -> Vec<Said> {
-    let mut lines: Vec<&str> = Vec::new();
-    let mut end = None;
+    let (mut lines, mut shapes) = (Vec::<Cow<'_, str>>::new(), HashSet::new());
+    let (mut end, mut below) = (None, None);
     // A short excerpt was chosen by the reporter: all of it counts.
     let lately = if text.lines().nth(AT_MOST).is_some() { LATELY } else { SignedDuration::MAX };
-    for line in text.lines().rev().take(AT_MOST * 10) {
+    for (age, line) in text.lines().rev().enumerate() {
         let at = logs::stamp(line);
         end = end.or(at);
-        if at.zip(end).is_some_and(|(at, end)| end.duration_since(at) > lately) || lines.len() >= AT_MOST {
+        if at.zip(end).is_some_and(|(at, end)| end.duration_since(at) > lately) || lines.len() >= 2 * AT_MOST {
             break;
         }
-        lines.push(line);
+        let output = below.replace(line).filter(|it| ends_with_status(line) && it.starts_with([' ', '\t']));
+        if age < AT_MOST || (shapes.insert(shape(line)) && loose::has_error_word(line)) {
+            lines.push(output.map_or(line.into(), |it| format!("{line} {}", it.trim()).into()));
+        }
     }
-    let words = lines.into_iter().filter_map(|line| {
-        if line.starts_with('{') && line.contains("\"level\"") { Some(line.into()) } else { loose::message_in(line) }
+    let words = lines.iter().filter_map(|line| {
+        if line.starts_with('{') && line.contains("\"level\"") { Some(line.clone()) } else { loose::message_in(line) }
     });
     words.map(|words| Said { from: from.to_owned(), words: words.into_owned() }).collect()
+}
+
+/// Whether a line reports the exit status of a command, whose output may be the next one.
+fn ends_with_status(line: &str) -> bool {
+    line.trim_end_matches(|c: char| c.is_ascii_digit()).ends_with("exit status ")
+}
+
+/// Whether its log went on for a day after it.
+pub(super) fn is_old(words: &str, end: Option<Timestamp>) -> bool {
+    let age = logs::time_of(words).zip(end).map(|(at, end)| end.duration_since(at));
+    // More than that is between a line with a year and one without.
+    age.is_some_and(|it| (SignedDuration::from_hours(24)..SignedDuration::from_hours(24 * 366)).contains(&it))
 }
 
 pub(super) fn by_event(event: &EventLine) -> Option<Said> {

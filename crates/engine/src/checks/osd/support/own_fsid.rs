@@ -78,7 +78,7 @@ pub(crate) fn of_job(facts: &Facts<'_>, line: Option<&LogLine>, finding: Finding
     Ok(Finding { summary: wrong(own), remedy: remedy(facts, own)?, ..finding })
 }
 
-fn wrong(own: &str) -> Text {
+pub(crate) fn wrong(own: &str) -> Text {
     say!(
         "Rook treats this cluster's own OSDs as another cluster's, as the fsid in its Secret {} is wrong: Ceph has {}",
         SECRET,
@@ -86,7 +86,7 @@ fn wrong(own: &str) -> Text {
     )
 }
 
-fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
+pub(crate) fn remedy(facts: &Facts<'_>, own: &str) -> Result<Remedy, Gap> {
     let cluster = facts.cluster()?;
     let patch = Mutation::patch(Object::new("secret", &cluster.ns, SECRET), json!({"stringData": {"fsid": own}}));
     Ok(Remedy::proved(say!(

@@ -180,7 +180,7 @@ impl<'l> PrepareLog<'l> {
     }
 }
 
-fn is_partition(name: &str) -> bool {
+pub(crate) fn is_partition(name: &str) -> bool {
     disk_of(name).is_some()
 }
 
