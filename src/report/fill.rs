@@ -139,11 +139,16 @@ impl Report {
             recording.not_well = cleaned(&pieces.unwell);
             recording.ask_for = ask_for(diagnosis, pieces);
             let clues = clues(&pieces.said, diagnosis.cluster.as_ref());
+            // A finding has the same cure, fitted to its program and platform.
+            let fitted = |clue: &reading::pasted::Clue| {
+                let mut findings = diagnosis.findings.iter().map(|it| &it.finding);
+                findings.find(|it| it.summary.english().contains(&clue.means.english())).map(|it| &it.remedy.summary)
+            };
             let clue = |clue: reading::pasted::Clue| Clue {
                 from: sentence(&clue.from),
                 words: clean::quote(&clue.words),
                 means: clue.means.told(self.lang),
-                cure: clue.cure.told(self.lang),
+                cure: fitted(&clue).unwrap_or(&clue.cure).told(self.lang),
             };
             recording.clues = clues.into_iter().map(clue).collect();
         }

@@ -200,9 +200,7 @@ fn a_folder_of_outputs_is_read() {
 /// A journal of many lines, with one fault in its middle.
 fn journal() -> tempfile::NamedTempFile {
     let line = |at: usize| match at {
-        5000 => {
-            "May 02 08:10:00 elm1 ceph-osd[41]: bluestore _read_fsid unparsable uuid: Error: bad label\n".to_owned()
-        }
+        5000 => "May 02 08:10:00 elm1 multipathd[41]: mpatha: cannot reload the map: bad label\n".to_owned(),
         _ => format!("May 02 08:{:02}:00 elm1 agent[7]: level=debug msg=\"probe {at} done\" failed=0\n", at / 500),
     };
     let file = tempfile::NamedTempFile::new().unwrap();

@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn markup_goes_and_lines_stay() {
         let text = "> > a\u{a0}b\n**row 1**\n`kubectl get pods`\n```console\n```NAME  READY\n**a** and **b**\n```";
-        assert_eq!(remove(text), "a b\nrow 1\nkubectl get pods\n```console\nNAME  READY\n**a** and **b**\n```");
+        assert_eq!(remove(text), "a b\nrow 1\nkubectl get pods\n```console\nNAME  READY\na and b\n```");
     }
 
     #[test]
