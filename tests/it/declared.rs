@@ -14,7 +14,7 @@ use crate::scenarios::DIAGNOSES;
 const READS: &[&str] = &[
     r"kubectl (get|describe|logs|top|explain|wait|diff|cluster-info|rollout (status|history))",
     r"kubectl (auth (can-i|whoami)|config (current-context|get-contexts|view)|taint .* --dry-run=server)",
-    r"kubectl rookdoctor (diagnose|explain|trace|fix history|probe$)",
+    r"kubectl rookdoctor (diagnose|explain|preflight|trace|fix history|probe$)",
     r"kubectl ko ([ns]b status|([ns]bctl|vsctl \S+) (\S*list\S*|show|find))",
     r"helm (get|history|list|search|show|template)",
     r"ceph (status|df|features|fsid|log last|auth get(-key)?|config help|crash (info|ls\S*)|device ls|balancer status)",

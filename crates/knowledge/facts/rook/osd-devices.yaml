@@ -138,19 +138,6 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'stderr: lsblk: /dev/sdb: not a block device'
   source: https://github.com/rook/rook/pull/14374
-- id: rook-lsblk-not-block-device-in-activate-before-1-14-8
-  says: 'lsblk: {device}: not a block device'
-  in: [activate]
-  releases: 'rook >=1.14.0, rook <1.14.8'
-  lasts: true
-  means: the disk of this OSD got a different name when the node restarted, and this Rook version gives up when the old name {device} is gone
-  cure: 'If lsblk shows the disk under another name, delete the Deployment of this OSD and restart the operator: it recreates the Deployment with the current name. Rook 1.13.10, 1.14.8 and later find the disk by its content. Do not purge or wipe anything.'
-  run:
-  - {reads: 'lsblk -f', on: '{node}'}
-  - {disrupts: 'kubectl -n {ns} delete deployment rook-ceph-osd-{osd}', if: 'if the disk is there under another name'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
-  seen: 'stderr: lsblk: /dev/sdb: not a block device'
-  source: https://github.com/rook/rook/pull/14374
 - id: rook-no-devices-matched-storage-settings
   says: 'no devices matched the storage settings for this'
   if: ['CephCluster spec.storage.deviceFilter', 'CephCluster no spec.storage.nodes']

@@ -112,8 +112,8 @@ messages:
   means: Ceph reports HEALTH_ERR or does not answer, and Rook starts no upgrade of Ceph in that state
   cure: 'Fix what "ceph health detail" names; HEALTH_WARN is good enough. Then the upgrade starts automatically.'
   run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health detail'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph versions'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute <code> 1w --sticky', if: 'only for an error that cannot be fixed before the upgrade, and has nothing to do with mons, OSDs, placement groups or an MDS', hazard: stop-io}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health unmute <code>', if: 'after the upgrade'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-not-ok-stop-try-updating-again-later
@@ -258,7 +258,7 @@ messages:
   cure: 'Check which daemons still run an old version, and why. If nothing else is wrong, mute DAEMON_OLD_VERSION for a week: the upgrade then continues, with its checks.'
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health mute DAEMON_OLD_VERSION 1w --sticky', if: 'only if nothing else is wrong'}
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph versions'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph health unmute DAEMON_OLD_VERSION', if: 'when all daemons run one version'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/version.go
 - id: rook-refusing-upgrade-either-fix-health-disk-below-data
