@@ -31,8 +31,8 @@ use std::time::Instant;
 
 use super::hosts::Hosts;
 pub use super::notes::{NotReady, Pieces, Said};
-use super::printed;
 use super::tree::Tree;
+use super::{parallel, printed};
 use crate::decode::decoded;
 use cut::{Left, Piece, Recognized};
 pub use events::age;
@@ -111,27 +111,30 @@ fn plain_text(bytes: &[u8]) -> String {
 pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline: Option<Instant>) -> Option<Tree> {
     let mut pieces: Vec<(String, Piece)> = Vec::new();
     let mut told = Pieces { left: refused.to_vec(), ..Pieces::default() };
-    let (mut hosts, mut names_hosts, mut names_kubernetes) = (Hosts::default(), false, false);
-    let (mut ends, mut names_network, mut names_storage) = (BTreeMap::new(), false, false);
-    for (file, bytes) in files {
-        if deadline.is_some_and(|it| Instant::now() > it) {
-            told.left.push(format!("{file}: {}", cut::TIMED_OUT));
-            continue;
-        }
-        let mut text = markup::remove(&plain_text(bytes));
+    let (mut hosts, mut ends) = (Hosts::default(), BTreeMap::new());
+    let is_in_time = || deadline.is_none_or(|it| Instant::now() < it);
+    let mut texts = parallel::each(files, |(_, bytes)| is_in_time().then(|| markup::remove(&plain_text(bytes))));
+    let [mut names_hosts, names_kubernetes, names_network, names_storage] =
+        [&OF_HOSTS[..], &OF_KUBERNETES, &OF_NETWORK, &OF_STORAGE].map(|signs| {
+            parallel::each(&texts, |text| text.as_ref().is_some_and(|text| signs.iter().any(|it| text.contains(it))))
+                .contains(&true)
+        });
+    for ((file, _), text) in files.iter().zip(&mut texts) {
+        let Some(text) = text else { continue };
         ends.extend(text.lines().rev().take(100).find_map(logs::time_of).map(|it| (file.as_str(), it)));
-        names_network = names_network || OF_NETWORK.iter().any(|it| text.contains(it));
-        names_storage = names_storage || OF_STORAGE.iter().any(|it| text.contains(it));
-        let links = links::take(&mut text, &mut hosts.dead_links);
+        let links = links::take(text, &mut hosts.dead_links);
         told.read.extend(links.map(|lines| format!("links without a carrier ({})", place(file, lines))));
-        names_hosts |= OF_HOSTS.iter().any(|it| text.contains(it));
-        names_kubernetes |= OF_KUBERNETES.iter().any(|it| text.contains(it));
-        if let Some(lines) = corosync::take(&mut text, file, &mut hosts.corosync) {
+        if let Some(lines) = corosync::take(text, file, &mut hosts.corosync) {
             told.read.push(format!("corosync ({})", place(file, lines)));
             names_hosts = true;
         }
-        let text = wrapped::join(text);
-        let cut = cut::cut(&text, deadline);
+        *text = wrapped::join(std::mem::take(text));
+    }
+    for ((file, _), cut) in files.iter().zip(parallel::each(&texts, |text| Some(cut::cut(text.as_ref()?, deadline)))) {
+        let Some(cut) = cut else {
+            told.left.push(format!("{file}: {}", cut::TIMED_OUT));
+            continue;
+        };
         told.left.extend(cut.left.iter().map(|left| place(file, left.lines) + &because(left)));
         pieces.extend(cut.pieces.into_iter().map(|piece| (file.clone(), piece)));
     }

@@ -42,7 +42,8 @@ impl Bundle {
     /// Finds the objects of the large files that every diagnosis reads, side by side. Asked for one after the other, each
     /// would keep all processors but one waiting.
     pub fn prepare(&self) {
-        let files = [kinds::POD, kinds::DEPLOYMENT].into_iter().flat_map(|kind| self.files_of(kind, None));
+        let kinds = [kinds::POD, kinds::DEPLOYMENT, kinds::PERSISTENT_VOLUME, kinds::CLAIM];
+        let files = kinds.into_iter().flat_map(|kind| self.files_of(kind, None));
         let mut large: Vec<&File> = files.map(|(.., file)| file).filter(|file| file.size() > LARGE).collect();
         large.sort_by_key(|file| Reverse(file.size()));
         parallel::each(&large, |file| file.items().is_ok());
