@@ -416,8 +416,8 @@ impl Command {
         let moved = |text: &str| {
             if text == from { to.to_owned() } else { text.replace(&format!("-n {from} "), &format!("-n {to} ")) }
         };
-        self.text = moved(&self.text);
         let body = self.body.clone().filled(&moved);
+        self.text = moved(&self.text);
         self.with_body(body)
     }
 
