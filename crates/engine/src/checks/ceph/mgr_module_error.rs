@@ -66,7 +66,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (health, status) = both(facts.ceph_health(), facts.ceph_status())?;
     let (cluster, has_standby) = (facts.cluster()?, status.mgrmap.num_standbys > 0);
     let codes = raised(health, &[FAILED, "MGR_MODULE_DEPENDENCY"]);
-    let unbound = module_address::findings(facts, &status.mgrmap)?;
+    let mut gaps = Vec::new();
+    let unbound = module_address::findings(facts, &status.mgrmap, &mut gaps)?;
     let is_explained = |check: &HealthCheck| {
         let is_unbound = |detail| unbound.iter().any(|(name, _)| module(detail) == Some(name));
         check.details().next().is_some() && check.details().all(is_unbound)
@@ -74,7 +75,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let unexplained = codes.into_iter().filter(|(code, check)| *code != FAILED || !is_explained(check));
     let mut findings = Vec::from_iter(unexplained.map(|(code, check)| finding(cluster, code, check, has_standby)));
     findings.extend(unbound.into_iter().map(|(_, finding)| finding));
-    Ok(Answered::judged(findings))
+    Ok(Answered::judged(findings).blind(gaps))
 }
 
 fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool) -> Finding {

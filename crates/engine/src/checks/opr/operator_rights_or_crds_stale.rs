@@ -1,5 +1,6 @@
 use serde_json::json;
 
+use super::support::missing_crds;
 use crate::action::{Mutation, Object, Upgrade};
 use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::restart;
@@ -13,7 +14,7 @@ use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::{OPERATOR, operator, operator_log, operator_object};
 use crate::checks::common::refusal::refusal;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, both};
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
 use crate::objects::kube::Deployment;
 use crate::products::version;
 use crate::products::{ceph_csi, rook};
@@ -25,6 +26,7 @@ check! {
     /// The operator lacks a permission, or a Rook CRD is missing or outdated.
     ///
     /// # What it looks at
+    /// API discovery, for the kinds of `ceph.rook.io` that the operator's version has.
     /// The last twenty minutes of the operator's log: `is forbidden: User "system:serviceaccount:… cannot …`, which
     /// names the permission that its service account lacks, and `no matches for kind "…"` or `the server could not find
     /// the requested resource` for Rook's own kinds, which points to a missing or outdated CRD.
@@ -46,18 +48,33 @@ check! {
     /// # References
     /// Rook: Upgrade/rook-upgrade, "Update common resources and CRDs"; Helm-Charts/operator-chart.
     "OPR012" "operator-rights-or-crds-stale" Opr,
-    needs: [Operators, OperatorPods, Objects, Logs],
+    needs: [Discovery, CephClusters, Operators, OperatorPods, Objects, Logs],
     breaks: OperatorMay,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (log, operator) = both(operator_log(facts), operator(facts))?;
-    let Some((pod, log)) = log else { return Ok(Answered::passed()) };
+    let (log, (missing, operator)) =
+        both(operator_log(facts).settled(), both(missing_crds::find(facts).settled(), operator(facts)))?;
+    let mut gaps = Vec::new();
+    let mut findings = Vec::new();
+    if let Some(missing) = known(missing, &mut gaps).flatten() {
+        let Cluster { ns, operator_ns, .. } = facts.cluster()?;
+        let remedy = if missing.is_outside_chart && operator.and_then(helm_release).is_some() {
+            Remedy::proved(say!(
+                "apply the CRDs for {}, the operator's version: its chart does not install them",
+                missing.version
+            ))
+            .step(apply("crds.yaml", missing.version, ns, operator_ns))
+        } else {
+            remedy(ns, operator_ns, operator)
+        };
+        findings.push(missing.finding(operator_object(facts)?, remedy));
+    }
+    let Some((pod, log)) = known(log, &mut gaps).flatten() else { return Ok(Answered::judged(findings).blind(gaps)) };
     let cluster = facts.cluster()?;
     let ours = |ns: &str| ns == cluster.ns || ns == cluster.operator_ns;
     let permissions = newest(facts, log, |text| refused(text, ours));
-    let crds = newest(facts, log, unserved);
-    let mut findings = Vec::new();
+    let crds = newest(facts, log, unserved).filter(|_| findings.is_empty());
     for (detail, found) in [("rights", permissions), ("crds", crds)] {
         let Some((line, summary)) = found else { continue };
         let object = operator_object(facts)?;
@@ -78,7 +95,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         };
         findings.push(Finding::warning(object, summary, remedy).detail(detail).since(line.at).evidence([evidence]));
     }
-    Ok(Answered::judged(findings))
+    Ok(Answered::judged(findings).blind(gaps))
 }
 
 /// The operator's RoleBindings that are gone, although Rook's others in the same namespace are there.

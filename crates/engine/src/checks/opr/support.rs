@@ -2,6 +2,7 @@
 
 pub(crate) mod collector;
 pub(crate) mod failed_modules;
+pub(crate) mod missing_crds;
 pub(crate) mod multisite;
 pub(crate) mod other_namespace;
 pub(crate) mod restore;

@@ -4,29 +4,33 @@ use std::net::IpAddr;
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::commands::ceph;
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap, Unknown};
 use crate::objects::ceph::{MgrMap, Setting};
 use crate::operation::CephChange;
+use crate::reads::Reads;
 use crate::say;
 
 /// Modules that listen on a port.
 const SERVERS: [&str; 2] = ["prometheus", "dashboard"];
 
 /// Each with its module.
-pub(crate) fn findings(facts: &Facts<'_>, map: &MgrMap) -> Result<Vec<(&'static str, Finding)>, Gap> {
+pub(crate) fn findings(
+    facts: &Facts<'_>,
+    map: &MgrMap,
+    gaps: &mut Vec<Unknown>,
+) -> Result<Vec<(&'static str, Finding)>, Gap> {
     let is_absent = |module: &&str| map.modules.iter().any(|it| it == module) && !map.services.contains_key(*module);
     let (cluster, absent) = (facts.cluster()?, Vec::from_iter(SERVERS.into_iter().filter(is_absent)));
     if absent.is_empty() || !map.available || cluster.external {
         return Ok(Vec::new());
     }
     // On another network a mgr has addresses that its pod does not list.
-    let network = optional(facts.ceph_cluster())?.map(|it| &it.spec.network);
-    if network.is_none_or(|it| it.is_host() || !it.provider.is_empty() || it.dual_stack) {
-        return Ok(Vec::new());
-    }
-    let (Some(options), Some(pods)) = both(optional(facts.ceph_options()), optional(facts.mgr_pods()))? else {
-        return Ok(Vec::new());
-    };
+    let mut reads = Reads::default();
+    let network = reads.take(facts.ceph_cluster()).map(|it| &it.spec.network);
+    let is_pod_network = network.is_some_and(|it| !it.is_host() && it.provider.is_empty() && !it.dual_stack);
+    let read = is_pod_network.then(|| (reads.take(facts.ceph_options()), reads.take(facts.mgr_pods())));
+    gaps.append(&mut reads.failed);
+    let Some((Some(options), Some(pods))) = reads.finish(read)? else { return Ok(Vec::new()) };
     let addresses: Vec<IpAddr> = pods.iter().filter_map(|pod| pod.ip.parse().ok()).collect();
     let is_foreign = |it: IpAddr| !it.is_unspecified() && !it.is_loopback() && !addresses.contains(&it);
     let ids = Vec::from_iter(pods.iter().filter_map(|pod| pod.daemon_id("rook-ceph-mgr-")));

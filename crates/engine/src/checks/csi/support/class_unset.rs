@@ -15,6 +15,7 @@ use crate::{say, time};
 
 const DEFAULT: &str = "storageclass.kubernetes.io/is-default-class";
 const BETA_DEFAULT: &str = "storageclass.beta.kubernetes.io/is-default-class";
+const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 
 pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
     let ((classes, ceph), volumes) = both(both(facts.storage_classes(), ceph_classes(facts)), facts.volumes())?;
@@ -32,6 +33,7 @@ pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unkno
     let waits = |pvc: &&Claim| {
         pvc.status.phase == "Pending"
             && pvc.spec.volume_name.is_empty()
+            && !pvc.metadata.annotations.contains_key(BETA_CLASS)
             && pvc.metadata.deletion_timestamp.is_none()
             && time::older(facts, pvc.metadata.creation_timestamp, time::FIRST_RETRIES)
     };

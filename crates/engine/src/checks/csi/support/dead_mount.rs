@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::fault::Fault;
 use super::volume_fault::{Reason, Use};
@@ -29,8 +29,10 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
         Fault::CutOff | Fault::Damaged | Fault::SubPath => true,
         // A file system on an image goes read-only when a write fails.
         Fault::ReadOnly => family(driver) == Some("rbd") && !at.is_told_to_read(),
-        // The kernel answers so once the MDS has evicted it.
-        Fault::Denied if family(driver) == Some("cephfs") && at.has_worked() => return shut_out(facts, at),
+        // The kernel answers so once the MDS has evicted it. So does the mode of a file: only an entry newer than the pod counts.
+        Fault::Denied if family(driver) == Some("cephfs") && at.has_worked() => {
+            return shut_out(facts, at, |until| is_added_between(until, at.pod.status.start_time, facts.now()));
+        }
         _ => false,
     };
     if !may_be_dead {
@@ -38,20 +40,29 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
     }
     // After the end of ceph-fuse it does not matter who is on the blocklist; rbd-nbd is started again by the plugin.
     if family(driver) == Some("rbd") {
-        let reason = shut_out(facts, at)?;
+        let reason = shut_out(facts, at, |_| true)?;
         return if reason.is_some() { Ok(reason) } else { ended(facts, said, at) };
     }
     let reason = ended(facts, said, at)?;
-    if reason.is_some() { Ok(reason) } else { shut_out(facts, at) }
+    if reason.is_some() { Ok(reason) } else { shut_out(facts, at, |_| true) }
+}
+
+/// Whether a blocklist entry was added in this period. Ceph shows only its expiry, which for an evicted client is an hour later.
+fn is_added_between(until: &str, from: Option<Timestamp>, to: Timestamp) -> bool {
+    let added = until.parse::<Timestamp>().and_then(|until| until.checked_sub(SignedDuration::from_hours(1)));
+    added.ok().zip(from).is_some_and(|(added, from)| from < added && added <= to)
 }
 
 /// Whether one of the node's own clients is blocklisted. Daemons that failed over are listed with their port.
-fn shut_out(facts: &Facts<'_>, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
+fn shut_out(facts: &Facts<'_>, at: &Use<'_>, accepts_expiry: impl Fn(&str) -> bool) -> Result<Option<Reason>, Gap> {
     let name = &at.pod.spec.node_name;
     let Some((nodes, dump)) = optional(both(facts.nodes(), facts.osd_dump()))? else { return Ok(None) };
     let Some(node) = nodes.iter().find(|node| node.name == *name && !is_masked(&node.address)) else { return Ok(None) };
     let is_client = |entry: &str| entry.rsplit_once(':').is_some_and(|(_, port)| port.starts_with("0/"));
-    let entry = dump.blocklist.iter().find(|(entry, _)| host(entry) == node.address && is_client(entry));
+    let entry = dump
+        .blocklist
+        .iter()
+        .find(|(entry, until)| host(entry) == node.address && is_client(entry) && accepts_expiry(until));
     let entry = entry.map(|(entry, until)| Evidence::ceph("osd dump", format!("blocklist: {entry} until {until}")));
     let evidence: Vec<Evidence> =
         entry.into_iter().chain(by_monitors(facts, node, at.pod.status.start_time)?).collect();

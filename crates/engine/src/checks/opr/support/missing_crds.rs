@@ -1,0 +1,79 @@
+//! CRDs that the operator's version has and the API server does not serve. The operator watches every kind of `ceph.rook.io`,
+//! and exits two minutes after its start if one is missing. Until then it may log nothing about it.
+
+use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::operator::operator;
+use crate::facts::{Facts, Gap, Kind, both, kinds, optional};
+use crate::lang::listed;
+use crate::objects::kube::Definition;
+use crate::products::rook_fields::{self, RELEASES};
+use crate::products::version::{dotted, parse_version};
+use crate::say;
+
+pub(crate) struct MissingCrds<'s> {
+    names: Vec<String>,
+    /// The tag of the operator's image.
+    pub version: &'s str,
+    /// Rook's CRDs are known not to belong to a Helm release, as with `crds.enabled: false`.
+    pub is_outside_chart: bool,
+}
+
+impl MissingCrds<'_> {
+    pub fn finding(&self, operator: ObjectRef, remedy: Remedy) -> Finding {
+        let names = listed(self.names.iter().map(String::as_str));
+        let summary = say!("CRDs are missing, without which Rook {} exits after each start: {}", self.version, names);
+        let evidence = Evidence::field(&operator, "API discovery", format!("not served: {}", self.names.join(", ")));
+        Finding::warning(operator, summary, remedy).detail("crds").evidence([evidence])
+    }
+}
+
+pub(crate) fn find<'s>(facts: &Facts<'s>) -> Result<Option<MissingCrds<'s>>, Gap> {
+    let Some(operator) = operator(facts)? else { return Ok(None) };
+    let Some(version) = operator.image_tag() else { return Ok(None) };
+    let mut names = Vec::new();
+    for kind in kinds::ALL.iter().filter(|kind| kind.group == kinds::CEPH_CLUSTER.group) {
+        if !facts.installed(*kind)? && is_in_release(*kind, version) {
+            names.push(kind.resource());
+        }
+    }
+    if names.is_empty() {
+        return Ok(None);
+    }
+    let crd = optional(facts.object::<Definition>("", &kinds::CEPH_CLUSTER.resource()));
+    let (crd, cluster) = both(crd, facts.ceph_cluster())?;
+    // While all of Rook's CRDs are being deleted, only the steps of OPR008 keep the data.
+    if cluster.metadata.deletion_timestamp.is_some() {
+        return Ok(None);
+    }
+    let is_outside_chart =
+        crd.flatten().is_some_and(|it| !it.metadata.annotations.contains_key("meta.helm.sh/release-name"));
+    Ok(Some(MissingCrds { names, version, is_outside_chart }))
+}
+
+/// False for a tag that is not a known release, such as that of a development build.
+fn is_in_release(kind: Kind, tag: &str) -> bool {
+    let release = parse_version(tag).filter(|it| tag == format!("v{}", dotted(*it)) && rook_fields::covers(tag));
+    let (Some(release), Some(schema)) = (release, rook_fields::schema(kind.group, kind.kind)) else { return false };
+    let firsts = schema["properties"]["spec"][RELEASES].as_str().unwrap_or_default();
+    firsts.split_whitespace().all(|first| parse_version(first).is_some_and(|first| first <= release))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_kind_is_required_from_its_first_release() {
+        for (tag, expected) in [
+            ("v1.18.9", false),
+            ("v1.19.0", true),
+            ("v1.20.6", true),
+            ("v1.19.0-alpha.0", false),
+            ("master", false),
+            ("v2.0.0", false),
+        ] {
+            assert_eq!(is_in_release(kinds::NVMEOF_GATEWAY, tag), expected, "{tag}");
+        }
+        assert!(is_in_release(kinds::FILESYSTEM_MIRROR, "v1.13.0"));
+    }
+}

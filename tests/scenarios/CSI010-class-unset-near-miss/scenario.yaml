@@ -1,0 +1,21 @@
+about: A PVC names no StorageClass, and a PV without one is free for it.
+base: healthy-classic-podnet
+patch:
+- {path: cluster-scoped-resources/storage.k8s.io/storageclasses/rook-ceph-block.yaml, name: rook-ceph-block, merge: {metadata: {annotations: null}}}
+add:
+- path: namespaces/apps/core/persistentvolumeclaims.yaml
+  objects:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: ledger, namespace: apps, creationTimestamp: "2024-07-09T07:19:58Z"}
+    spec: {accessModes: [ReadWriteOnce]}
+    status: {phase: Pending}
+- path: cluster-scoped-resources/core/persistentvolumes/archive.yaml
+  objects:
+  - apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: archive, creationTimestamp: "2024-07-01T07:00:00Z"}
+    spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, nfs: {server: nas, path: /archive}}
+    status: {phase: Available}
+expect:
+  silent: [CSI010]
