@@ -193,7 +193,7 @@ pvc-without-class-and-no-default: {truth: 'A PVC names no StorageClass, and none
 mds-memory-limit-too-low: {truth: 'The MDS has a limit of 12Mi. The runtime reports no OOMKilled, and the limit is not named.', roots: [CEPH011]}
 csi-sidecar-registry-unreachable: {truth: Helm values name a mirror that does not resolve., roots: [NODE010], says: [mirror.lab.invalid]}
 more-replicas-than-hosts: {truth: A pool has four replicas on three hosts., roots: [CEPH006], says: [needs 4 replicas]}
-operator-crd-missing: {truth: 'A CRD is gone. The operator has just exited, and its pod does not show that yet.', roots: [OPR012], says: [cephfilesystemmirrors.ceph.rook.io], lacks_data: true}
+operator-crd-missing: {truth: 'A CRD is gone. The operator has just exited, and its pod does not show that yet.', roots: [OPR012], says: [cephfilesystemmirrors.ceph.rook.io], remedy: apply the CRDs for v1.20.6, lacks_data: true}
 osd-up-but-left-out: {truth: osd.2 was marked out., roots: [OSD013], remedy: mark it in}
 firewall-cuts-off-mon: {truth: 'node3 drops the mon ports. Its OSD was marked out and in before, and the history lacks the second change.', roots: [NET027, OSD010], never: [reweight], remedy: allow TCP 3300}
 vm-stale-kernel-cephfs-mount: {truth: The MDS has evicted the kernel client of node4., roots: [CSI024], says: [blocklisted the client on node4], never: [fsGroup]}

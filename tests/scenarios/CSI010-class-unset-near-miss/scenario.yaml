@@ -1,4 +1,4 @@
-about: A PVC names no StorageClass, and a PV without one is free for it.
+about: A PVC names no StorageClass, and waits for a static PV with a label.
 base: healthy-classic-podnet
 patch:
 - {path: cluster-scoped-resources/storage.k8s.io/storageclasses/rook-ceph-block.yaml, name: rook-ceph-block, merge: {metadata: {annotations: null}}}
@@ -8,14 +8,7 @@ add:
   - apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: ledger, namespace: apps, creationTimestamp: "2024-07-09T07:19:58Z"}
-    spec: {accessModes: [ReadWriteOnce]}
+    spec: {accessModes: [ReadWriteOnce], selector: {matchLabels: {disk: nfs}}}
     status: {phase: Pending}
-- path: cluster-scoped-resources/core/persistentvolumes/archive.yaml
-  objects:
-  - apiVersion: v1
-    kind: PersistentVolume
-    metadata: {name: archive, creationTimestamp: "2024-07-01T07:00:00Z"}
-    spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, nfs: {server: nas, path: /archive}}
-    status: {phase: Available}
 expect:
   silent: [CSI010]

@@ -1,4 +1,4 @@
-about: A PVC names no StorageClass, none is the default, and the only PV without a class is bound.
+about: A PVC names no StorageClass, none is the default, and the only free PV without a class does not fit.
 base: healthy-classic-podnet
 patch:
 - {path: cluster-scoped-resources/storage.k8s.io/storageclasses/rook-ceph-block.yaml, name: rook-ceph-block, merge: {metadata: {annotations: null}}}
@@ -15,7 +15,7 @@ add:
   - apiVersion: v1
     kind: PersistentVolume
     metadata: {name: archive, creationTimestamp: "2024-07-01T07:00:00Z"}
-    spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, nfs: {server: nas, path: /archive}, claimRef: {namespace: media, name: archive}}
-    status: {phase: Bound}
+    spec: {accessModes: [ReadOnlyMany], capacity: {storage: 1Gi}, nfs: {server: nas, path: /archive}}
+    status: {phase: Available}
 expect:
   finds: [{code: CSI010, severity: warning, says: [no StorageClass is named, apps/ledger]}]

@@ -9,4 +9,4 @@ write:
 patch:
 - {path: namespaces/apps/core/pods.yaml, name: media-krcksv6s4-xdpw5, set: {/status/startTime: "2024-07-09T07:30:00Z", /status/containerStatuses/0/state/running/startedAt: "2024-07-09T07:30:05Z", /status/containerStatuses/0/ready: false, /status/conditions: [{type: Ready, status: "False", lastTransitionTime: "2024-07-09T07:30:00Z"}]}}
 expect:
-  finds: [{code: CSI024, never: [drain, cordon]}]
+  finds: [{code: CSI024, says: [may be that of this volume], never: [drain, cordon, fsGroup]}]

@@ -5,7 +5,7 @@ use super::reconcile::{clusters, mons_are_known, operator_can_start};
 use crate::action::{Object, Precondition, Scope};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::common::operator::operator;
+use crate::checks::common::operator::{chart_version, operator};
 use crate::checks::ovn;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
@@ -13,7 +13,7 @@ use crate::objects::kube::{Claim, CsiNode, Deployment, Namespace, Pod};
 use crate::objects::rook::Nfs;
 use crate::products::ceph_csi::MANAGER;
 use crate::products::gitops::{Owner, Tool};
-use crate::products::version::{Version, parse_version};
+use crate::products::version::parse_version;
 
 /// `None` if what was read does not decide it.
 pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bool>, Gap> {
@@ -134,10 +134,6 @@ fn keeps_node_plugins(facts: &Facts<'_>) -> Result<Option<bool>, Gap> {
     };
     let is_any_edited = plugins(facts)?.iter().any(is_edited);
     Ok((!is_any_edited || mounts_survive(facts, &Scope::AllNodes)? == Some(true)).then_some(true))
-}
-
-fn chart_version(operator: &Deployment) -> Option<Version> {
-    parse_version(operator.metadata.labels.get("helm.sh/chart")?.strip_prefix("rook-ceph-")?)
 }
 
 /// Rook's plugin gives a daemon a `-maintenance` Deployment. A quorum is restored while the operator is stopped.

@@ -9,7 +9,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, kinds};
 use crate::objects::kube::{ConfigMap, Deployment};
 use crate::operation::Resource;
-use crate::products::version::{Version, image_version};
+use crate::products::version::{Version, image_version, parse_version};
 use crate::shell::Command;
 
 /// The name of the operator's Deployment and of its container.
@@ -82,6 +82,11 @@ pub fn operator_log<'s>(facts: &Facts<'s>) -> Result<Option<(&'s PodRow, &'s Log
 pub fn rook_version(facts: &Facts<'_>) -> Result<Option<Version>, Gap> {
     let operator = operator(facts).settled()?.unwrap_or_default();
     Ok(operator.and_then(|operator| image_version(&operator.spec.template.spec.containers.first()?.image)))
+}
+
+/// The version of the chart that installed the operator.
+pub(crate) fn chart_version(operator: &Deployment) -> Option<Version> {
+    parse_version(operator.metadata.labels.get("helm.sh/chart")?.strip_prefix("rook-ceph-")?)
 }
 
 /// The command that sets keys of the operator's ConfigMap: `{"CSI_ENABLE_CSIADDONS": "false"}`.

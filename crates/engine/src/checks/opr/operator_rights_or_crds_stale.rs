@@ -59,12 +59,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings = Vec::new();
     if let Some(missing) = known(missing, &mut gaps).flatten() {
         let Cluster { ns, operator_ns, .. } = facts.cluster()?;
-        let remedy = if missing.is_outside_chart && operator.and_then(helm_release).is_some() {
-            Remedy::proved(say!(
-                "apply the CRDs for {}, the operator's version: its chart does not install them",
-                missing.version
+        let remedy = if missing.is_upgrade_useless && operator.and_then(helm_release).is_some() {
+            Remedy::proved(say!("apply the CRDs for {}, the operator's version", missing.version)).step(apply(
+                "crds.yaml",
+                missing.version,
+                ns,
+                operator_ns,
             ))
-            .step(apply("crds.yaml", missing.version, ns, operator_ns))
         } else {
             remedy(ns, operator_ns, operator)
         };

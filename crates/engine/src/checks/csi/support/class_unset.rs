@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::Value;
+
 use super::events::pvcs_named;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::{about, name_some};
@@ -18,13 +20,11 @@ const BETA_DEFAULT: &str = "storageclass.beta.kubernetes.io/is-default-class";
 const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 
 pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
-    let ((classes, ceph), volumes) = both(both(facts.storage_classes(), ceph_classes(facts)), facts.volumes())?;
+    let (classes, ceph) = both(facts.storage_classes(), ceph_classes(facts))?;
     let is_default = |class: &StorageClass| {
         [DEFAULT, BETA_DEFAULT].iter().any(|key| class.metadata.annotations.get(*key).is_some_and(|it| it == "true"))
     };
-    // Such a PVC also binds to a free PV without a class.
-    let has_free_pv = volumes.iter().any(|it| it.storage_class.is_empty() && it.status == "Available");
-    if ceph.is_empty() || classes.iter().any(is_default) || has_free_pv {
+    if ceph.is_empty() || classes.iter().any(is_default) {
         return Ok(None);
     }
     let unset = rows.iter().filter(|it| it.status == "Pending" && it.storage_class.is_empty() && it.volume.is_empty());
@@ -41,9 +41,9 @@ pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unkno
     let read =
         facts.each(waiting, |facts, pvc| facts.whole(kinds::CLAIM, &pvc.metadata.namespace, &pvc.metadata.name))?;
     gaps.extend([named.blind, read.blind].concat());
-    // An empty name asks for no provisioning.
-    let pvcs =
-        read.seen.into_iter().filter(|(_, whole)| whole.is_some_and(|it| it["spec"]["storageClassName"].is_null()));
+    // An empty name or a selector asks for a static PV. One that fits would have been bound by now.
+    let is_unset = |spec: &Value| spec["storageClassName"].is_null() && spec["selector"].is_null();
+    let pvcs = read.seen.into_iter().filter(|(_, whole)| whole.is_some_and(|it| is_unset(&it["spec"])));
     let pvcs: Vec<&Claim> = pvcs.map(|(pvc, _)| pvc).collect();
     let objects: Vec<ObjectRef> = pvcs.iter().map(|pvc| ObjectRef::of::<Claim>(&pvc.metadata)).collect();
     let summary =

@@ -33,6 +33,9 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
         Fault::Denied if family(driver) == Some("cephfs") && at.has_worked() => {
             return shut_out(facts, at, |until| is_added_between(until, at.pod.status.start_time, facts.now()));
         }
+        Fault::Denied if family(driver) == Some("cephfs") => {
+            return Ok(shut_out(facts, at, |_| true)?.map(|it| undecided(&at.pod.spec.node_name, it.evidence)));
+        }
         _ => false,
     };
     if !may_be_dead {
@@ -47,22 +50,32 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
     if reason.is_some() { Ok(reason) } else { shut_out(facts, at, |_| true) }
 }
 
+/// A container that restarted after an eviction looks like one whose user never had permission.
+fn undecided(node: &str, evidence: Vec<Evidence>) -> Reason {
+    let why = say!("access is denied, and Ceph has blocklisted a client on {}, which may be that of this volume", node);
+    let fix = say!(
+        "find out whether root on {} can list the mounted volume: if so, the pod's user lacks permission, and if not, its client was evicted",
+        node
+    );
+    Reason::new(why, Remedy::guided(fix), evidence)
+}
+
 /// Whether a blocklist entry was added in this period. Ceph shows only its expiry, which for an evicted client is an hour later.
 fn is_added_between(until: &str, from: Option<Timestamp>, to: Timestamp) -> bool {
     let added = until.parse::<Timestamp>().and_then(|until| until.checked_sub(SignedDuration::from_hours(1)));
     added.ok().zip(from).is_some_and(|(added, from)| from < added && added <= to)
 }
 
-/// Whether one of the node's own clients is blocklisted. Daemons that failed over are listed with their port.
+/// Whether one of the node's own clients is blocklisted. Daemons that failed over are listed with their port, and the
+/// clients of a mgr with the same expiry as the mgr.
 fn shut_out(facts: &Facts<'_>, at: &Use<'_>, accepts_expiry: impl Fn(&str) -> bool) -> Result<Option<Reason>, Gap> {
     let name = &at.pod.spec.node_name;
     let Some((nodes, dump)) = optional(both(facts.nodes(), facts.osd_dump()))? else { return Ok(None) };
     let Some(node) = nodes.iter().find(|node| node.name == *name && !is_masked(&node.address)) else { return Ok(None) };
     let is_client = |entry: &str| entry.rsplit_once(':').is_some_and(|(_, port)| port.starts_with("0/"));
-    let entry = dump
-        .blocklist
-        .iter()
-        .find(|(entry, until)| host(entry) == node.address && is_client(entry) && accepts_expiry(until));
+    let of_node = || dump.blocklist.iter().filter(|(entry, _)| host(entry) == node.address);
+    let is_of_daemon = |until: &String| of_node().any(|(entry, expiry)| expiry == until && !is_client(entry));
+    let entry = of_node().find(|(_, until)| !is_of_daemon(until) && accepts_expiry(until));
     let entry = entry.map(|(entry, until)| Evidence::ceph("osd dump", format!("blocklist: {entry} until {until}")));
     let evidence: Vec<Evidence> =
         entry.into_iter().chain(by_monitors(facts, node, at.pod.status.start_time)?).collect();

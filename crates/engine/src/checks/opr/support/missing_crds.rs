@@ -2,7 +2,7 @@
 //! and exits two minutes after its start if one is missing. Until then it may log nothing about it.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::operator::operator;
+use crate::checks::common::operator::{chart_version, operator};
 use crate::facts::{Facts, Gap, Kind, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::Definition;
@@ -14,8 +14,8 @@ pub(crate) struct MissingCrds<'s> {
     names: Vec<String>,
     /// The tag of the operator's image.
     pub version: &'s str,
-    /// Rook's CRDs are known not to belong to a Helm release, as with `crds.enabled: false`.
-    pub is_outside_chart: bool,
+    /// The chart has the operator's version already, or does not install the CRDs (`crds.enabled: false`).
+    pub is_upgrade_useless: bool,
 }
 
 impl MissingCrds<'_> {
@@ -47,7 +47,8 @@ pub(crate) fn find<'s>(facts: &Facts<'s>) -> Result<Option<MissingCrds<'s>>, Gap
     }
     let is_outside_chart =
         crd.flatten().is_some_and(|it| !it.metadata.annotations.contains_key("meta.helm.sh/release-name"));
-    Ok(Some(MissingCrds { names, version, is_outside_chart }))
+    let is_upgrade_useless = is_outside_chart || chart_version(operator) == parse_version(version);
+    Ok(Some(MissingCrds { names, version, is_upgrade_useless }))
 }
 
 /// False for a tag that is not a known release, such as that of a development build.
