@@ -296,7 +296,8 @@ fn only_words_for_people_change() {
     // Creation time and duration.
     let made =
         Regex::new(r#"(?m)"(?:generatedAt|durationMs)".*$|timestamp="[^"]*"|^.*_seconds.*$|time="[^"]*""#).unwrap();
-    let comments = Regex::new(r"(?m)^# .*?: |  # .*$").unwrap();
+    // The heading of a diff ends in prose.
+    let comments = Regex::new(r"(?m)^# .*?: |  # .*$|(?:, with the fix|，及其修复) @@$").unwrap();
     for example in support::one_in(2, 1, EXAMPLES) {
         for format in ["json", "junit", "prometheus", "sarif"] {
             let of = |lang| {

@@ -10,10 +10,10 @@ write:
   namespaces/kube-system/apps/controllerrevisions.yaml: |
     {apiVersion: v1, kind: List, items: [
       {apiVersion: apps/v1, kind: ControllerRevision, revision: 1,
-        metadata: {name: kube-multus-ds-1, namespace: kube-system, creationTimestamp: "2026-01-01T00:00:00Z", ownerReferences: [{kind: DaemonSet, name: kube-multus-ds}]},
+        metadata: {name: kube-multus-ds-1, namespace: kube-system, creationTimestamp: "2026-01-01T00:00:00Z", labels: {app: multus}, ownerReferences: [{kind: DaemonSet, name: kube-multus-ds}]},
         data: {spec: {template: {spec: {containers: [{name: kube-multus, image: multus-cni, args: [--config=a]}]}}}}},
       {apiVersion: apps/v1, kind: ControllerRevision, revision: 2,
-        metadata: {name: kube-multus-ds-2, namespace: kube-system, creationTimestamp: "2026-02-10T00:00:00Z", ownerReferences: [{kind: DaemonSet, name: kube-multus-ds}]},
+        metadata: {name: kube-multus-ds-2, namespace: kube-system, creationTimestamp: "2026-02-10T00:00:00Z", labels: {app: multus}, ownerReferences: [{kind: DaemonSet, name: kube-multus-ds}]},
         data: {spec: {template: {spec: {containers: [{name: kube-multus, image: multus-cni, args: [--confg=a]}]}}}}},
     ]}
 expect:

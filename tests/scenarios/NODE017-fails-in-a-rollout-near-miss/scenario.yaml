@@ -30,6 +30,7 @@ add:
       name: rook-ceph-discover-old
       namespace: rook-ceph
       creationTimestamp: "2024-07-01T00:00:00Z"
+      labels: {rook_cluster: rook-ceph}
       annotations: {deployment.kubernetes.io/revision: "1"}
       ownerReferences: [{kind: Deployment, name: rook-ceph-discover}]
     spec: {template: {spec: {containers: [{name: main, args: [discover]}]}}}
@@ -39,6 +40,7 @@ add:
       name: rook-ceph-discover-7d9f6c5b8
       namespace: rook-ceph
       creationTimestamp: "2024-07-09T07:51:50Z"
+      labels: {rook_cluster: rook-ceph}
       annotations: {deployment.kubernetes.io/revision: "2"}
       ownerReferences: [{kind: Deployment, name: rook-ceph-discover}]
     spec: {template: {spec: {containers: [{name: main, args: [discovr]}]}}}
