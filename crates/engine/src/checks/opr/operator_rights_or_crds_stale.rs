@@ -26,7 +26,7 @@ check! {
     /// The operator lacks a permission, or a Rook CRD is missing or outdated.
     ///
     /// # What it looks at
-    /// API discovery, for the kinds of `ceph.rook.io` that the operator's version has.
+    /// API discovery, for the kinds of `ceph.rook.io` that the operator's version has, unless it has run for five minutes.
     /// The last twenty minutes of the operator's log: `is forbidden: User "system:serviceaccount:… cannot …`, which
     /// names the permission that its service account lacks, and `no matches for kind "…"` or `the server could not find
     /// the requested resource` for Rook's own kinds, which points to a missing or outdated CRD.

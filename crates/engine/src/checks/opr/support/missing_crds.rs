@@ -2,13 +2,13 @@
 //! and exits two minutes after its start if one is missing. Until then it may log nothing about it.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::operator::{chart_version, operator};
+use crate::checks::common::operator::{OPERATOR, chart_version, operator, operator_pod};
 use crate::facts::{Facts, Gap, Kind, both, kinds, optional};
 use crate::lang::listed;
-use crate::objects::kube::Definition;
+use crate::objects::kube::{Definition, Pod};
 use crate::products::rook_fields::{self, RELEASES};
 use crate::products::version::{dotted, parse_version};
-use crate::say;
+use crate::{say, time};
 
 pub(crate) struct MissingCrds<'s> {
     names: Vec<String>,
@@ -36,7 +36,7 @@ pub(crate) fn find<'s>(facts: &Facts<'s>) -> Result<Option<MissingCrds<'s>>, Gap
             names.push(kind.resource());
         }
     }
-    if names.is_empty() {
+    if names.is_empty() || has_outlived_its_start(facts)? {
         return Ok(None);
     }
     let crd = optional(facts.object::<Definition>("", &kinds::CEPH_CLUSTER.resource()));
@@ -49,6 +49,15 @@ pub(crate) fn find<'s>(facts: &Facts<'s>) -> Result<Option<MissingCrds<'s>>, Gap
         crd.flatten().is_some_and(|it| !it.metadata.annotations.contains_key("meta.helm.sh/release-name"));
     let is_upgrade_useless = is_outside_chart || chart_version(operator) == parse_version(version);
     Ok(Some(MissingCrds { names, version, is_upgrade_useless }))
+}
+
+/// Such an operator works, so the CRD explains no other fault. If it was deleted since, the operator logs that.
+fn has_outlived_its_start(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let Some(row) = operator_pod(facts)? else { return Ok(false) };
+    let pod = facts.object::<Pod>(&row.ns, &row.name)?;
+    let status = pod.and_then(|pod| pod.statuses().find(|it| it.name == OPERATOR));
+    let started = status.and_then(|it| it.state.running.as_ref()?.started_at);
+    Ok(started.is_some() && time::older(facts, started, time::RECOVERY))
 }
 
 /// False for a tag that is not a known release, such as that of a development build.
