@@ -77,6 +77,12 @@ pub(super) fn review(
                 None => plan.add_hazard(Accept::Irreversible, say!("it cannot be ruled out that {}", harm)),
             }
         }
+        let has_crds = Precondition::OperatorHasCrds;
+        if written.iter().any(|it| it.name.starts_with(OPERATOR))
+            && optional(holds(facts, &has_crds))? == Some(Some(false))
+        {
+            return Ok(Proposal::Guided(has_crds.harm()));
+        }
         if optional(holds(facts, &Precondition::KeepsNodePlugins))?.flatten() != Some(true) {
             let effect = say!("it cannot be ruled out that {}", Precondition::KeepsNodePlugins.harm());
             plan.add_harm(Harm::StopIo, effect);

@@ -478,6 +478,18 @@ fn what_no_operator_can_write_is_a_persons_matter() {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn an_operator_is_not_restarted_while_one_of_its_crds_is_missing() {
+    let crd = "cluster-scoped-resources/apiextensions.k8s.io/customresourcedefinitions/cephnfses.ceph.rook.io.yaml";
+    for (cluster, code) in [(told(STALE), "CSI009"), (tree("OPR005-reconcile-stalled"), "OPR005")] {
+        let fixture = Fixture::serve(cluster.overlay(&Tree::default(), &[crd.to_owned()]).unwrap());
+        let ran = fixture.run(&format!("fix {code} --yes"));
+        assert!(ran.code != Some(0) && ran.says("without its CRDs"), "{ran:?}");
+        assert!(fixture.changes_made().is_empty(), "{ran:?}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_own_entry_that_is_missing_is_written_by_the_operator() {
     let shown =
         Fixture::serve(told(r#"[{"clusterID":"second","monitors":["10.96.77.1:6789"]}]"#)).run("fix CSI009 --dry-run");

@@ -5,6 +5,11 @@ patch:
   name: rook-ceph-operator
   set:
     /spec/template/spec/containers/0/image: docker.io/rook/ceph:v1.20.1
+write:
+  cluster-scoped-resources/apiextensions.k8s.io/customresourcedefinitions/cephnvmeofgateways.ceph.rook.io.yaml: |
+    {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: cephnvmeofgateways.ceph.rook.io}}
+  cluster-scoped-resources/apiextensions.k8s.io/customresourcedefinitions/cephobjectstoreaccounts.ceph.rook.io.yaml: |
+    {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: cephobjectstoreaccounts.ceph.rook.io}}
 expect:
   finds:
   - code: CSI004

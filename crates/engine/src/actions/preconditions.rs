@@ -6,6 +6,7 @@ use crate::action::{Object, Precondition, Scope};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::operator::{chart_version, operator};
+use crate::checks::opr::support::missing_crds;
 use crate::checks::ovn;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
@@ -31,6 +32,7 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             Ok(is_recreated(facts, pod)?.filter(|is_recreated| !is_recreated || !is_of_system))
         }
         Precondition::OperatorCanStart => operator_can_start(facts),
+        Precondition::OperatorHasCrds => Ok(Some(missing_crds::find(facts)?.is_none_or(|it| !it.is_operator_running))),
         Precondition::MonsAreKnown => mons_are_known(facts),
         Precondition::HasReplicas { pool, min_size } => {
             let states = &facts.ceph_status()?.pgmap.pgs_by_state;

@@ -126,7 +126,7 @@ fn is_recreated(restart: &Restart) -> Option<Precondition> {
 fn operator_can_start(write: &Mutation) -> impl Iterator<Item = Precondition> {
     write
         .starts_operator()
-        .then_some([Precondition::OperatorCanStart, Precondition::KeepsNodePlugins])
+        .then_some([Precondition::OperatorCanStart, Precondition::KeepsNodePlugins, Precondition::OperatorHasCrds])
         .into_iter()
         .flatten()
         .chain(write.starts_csi_operator().then_some(Precondition::CsiOperatorCanStart))

@@ -68,6 +68,8 @@ pub enum Precondition {
     IsStockChart(String),
     /// No gateway of this CephObjectStore is Ready.
     NoGatewayServes(Object),
+    /// No CRD is missing that a working operator would need at its next start.
+    OperatorHasCrds,
 }
 
 /// Some pods of a DaemonSet.
@@ -131,6 +133,7 @@ impl Precondition {
             Self::BeganWithChange => say!("if it began with a change of the DaemonSet"),
             Self::IsOnlyOperator => say!("if there is no other Rook operator"),
             Self::NoGatewayServes(_) => say!("if all S3 clients get the new port, as the Service changes too"),
+            Self::OperatorHasCrds => say!("if the operator's CRDs are installed"),
         }
     }
 
@@ -173,6 +176,7 @@ impl Precondition {
             Self::BeganWithChange => say!("it would restore an old revision"),
             Self::IsOnlyOperator => say!("two operators would manage the same cluster"),
             Self::NoGatewayServes(_) => say!("the clients of the other gateways would be cut off"),
+            Self::OperatorHasCrds => say!("the operator would not start again without its CRDs, so apply them first"),
         }
     }
 

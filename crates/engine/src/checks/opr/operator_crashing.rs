@@ -48,6 +48,8 @@ check! {
 
 /// So many restarts are no accident.
 const OFTEN: u32 = 3;
+/// The exit code of a container that was killed.
+const SIGKILL: i32 = 137;
 const PANIC: &[&str] = &["panic: ", "Panic: ", "fatal error: ", "[signal SIG"];
 /// The level that Rook logs before it gives up.
 const LAST_WORDS: &[&str] = &[" C | ", " E | "];
@@ -112,7 +114,10 @@ fn finding(
     } else {
         let why =
             words.map_or_else(|| say!("its last log lines are unavailable"), |line| say!("{}", innermost(&line.text)));
-        (why, Remedy::guided(say!("fix what its last log lines report")), None)
+        // A missing permission or CRD makes it exit, but does not kill it.
+        let lacks =
+            end.filter(|end| end.exit_code == SIGKILL).map(|_| &[State::NodeUp, State::Booted, State::PodLives][..]);
+        (why, Remedy::guided(say!("fix what its last log lines report")), lacks)
     };
     let summary = say!("the operator is crashing ({} restarts): {}", status.restart_count, cause(&why));
     let excerpt = match end {

@@ -20,13 +20,14 @@ use crate::products::version;
 use crate::products::{ceph_csi, rook};
 use crate::say;
 use crate::shell::Command;
+use crate::state::State;
 
 check! {
     /// # What it finds
     /// The operator lacks a permission, or a Rook CRD is missing or outdated.
     ///
     /// # What it looks at
-    /// API discovery, for the kinds of `ceph.rook.io` that the operator's version has, unless it has run for five minutes.
+    /// API discovery, for the kinds of `ceph.rook.io` that the operator's version has.
     /// The last twenty minutes of the operator's log: `is forbidden: User "system:serviceaccount:… cannot …`, which
     /// names the permission that its service account lacks, and `no matches for kind "…"` or `the server could not find
     /// the requested resource` for Rook's own kinds, which points to a missing or outdated CRD.
@@ -75,7 +76,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     let ours = |ns: &str| ns == cluster.ns || ns == cluster.operator_ns;
     let permissions = newest(facts, log, |text| refused(text, ours));
-    let crds = newest(facts, log, unserved).filter(|_| findings.is_empty());
+    let mut crds = newest(facts, log, unserved);
+    // Only the log shows that a running operator fails on a missing CRD already.
+    if let Some((line, _)) = crds.take_if(|_| !findings.is_empty()) {
+        let evidence = Evidence::log(&cluster.operator_ns, &pod.name, OPERATOR, line);
+        findings = Vec::from_iter(findings.pop().map(|it| it.denies(State::OperatorMay).evidence([evidence])));
+    }
     for (detail, found) in [("rights", permissions), ("crds", crds)] {
         let Some((line, summary)) = found else { continue };
         let object = operator_object(facts)?;

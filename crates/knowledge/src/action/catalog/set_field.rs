@@ -75,6 +75,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
             .requiring(write.starts_csi_operator().then_some(Precondition::CsiOperatorCanStart))
             .requiring(restores_size.then_some(Precondition::PgsAreWhole))
             .requiring(write.starts_reconcile().then_some(can_reconcile))
+            .requiring(write.starts_operator().then_some(Precondition::OperatorHasCrds))
             .requiring(
                 fields
                     .iter()

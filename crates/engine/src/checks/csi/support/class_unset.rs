@@ -50,7 +50,7 @@ pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unkno
         say!("{} cannot be provisioned: no StorageClass is named, and none is the default", name_some(&objects, 0));
     let annotate = Command::changes(format!("kubectl annotate storageclass <class> --overwrite {DEFAULT}=true"));
     let remedy = Remedy::proved(say!(
-        "name a StorageClass, such as {}, where the PVC is defined. Or make one the default for all PVCs without a class",
+        "unless it is meant for an existing PV, name a StorageClass, such as {}, where the PVC is defined. Or make one the default for all PVCs without a class",
         listed(ceph.into_keys())
     ))
     .step(annotate.when("for the class that shall be the default"));

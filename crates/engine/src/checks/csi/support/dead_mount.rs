@@ -19,9 +19,9 @@ use crate::objects::kube::{Claim, ContainerStatus, PersistentVolume, Pod, Storag
 use crate::operation::Edit;
 use crate::products::ceph_csi::family;
 use crate::reads::Reads;
-use crate::say;
 use crate::shell::{Command, quoted};
 use crate::state::State;
+use crate::{say, time};
 
 pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
     let driver = at.driver_name();
@@ -29,9 +29,12 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
         Fault::CutOff | Fault::Damaged | Fault::SubPath => true,
         // A file system on an image goes read-only when a write fails.
         Fault::ReadOnly => family(driver) == Some("rbd") && !at.is_told_to_read(),
-        // The kernel answers so once the MDS has evicted it. So does the mode of a file: only an entry newer than the pod counts.
+        // The kernel answers so once the MDS has evicted it. So does the mode of a file: only an entry that was added
+        // after the pod started, and no later than an MDS takes to evict a client that hangs, counts.
         Fault::Denied if family(driver) == Some("cephfs") && at.has_worked() => {
-            return shut_out(facts, at, |until| is_added_between(until, at.pod.status.start_time, facts.now()));
+            let latest = at.pod.unready_since().and_then(|it| it.checked_add(time::RECOVERY).ok());
+            let latest = latest.map_or(facts.now(), |it| it.min(facts.now()));
+            return shut_out(facts, at, |until| is_added_between(until, at.pod.status.start_time, latest));
         }
         Fault::Denied if family(driver) == Some("cephfs") => {
             return Ok(shut_out(facts, at, |_| true)?.map(|it| undecided(&at.pod.spec.node_name, it.evidence)));

@@ -8,6 +8,7 @@ use crate::lang::listed;
 use crate::objects::kube::{Definition, Pod};
 use crate::products::rook_fields::{self, RELEASES};
 use crate::products::version::{dotted, parse_version};
+use crate::state::State;
 use crate::{say, time};
 
 pub(crate) struct MissingCrds<'s> {
@@ -16,14 +17,30 @@ pub(crate) struct MissingCrds<'s> {
     pub version: &'s str,
     /// The chart has the operator's version already, or does not install the CRDs (`crds.enabled: false`).
     pub is_upgrade_useless: bool,
+    /// The operator has outlived its start, so the CRDs explain no other fault.
+    pub is_operator_running: bool,
 }
 
 impl MissingCrds<'_> {
     pub fn finding(&self, operator: ObjectRef, remedy: Remedy) -> Finding {
         let names = listed(self.names.iter().map(String::as_str));
-        let summary = say!("CRDs are missing, without which Rook {} exits after each start: {}", self.version, names);
+        let (summary, state) = if self.is_operator_running {
+            (
+                say!(
+                    "CRDs of Rook {} are missing, so do not restart the operator, which may not start again: {}",
+                    self.version,
+                    names
+                ),
+                State::Advised,
+            )
+        } else {
+            (
+                say!("CRDs are missing, without which Rook {} exits after each start: {}", self.version, names),
+                State::OperatorMay,
+            )
+        };
         let evidence = Evidence::field(&operator, "API discovery", format!("not served: {}", self.names.join(", ")));
-        Finding::warning(operator, summary, remedy).detail("crds").evidence([evidence])
+        Finding::warning(operator, summary, remedy).detail("crds").denies(state).evidence([evidence])
     }
 }
 
@@ -36,11 +53,11 @@ pub(crate) fn find<'s>(facts: &Facts<'s>) -> Result<Option<MissingCrds<'s>>, Gap
             names.push(kind.resource());
         }
     }
-    if names.is_empty() || has_outlived_its_start(facts)? {
+    if names.is_empty() {
         return Ok(None);
     }
     let crd = optional(facts.object::<Definition>("", &kinds::CEPH_CLUSTER.resource()));
-    let (crd, cluster) = both(crd, facts.ceph_cluster())?;
+    let (crd, (cluster, is_operator_running)) = both(crd, both(facts.ceph_cluster(), has_outlived_its_start(facts)))?;
     // While all of Rook's CRDs are being deleted, only the steps of OPR008 keep the data.
     if cluster.metadata.deletion_timestamp.is_some() {
         return Ok(None);
@@ -48,10 +65,9 @@ pub(crate) fn find<'s>(facts: &Facts<'s>) -> Result<Option<MissingCrds<'s>>, Gap
     let is_outside_chart =
         crd.flatten().is_some_and(|it| !it.metadata.annotations.contains_key("meta.helm.sh/release-name"));
     let is_upgrade_useless = is_outside_chart || chart_version(operator) == parse_version(version);
-    Ok(Some(MissingCrds { names, version, is_upgrade_useless }))
+    Ok(Some(MissingCrds { names, version, is_upgrade_useless, is_operator_running }))
 }
 
-/// Such an operator works, so the CRD explains no other fault. If it was deleted since, the operator logs that.
 fn has_outlived_its_start(facts: &Facts<'_>) -> Result<bool, Gap> {
     let Some(row) = operator_pod(facts)? else { return Ok(false) };
     let pod = facts.object::<Pod>(&row.ns, &row.name)?;
