@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::command::Command;
-use super::{Precondition, preconditions};
+use super::{Mutation, Precondition, preconditions};
 use crate::hazard::{Hazard, Replaced};
 use crate::lang::Text;
 
@@ -46,18 +46,20 @@ pub(super) fn trusted(command: &str) -> Verdict {
 /// If the first required change would do harm, it is removed with all steps after it, and that harm is returned. Any other
 /// such step stays as a comment, because scripts choose the later ones by number.
 pub fn check(steps: &mut Vec<Command>, state: &dyn State) -> Option<Text> {
-    let (mut follows_change, mut has_stopped_daemon) = (false, false);
+    let (mut follows_change, mut follows_upgrade, mut has_stopped_daemon) = (false, false, false);
     for step in steps.iter_mut().filter(|step| !step.only_reads()) {
         let preconditions = preconditions(step).or_else(|| step.is_from_own_fact().then(Vec::new));
         let stops_daemon = |it: &Precondition| matches!(it, Precondition::MonCanStop(_) | Precondition::OsdsCanStop(_));
         // The state was read before any step.
         let holds = |it: &Precondition| match state.holds(it) {
+            Some(false) if *it == Precondition::OperatorHasCrds && !follows_upgrade => Some(false),
             Some(false) if follows_change || step.follows() => None,
             Some(true) if has_stopped_daemon && step.acts_now() && stops_daemon(it) => None,
             holds => holds,
         };
         let verdict = preconditions.as_ref().map_or(Verdict::Unchecked, |all| verdict(step, all, holds));
         follows_change |= step.acts_now();
+        follows_upgrade |= step.writes().iter().any(|it| matches!(it, Mutation::Upgrade(_)));
         has_stopped_daemon |= step.acts_now() && preconditions.iter().flatten().any(stops_daemon);
 
         let creates_osds = step.writes().iter().any(|write| write.starts_reconcile()) && state.has_blank_disks();

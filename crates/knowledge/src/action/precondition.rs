@@ -176,7 +176,9 @@ impl Precondition {
             Self::BeganWithChange => say!("it would restore an old revision"),
             Self::IsOnlyOperator => say!("two operators would manage the same cluster"),
             Self::NoGatewayServes(_) => say!("the clients of the other gateways would be cut off"),
-            Self::OperatorHasCrds => say!("the operator would not start again without its CRDs, so apply them first"),
+            Self::OperatorHasCrds => {
+                say!("the operator may not start again without its CRDs, so apply them first (OPR012)")
+            }
         }
     }
 

@@ -4,7 +4,7 @@ use super::support::missing_crds;
 use crate::action::{Mutation, Object, Upgrade};
 use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::restart;
-use crate::facts::{Select, optional};
+use crate::facts::{Select, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::RoleBinding;
 use crate::time;
@@ -77,10 +77,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ours = |ns: &str| ns == cluster.ns || ns == cluster.operator_ns;
     let permissions = newest(facts, log, |text| refused(text, ours));
     let mut crds = newest(facts, log, unserved);
-    // Only the log shows that a running operator fails on a missing CRD already.
-    if let Some((line, _)) = crds.take_if(|_| !findings.is_empty()) {
-        let evidence = Evidence::log(&cluster.operator_ns, &pod.name, OPERATOR, line);
-        findings = Vec::from_iter(findings.pop().map(|it| it.denies(State::OperatorMay).evidence([evidence])));
+    if let Some((line, _)) = &crds {
+        // The line is evidence that the operator fails on the missing CRDs. One about another group replaces that finding.
+        let missing = findings.pop();
+        if let Some(missing) = missing.filter(|_| line.text.contains(kinds::CEPH_CLUSTER.group)) {
+            let evidence = Evidence::log(&cluster.operator_ns, &pod.name, OPERATOR, line);
+            findings.push(missing.denies(State::OperatorMay).evidence([evidence]));
+            crds = None;
+        }
     }
     for (detail, found) in [("rights", permissions), ("crds", crds)] {
         let Some((line, summary)) = found else { continue };

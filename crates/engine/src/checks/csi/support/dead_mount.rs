@@ -33,11 +33,10 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
         // after the pod started, and no later than an MDS takes to evict a client that hangs, counts.
         Fault::Denied if family(driver) == Some("cephfs") && at.has_worked() => {
             let latest = at.pod.unready_since().and_then(|it| it.checked_add(time::RECOVERY).ok());
-            let latest = latest.map_or(facts.now(), |it| it.min(facts.now()));
-            return shut_out(facts, at, |until| is_added_between(until, at.pod.status.start_time, latest));
+            return shut_out(facts, at, Some(latest.map_or(facts.now(), |it| it.min(facts.now()))));
         }
         Fault::Denied if family(driver) == Some("cephfs") => {
-            return Ok(shut_out(facts, at, |_| true)?.map(|it| undecided(&at.pod.spec.node_name, it.evidence)));
+            return Ok(shut_out(facts, at, None)?.map(|it| undecided(&at.pod.spec.node_name, it.evidence)));
         }
         _ => false,
     };
@@ -46,11 +45,11 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
     }
     // After the end of ceph-fuse it does not matter who is on the blocklist; rbd-nbd is started again by the plugin.
     if family(driver) == Some("rbd") {
-        let reason = shut_out(facts, at, |_| true)?;
+        let reason = shut_out(facts, at, None)?;
         return if reason.is_some() { Ok(reason) } else { ended(facts, said, at) };
     }
     let reason = ended(facts, said, at)?;
-    if reason.is_some() { Ok(reason) } else { shut_out(facts, at, |_| true) }
+    if reason.is_some() { Ok(reason) } else { shut_out(facts, at, None) }
 }
 
 /// A container that restarted after an eviction looks like one whose user never had permission.
@@ -70,18 +69,19 @@ fn is_added_between(until: &str, from: Option<Timestamp>, to: Timestamp) -> bool
 }
 
 /// Whether one of the node's own clients is blocklisted. Daemons that failed over are listed with their port, and the
-/// clients of a mgr with the same expiry as the mgr.
-fn shut_out(facts: &Facts<'_>, at: &Use<'_>, accepts_expiry: impl Fn(&str) -> bool) -> Result<Option<Reason>, Gap> {
+/// clients of a mgr with the same expiry as the mgr. With `latest`, only an entry added between the pod's start and then counts.
+fn shut_out(facts: &Facts<'_>, at: &Use<'_>, latest: Option<Timestamp>) -> Result<Option<Reason>, Gap> {
     let name = &at.pod.spec.node_name;
     let Some((nodes, dump)) = optional(both(facts.nodes(), facts.osd_dump()))? else { return Ok(None) };
     let Some(node) = nodes.iter().find(|node| node.name == *name && !is_masked(&node.address)) else { return Ok(None) };
     let is_client = |entry: &str| entry.rsplit_once(':').is_some_and(|(_, port)| port.starts_with("0/"));
     let of_node = || dump.blocklist.iter().filter(|(entry, _)| host(entry) == node.address);
     let is_of_daemon = |until: &String| of_node().any(|(entry, expiry)| expiry == until && !is_client(entry));
-    let entry = of_node().find(|(_, until)| !is_of_daemon(until) && accepts_expiry(until));
+    let started = at.pod.status.start_time;
+    let is_in_time = |until: &str| latest.is_none_or(|latest| is_added_between(until, started, latest));
+    let entry = of_node().find(|(_, until)| !is_of_daemon(until) && is_in_time(until));
     let entry = entry.map(|(entry, until)| Evidence::ceph("osd dump", format!("blocklist: {entry} until {until}")));
-    let evidence: Vec<Evidence> =
-        entry.into_iter().chain(by_monitors(facts, node, at.pod.status.start_time)?).collect();
+    let evidence: Vec<Evidence> = entry.into_iter().chain(by_monitors(facts, node, started, latest)?).collect();
     if evidence.is_empty() {
         return Ok(None);
     }
@@ -133,7 +133,12 @@ fn remount_kernel(name: &str, delete: Command) -> Remedy {
 
 /// The initiator of any blocklisting of the node's clients since a volume was mounted, as the monitors logged it: blocklist
 /// entries expire after an hour.
-fn by_monitors(facts: &Facts<'_>, node: &NodeRow, mounted: Option<Timestamp>) -> Result<Option<Evidence>, Gap> {
+fn by_monitors(
+    facts: &Facts<'_>,
+    node: &NodeRow,
+    mounted: Option<Timestamp>,
+    latest: Option<Timestamp>,
+) -> Result<Option<Evidence>, Gap> {
     let rows = optional(facts.mon_pods())?.unwrap_or_default();
     let logs = facts.each(rows, |facts, row| facts.log(&row.ns, &row.name, "mon"))?;
     let client = format!("{}:0/", node.address);
@@ -141,7 +146,11 @@ fn by_monitors(facts: &Facts<'_>, node: &NodeRow, mounted: Option<Timestamp>) ->
         let text = &line.text;
         let is_entry = text.contains("osd blocklist") && text.contains("\"add\"") && text.contains(&client);
         let is_eviction = text.contains("evicting") && text.contains(&format!("client {}:", node.name));
-        (is_entry || is_eviction) && line.at.zip(mounted).is_some_and(|(at, mounted)| at > mounted)
+        (is_entry || is_eviction)
+            && line
+                .at
+                .zip(mounted)
+                .is_some_and(|(at, mounted)| at > mounted && latest.is_none_or(|latest| at <= latest))
     };
     let mut told = logs.seen.iter().filter_map(|(row, log)| Some((row, log.lines.iter().rev().find(is_reported)?)));
     Ok(told.next().map(|(row, line)| Evidence::log(&row.ns, &row.name, "mon", line)))

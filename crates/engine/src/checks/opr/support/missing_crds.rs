@@ -24,21 +24,17 @@ pub(crate) struct MissingCrds<'s> {
 impl MissingCrds<'_> {
     pub fn finding(&self, operator: ObjectRef, remedy: Remedy) -> Finding {
         let names = listed(self.names.iter().map(String::as_str));
-        let (summary, state) = if self.is_operator_running {
-            (
-                say!(
-                    "CRDs of Rook {} are missing, so do not restart the operator, which may not start again: {}",
-                    self.version,
-                    names
-                ),
-                State::Advised,
+        let version = self.version;
+        let summary = if self.is_operator_running {
+            say!(
+                "CRDs of Rook {} are missing, so do not restart the operator, which may not start again: {}",
+                version,
+                names
             )
         } else {
-            (
-                say!("CRDs are missing, without which Rook {} exits after each start: {}", self.version, names),
-                State::OperatorMay,
-            )
+            say!("CRDs are missing, without which Rook {} exits after each start: {}", version, names)
         };
+        let state = if self.is_operator_running { State::Advised } else { State::OperatorMay };
         let evidence = Evidence::field(&operator, "API discovery", format!("not served: {}", self.names.join(", ")));
         Finding::warning(operator, summary, remedy).detail("crds").denies(state).evidence([evidence])
     }
