@@ -242,6 +242,14 @@ fn a_malformed_object_is_not_one_without_fields() {
 }
 
 #[test]
+fn a_waiting_snapshot_is_unknown_in_a_capture_without_its_pvc() {
+    let omit =
+        |it: &Fact| it.to_string().starts_with("PersistentVolumeClaim data-postgres-0").then_some(Why::NotCaptured);
+    let lossy = support::run(&Refusing::new("CSI017-driver-without-snapshotter", omit));
+    assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "CSI017").unwrap().status, Status::Unknown);
+}
+
+#[test]
 fn a_denied_log_does_not_hide_the_status_of_its_pod() {
     let deny = |it: &Fact| matches!(it, Fact::Log { previous: true, .. }).then(|| Why::Forbidden("not for you".into()));
     let lossy = support::run(&Refusing::new("MON004-back-after-a-boot-near-miss", deny));
