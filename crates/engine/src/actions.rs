@@ -70,6 +70,9 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
             remedy.fix = FixKind::Guided;
         }
         remedy.summary = say!("not now, as {}. After that: {}", harm, remedy.summary);
+    } else if let Some(warning) = remedy.steps.iter().find_map(Command::refusal) {
+        // The short screen has the summary without the steps.
+        remedy.summary = say!("{}. {}", remedy.summary, warning);
     }
 }
 

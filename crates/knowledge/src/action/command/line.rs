@@ -34,6 +34,16 @@ impl Command {
         }
     }
 
+    /// The warning for a reader who does not see the step, if a precondition is false.
+    #[doc(hidden)]
+    pub fn refusal(&self) -> Option<Text> {
+        let Verdict::False(precondition) = &self.verdict else { return None };
+        (!self.is_for_another_install).then(|| match &self.precondition {
+            Some(when) => say!("The step \"{}\" is not safe now, as {}", phrase(when), precondition.harm()),
+            None => say!("A later step is not safe now, as {}", precondition.harm()),
+        })
+    }
+
     /// Whether a paste must not run it even without a precondition.
     pub(super) fn is_unsafe_to_paste(&self) -> bool {
         !self.is_runnable() || self.hazard().is_some() || (!self.only_reads() && self.runs_on != RunsOn::Workstation)
