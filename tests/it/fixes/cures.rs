@@ -80,6 +80,18 @@ fn shared_filesystem_on_rbd_moves_to_the_class_of_cephfs_unless_it_is_a_block_vo
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn pvc_with_its_class_in_an_annotation_is_not_recreated_with_that_annotation() {
+    let patch = json!({
+        "metadata": {"annotations": {"volume.beta.kubernetes.io/storage-class": "block"}},
+        "spec": {"accessModes": ["ReadWriteMany"], "storageClassName": null, "dataSource": null, "dataSourceRef": null},
+    });
+    let fixture = small_pvc(|it| json_patch::merge(it, &patch));
+    let ran = fixture.run(&format!("fix CSI010 {CONSENT}"));
+    assert!(ran.says("remove the annotation") && fixture.double.writes().is_empty(), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn what_could_be_pasted_is_planned_but_not_for_yes_alone() {
     for (scenario, code, first) in [
         ("CSI017-driver-without-snapshotter", "CSI017", "patch Driver"),

@@ -47,11 +47,29 @@ pub struct StorageClass {
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
+#[serde(from = "RawClaim")]
 pub struct Claim {
     pub metadata: Meta,
     pub spec: ClaimSpec,
     pub status: ClaimStatus,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct RawClaim {
+    metadata: Meta,
+    spec: ClaimSpec,
+    status: ClaimStatus,
+}
+
+impl From<RawClaim> for Claim {
+    /// For Kubernetes, the deprecated annotation takes precedence over `storageClassName`.
+    fn from(RawClaim { metadata, mut spec, status }: RawClaim) -> Self {
+        if let Some(class) = metadata.annotations.get("volume.beta.kubernetes.io/storage-class") {
+            spec.storage_class_name.clone_from(class);
+        }
+        Self { metadata, spec, status }
+    }
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::class_unset::BETA_CLASS;
 use super::pv_parameters::deleted_class;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
@@ -9,8 +10,9 @@ use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::csi::support::events::pvcs_named;
 use crate::checks::csi::{ceph_classes, claim_place, class_with};
 use crate::facts::tables::ClaimRow;
-use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
+use crate::facts::{Fact, Facts, Gap, Unknown, Why, both, kinds, optional};
 use crate::lang::listed;
+use crate::objects::address::is_masked_name;
 use crate::objects::kube::Claim;
 use crate::say;
 use crate::shell::Command;
@@ -58,8 +60,13 @@ fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) ->
         .seen
         .into_iter()
         .flat_map(|((class, _), pvcs)| pvcs.iter().filter(move |it| it.spec.storage_class_name == class));
-    let failed =
-        status::select(facts, Phase::Failed, waiting.filter(waits), |it| Subject::of::<Claim>(&it.metadata), gaps)?;
+    let (masked, waiting): (Vec<&Claim>, Vec<&Claim>) =
+        waiting.filter(waits).partition(|it| is_masked_name(&it.spec.storage_class_name));
+    gaps.extend(masked.into_iter().map(|Claim { metadata, .. }| Unknown {
+        fact: Fact::Object { kind: kinds::CLAIM, ns: metadata.namespace.clone(), name: metadata.name.clone() },
+        why: Why::Malformed("its StorageClass was redacted from the bundle".to_owned()),
+    }));
+    let failed = status::select(facts, Phase::Failed, waiting, |it| Subject::of::<Claim>(&it.metadata), gaps)?;
     let by_class = grouped(failed.into_iter().map(|it| (it.spec.storage_class_name.clone(), it)));
     Ok(by_class.into_iter().map(|(class, overdue)| Missing { class, overdue }).collect())
 }
@@ -77,7 +84,9 @@ fn finding(class: &str, pvcs: &[&Claim], count: usize, remedy: Remedy) -> Option
         .detail("class-missing")
         .lacks(Some(&[]))
         .since(pvcs.iter().filter_map(|pvc| pvc.metadata.creation_timestamp).min());
-    Some(finding.evidence([Evidence::field(objects.first()?, "spec.storageClassName", class)]))
+    let is_annotated = pvcs.first()?.metadata.annotations.contains_key(BETA_CLASS);
+    let field = if is_annotated { format!("annotation {BETA_CLASS}") } else { "spec.storageClassName".to_owned() };
+    Some(finding.evidence([Evidence::field(objects.first()?, field, class)]))
 }
 
 /// For a class that was deleted: its volumes may be of another kind than those of any class that is left.

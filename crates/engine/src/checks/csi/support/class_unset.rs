@@ -17,7 +17,7 @@ use crate::{say, time};
 
 const DEFAULT: &str = "storageclass.kubernetes.io/is-default-class";
 const BETA_DEFAULT: &str = "storageclass.beta.kubernetes.io/is-default-class";
-const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
+pub(super) const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 
 pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
     let (classes, ceph) = both(facts.storage_classes(), ceph_classes(facts))?;

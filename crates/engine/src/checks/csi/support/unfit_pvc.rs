@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::class_unset::BETA_CLASS;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::quantity::bytes;
@@ -96,13 +97,17 @@ fn shared_image(facts: &Facts<'_>, pvc: &Claim, class: &StorageClass) -> Result<
     let (cure, patch) = match classes[..] {
         [] => (
             say!("use ReadWriteOnce if one node is enough, or else a CephFS StorageClass"),
-            (json!({"accessModes": ["ReadWriteOnce"]}), Some("if one node is enough")),
+            Some((json!({"accessModes": ["ReadWriteOnce"]}), Some("if one node is enough"))),
         ),
+        // It takes precedence over the field that a patch sets.
+        _ if pvc.metadata.annotations.contains_key(BETA_CLASS) => {
+            (say!("name a CephFS StorageClass in storageClassName, and remove the annotation {}", BETA_CLASS), None)
+        }
         [only] => (
             say!("use the CephFS StorageClass {}", only.metadata.name),
-            (json!({"storageClassName": only.metadata.name}), None),
+            Some((json!({"storageClassName": only.metadata.name}), None)),
         ),
-        _ => (say!("use a CephFS StorageClass"), (json!({"storageClassName": "<cephfs-class>"}), None)),
+        _ => (say!("use a CephFS StorageClass"), Some((json!({"storageClassName": "<cephfs-class>"}), None))),
     };
     Ok(Unfit {
         cause: say!(
@@ -112,7 +117,7 @@ fn shared_image(facts: &Facts<'_>, pvc: &Claim, class: &StorageClass) -> Result<
         field: "spec.accessModes",
         value: pvc.spec.access_modes.join(", "),
         cure,
-        patches: vec![patch],
+        patches: Vec::from_iter(patch),
     })
 }
 
