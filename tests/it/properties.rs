@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::sync::Mutex;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures::FutureExt;
@@ -10,17 +10,30 @@ use futures::future::BoxFuture;
 use jiff::Timestamp;
 use rookdoctor::check::{Activity, Answered, Check, Confidence, Finding, Place};
 use rookdoctor::diagnosis::{Diagnosis, Placed, Status, ask, id};
+use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::bundle::Bundle;
-use rookdoctor::facts::{Answer, Cost, Fact, Reading, Source, Why, kinds, query};
+use rookdoctor::facts::{Answer, Cost, Fact, Facts, Gap, Reading, Source, Why, kinds, query};
 use serde_json::{Value, json};
 
 use crate::engine::Refusing;
+use crate::fixes::capture;
 use crate::scenarios::diagnosis;
-use crate::support;
+use crate::{real, support};
+
+#[derive(Clone, Copy, Debug)]
+enum Loss {
+    NotCaptured,
+    Forbidden,
+    Unreachable,
+    Timeout,
+    Malformed,
+}
+
+const LOSSES: [Loss; 5] = [Loss::NotCaptured, Loss::Forbidden, Loss::Unreachable, Loss::Timeout, Loss::Malformed];
 
 /// A source that withholds, refuses, delays or mangles a share of its facts, the same ones for the same seed.
 struct Faulty {
-    inner: Bundle,
+    inner: Arc<Bundle>,
     seed: u64,
     /// Of a hundred facts, so many are lost.
     share: u64,
@@ -28,12 +41,20 @@ struct Faulty {
     hangs: bool,
     /// If set, no other fact is lost.
     only: Option<BTreeSet<Fact>>,
+    /// If not set, the seed chooses one for each fact.
+    loss: Option<Loss>,
+    read: Mutex<BTreeSet<Fact>>,
     lost: Mutex<BTreeSet<Fact>>,
 }
 
 impl Faulty {
-    fn new(inner: Bundle, seed: u64, share: u64) -> Self {
-        Self { inner, seed, share, hangs: false, only: None, lost: Mutex::default() }
+    fn new(inner: impl Into<Arc<Bundle>>, seed: u64, share: u64) -> Self {
+        let (read, lost) = Default::default();
+        Self { inner: inner.into(), seed, share, hangs: false, only: None, loss: None, read, lost }
+    }
+
+    fn without(inner: impl Into<Arc<Bundle>>, fact: Fact, loss: Loss) -> Self {
+        Self { only: Some([fact].into()), loss: Some(loss), ..Self::new(inner, 0, 100) }
     }
 }
 
@@ -56,17 +77,18 @@ impl Source for Faulty {
         (self.seed, fact).hash(&mut hasher);
         let lot = hasher.finish();
         if lot % 100 >= self.share || self.only.as_ref().is_some_and(|only| !only.contains(fact)) {
+            self.read.lock().unwrap().insert(fact.clone());
             return self.inner.fetch(fact);
         }
         self.lost.lock().unwrap().insert(fact.clone());
         async move {
-            match (lot / 100) % 5 {
-                0 if !is_optional(fact) => Err(Why::NotCaptured),
-                0 | 1 => Err(Why::Forbidden("not for you".into())),
-                2 => Err(Why::Unreachable("connection reset".into())),
-                3 if self.hangs => futures::future::pending().await,
-                3 => Err(Why::Timeout),
-                _ => Ok(mangled(fact)),
+            match self.loss.unwrap_or(LOSSES[(lot / 100 % 5) as usize]) {
+                Loss::NotCaptured if !is_optional(fact) => Err(Why::NotCaptured),
+                Loss::NotCaptured | Loss::Forbidden => Err(Why::Forbidden("not for you".into())),
+                Loss::Unreachable => Err(Why::Unreachable("connection reset".into())),
+                Loss::Timeout if self.hangs => futures::future::pending().await,
+                Loss::Timeout => Err(Why::Timeout),
+                Loss::Malformed => Ok(mangled(fact)),
             }
         }
         .boxed()
@@ -135,7 +157,7 @@ fn is_replaced(finding: &Finding, lossy: &Diagnosis) -> bool {
 /// what cannot be read excuses no error.
 fn was_reported(Placed { id, check, finding, .. }: &Placed, source: &Faulty, whole: &Diagnosis) -> bool {
     about_the_same(finding, whole).any(|it| is_recovering(it) || is_recovering(finding))
-        || own_ids(&source.inner, whole, check).contains(id)
+        || own_ids(&*source.inner, whole, check).contains(id)
 }
 
 /// The cluster, check and lost fact of each answer that changes on purpose: see `docs/limits.md`.
@@ -156,6 +178,10 @@ const FALLBACKS: &[(&str, &str, &str)] = &[
     ("NET027-mon-being-replaced-near-miss", "NET027", "log of rook-ceph/rook-ceph-operator"),
     ("CSI003-node-plugin-unhealthy-near-miss", "NODE017", "nodes"),
     ("OSD005-made-and-not-listed", "OSD007", "deployments"),
+    ("pdb-blocks-drain", "CSI028", "nodes"),
+    // The mons' admin sockets stand in, and were read during an election.
+    ("rollout-between-daemons", "MON001", "ceph status"),
+    ("rollout-between-daemons", "MON002", "ceph status"),
 ];
 
 fn falls_back(name: &str, check: &Check, source: &Faulty) -> bool {
@@ -229,15 +255,81 @@ fn lost_facts_never_change_an_answer() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+/// The status of a check that runs alone, which takes a fraction of the time of a diagnosis.
+fn status_alone(source: &dyn Source, whole: &Diagnosis, check: &Check) -> Status {
+    let Some(cluster) = &whole.cluster else { return Status::Unknown };
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let run = |facts: &Facts<'_>| Ok(((check.run)(facts)?, facts.flaws()));
+    match runtime.block_on(ask(source, cluster, Duration::from_secs(30), run)) {
+        Ok((Answered::Judged { findings, .. }, _)) if !findings.is_empty() => Status::Found,
+        Ok((Answered::Judged { blind, .. }, _)) if !blind.is_empty() => Status::Unknown,
+        Ok((_, flaws)) if !flaws.is_empty() => Status::Unknown,
+        Err(Gap::Unknown(_)) => Status::Unknown,
+        _ => Status::Passed,
+    }
+}
+
+/// The answers that change when one fact is lost, of the checks that fire and of the one that the cluster is named for.
+fn changed_by_one_fact(name: &str, tree: Tree, losses: &[Loss]) -> Vec<String> {
+    let bundle = Arc::new(support::bundle(tree));
+    let whole = &support::run(&*bundle);
+    let outcomes = whole.outcomes.iter().filter(|it| it.status == Status::Found || name.starts_with(it.check.code));
+    let mut wrong = Vec::new();
+    for check in outcomes.map(|it| it.check).filter(|it| !it.about_sight) {
+        let complete = Faulty::new(Arc::clone(&bundle), 0, 0);
+        let before = status_alone(&complete, whole, check);
+        for fact in complete.read.into_inner().unwrap() {
+            for &loss in losses {
+                let source = Faulty::without(Arc::clone(&bundle), fact.clone(), loss);
+                if ![before, Status::Unknown].contains(&status_alone(&source, whole, check)) {
+                    let changed = compare(name, &source, whole, &support::run(&source));
+                    wrong.extend(changed.into_iter().map(|it| format!("{it}\n    without {fact}: {loss:?}")));
+                }
+            }
+        }
+    }
+    wrong
+}
+
+/// Among many lost facts, one usually makes the check unknown and so hides what another does.
+#[test]
+fn no_single_lost_fact_changes_an_answer() {
+    let work = support::one_in(60, 30, support::clusters());
+    let losses = [Loss::NotCaptured, Loss::Forbidden];
+    let wrong = support::in_parallel(&work, |name| changed_by_one_fact(name, support::cluster(name), &losses)).concat();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Real captures have inspections, which a role or an older bundle may lack: see `docs/evidence.md`.
+#[test]
+fn no_single_timeout_changes_the_answer_of_a_real_capture() {
+    let work = support::one_in(30, 0, real::names());
+    let wrong = support::in_parallel(&work, |name| changed_by_one_fact(name, capture(name), &[Loss::Timeout]));
+    assert!(wrong.concat().is_empty(), "{}", wrong.concat().join("\n"));
+}
+
+#[test]
+fn a_timeout_of_the_api_server_does_not_show_that_a_node_is_down() {
+    let bundle = Arc::new(support::bundle(capture("node-off-and-still-ready")));
+    let complete = Faulty::new(Arc::clone(&bundle), 0, 0);
+    support::run(&complete);
+    let fact = complete.read.into_inner().unwrap().into_iter().find(|it| it.to_string() == "daemonsets.apps").unwrap();
+    let lossy = support::run(&Faulty::without(bundle, fact, Loss::Timeout));
+    assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "NODE001").unwrap().status, Status::Unknown);
+}
+
+#[test]
+fn an_unreadable_prepare_pod_does_not_hide_a_lost_mon_store() {
+    let deny = |it: &Fact| it.to_string().starts_with("Pod rook-ceph-osd-prepare").then_some(Why::Timeout);
+    let lossy = support::run(&Refusing::new("OSD013-monitors-lost-their-store-and-a-job-hangs", deny));
+    assert!(lossy.findings.iter().any(|it| it.finding.summary.english().contains("the monitors lost their store")));
+}
+
 #[test]
 fn a_malformed_object_is_not_one_without_fields() {
     let store = Fact::Whole { kind: kinds::OBJECT_STORE, ns: "rook-ceph".into(), name: "objects".into() };
-    let faulty = |seed| Faulty {
-        only: Some([store.clone()].into()),
-        ..Faulty::new(support::bundle(support::cluster("CEPH023-only-swift-near-miss")), seed, 100)
-    };
-    let mangling = (0..).map(faulty).find(|it| it.fetch(&store).now_or_never().unwrap().is_ok()).unwrap();
-    let lossy = support::run(&mangling);
+    let bundle = support::bundle(support::cluster("CEPH023-only-swift-near-miss"));
+    let lossy = support::run(&Faulty::without(bundle, store, Loss::Malformed));
     assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "CEPH023").unwrap().status, Status::Unknown);
 }
 
@@ -261,6 +353,8 @@ fn a_check_is_unknown_without_the_read_that_decides() {
     let cases = [
         ("CSI010-new-pvc-of-a-denied-provisioner", "CSI010", "log of rook-ceph/csi-"),
         ("CSI012-two-workloads", "CSI011", "PersistentVolumeClaim data-postgres-0"),
+        ("CSI017-driver-without-snapshotter", "CSI017", "storageclasses"),
+        ("CSI017-nobody-looks", "CSI017", "VolumeSnapshot nightly-1"),
         ("CSI020-pvc-lost", "CSI020", "persistentvolumeclaims (metadata.name"),
         ("CSI024-dead-mount-that-nobody-noticed", "CSI024", "pods in apps"),
         ("CSI024-unready-with-errors", "CSI024", "PersistentVolumeClaim "),
@@ -272,6 +366,7 @@ fn a_check_is_unknown_without_the_read_that_decides() {
         ("OPR008-pool-force-deleted", "OPR008", "ceph osd pool ls"),
         ("OSD002-killed-before-it-had-a-number", "OSD013", "ceph osd dump"),
         ("OSD002-search-hangs-at-a-floppy", "OSD002", "log of rook-ceph/rook-ceph-osd-prepare"),
+        ("OSD013-job-is-starting-near-miss", "OSD013", "Pod rook-ceph-osd-prepare"),
         ("OVN001-one-replica-restarts-near-miss", "OVN001", "Pod ovn-central"),
     ];
     for (name, code, fact) in cases {

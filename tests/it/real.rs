@@ -47,6 +47,10 @@ fn truths() -> BTreeMap<String, Truth> {
     serde_saphyr::from_str(&fs::read_to_string(directory().join("expect.yaml")).unwrap()).unwrap()
 }
 
+pub fn names() -> impl Iterator<Item = String> {
+    truths().into_keys()
+}
+
 fn diagnose(name: &str, flags: &[&str]) -> (Option<i32>, String) {
     let capture = directory().join(format!("{name}.tar.gz"));
     // In some captures the lab has no CSI, and its operator is scaled to 0.

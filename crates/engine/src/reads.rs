@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{CephCommand, Each, Fact, Gap, Unknown, Why, kinds};
+use crate::facts::{CephCommand, Each, Fact, Gap, Unknown, Why, kinds, optional};
+
+pub(crate) const COMMAND_NOT_FOUND: i32 = 127;
 
 /// Collects the gaps of independent reads, so that the wanted facts are read together.
 #[derive(Default)]
@@ -41,4 +43,30 @@ pub(crate) fn is_unrecorded(Unknown { fact, why }: &Unknown) -> bool {
         _ => matches!(fact, Fact::Discovery | Fact::Rows { .. } | Fact::Ceph { command: CephCommand::Status, .. }),
     };
     *why == Why::NotCaptured && !is_overview
+}
+
+/// Whether a read has failed, unlike one that the role, the image, the bundle or the sample leaves out.
+pub(crate) fn has_failed(Unknown { why, .. }: &Unknown) -> bool {
+    match why {
+        Why::Timeout | Why::Deadline | Why::Malformed(_) => true,
+        Why::Unreachable(_) => *why != Why::pod_is_gone(),
+        Why::Failed { rc, .. } => *rc != COMMAND_NOT_FOUND,
+        Why::Forbidden(_) | Why::NotCaptured | Why::Part | Why::OverBudget | Why::NotOffered(_) => false,
+    }
+}
+
+/// Like [`optional`], for data without which a fault would be missed: a read that [`has_failed`] stays unknown.
+pub(crate) fn if_available<T>(read: Result<T, Gap>) -> Result<Option<T>, Gap> {
+    match read {
+        Err(Gap::Unknown(unknown)) if has_failed(&unknown) => Err(Gap::Unknown(unknown)),
+        read => optional(read),
+    }
+}
+
+/// The reads of a sample that have failed, or the one that would have led to it.
+pub(crate) fn failures<O, T>(sample: Result<Each<O, T>, Gap>) -> Result<Vec<Unknown>, Gap> {
+    match if_available(sample) {
+        Err(Gap::Unknown(unknown)) => Ok(vec![unknown]),
+        read => Ok(read?.into_iter().flat_map(|it| it.blind).filter(has_failed).collect()),
+    }
 }

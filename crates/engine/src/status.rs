@@ -52,17 +52,15 @@ pub struct Status {
     pub error: Option<Evidence>,
     /// Who works on it, or what it needs, if that keeps it in progress.
     pub waits_for: Option<Subject>,
-    /// Why it can never finish.
-    pub(crate) obstacle: Option<Obstacle>,
-    /// The read that failed, if it is not known whether anybody works on it.
-    pub(crate) gap: Option<Unknown>,
+    /// Why it can never finish, or the read that would show it.
+    pub(crate) obstacle: Result<Option<Obstacle>, Unknown>,
     /// Nothing that it needs accounts for its failure: it crashes, say.
     is_own_fault: bool,
 }
 
 impl Status {
     fn new(phase: Phase, state: Text, since: Option<Timestamp>) -> Self {
-        Self { phase, state, since, error: None, waits_for: None, obstacle: None, gap: None, is_own_fault: false }
+        Self { phase, state, since, error: None, waits_for: None, obstacle: Ok(None), is_own_fault: false }
     }
 
     fn current(state: &str, since: Option<Timestamp>) -> Self {
@@ -91,6 +89,11 @@ impl Status {
         Self { error: error.map(|it| it.evidence), is_own_fault, ..Self::new(phase, say!("{}", state), since) }
     }
 
+    /// The failed read that may hide an obstacle.
+    pub(crate) fn gap(&self) -> Option<Unknown> {
+        self.obstacle.clone().err()
+    }
+
     /// Whether it has begun to start, or become current, within this time. One that waits for a drained node has not.
     pub(crate) fn has_just_started(&self, facts: &Facts<'_>, within: SignedDuration) -> bool {
         self.is_starting(facts, within) && !time::older(facts, self.since, within)
@@ -107,19 +110,19 @@ pub fn status(facts: &Facts<'_>, subject: &Subject) -> Result<Status, Gap> {
     let facts = &facts.fresh();
     let own = own(facts, subject, status)?;
     let is_unfinished = [Phase::InProgress, Phase::Failed].contains(&own.phase);
-    let (wait, gap) = match if is_unfinished { waits::of(facts, subject) } else { Ok(None) } {
-        Err(Gap::Unknown(unknown)) => (None, Some(unknown).filter(|it| !is_unrecorded(it))),
-        read => (optional(read)?.flatten(), None),
+    let wait = match if is_unfinished { waits::of(facts, subject) } else { Ok(None) } {
+        Err(Gap::Unknown(unknown)) => Err(unknown),
+        read => Ok(optional(read)?.flatten()),
     };
     let is_overdue = !time::is_within(facts, own.since, time::FIRST_RETRIES);
     let own = match wait {
-        Some(Wait::Blocked(obstacle, evidence)) if is_overdue => Status {
+        Ok(Some(Wait::Blocked(obstacle, evidence))) if is_overdue => Status {
             since: own.since,
-            obstacle: Some(obstacle),
+            obstacle: Ok(Some(obstacle)),
             ..Status::failed(own.state, own.error.or(Some(evidence)))
         },
-        Some(Wait::For(worker)) if own.phase == Phase::InProgress => Status { waits_for: Some(worker), ..own },
-        None if is_overdue && own.phase == Phase::InProgress => Status { gap, ..own },
+        Ok(Some(Wait::For(worker))) if own.phase == Phase::InProgress => Status { waits_for: Some(worker), ..own },
+        Err(unknown) if is_overdue => Status { obstacle: Err(unknown), ..own },
         _ => own,
     };
     Ok(match own.phase {
@@ -143,7 +146,7 @@ pub(crate) fn select<T>(
     gaps: &mut Vec<Unknown>,
 ) -> Result<Vec<T>, Gap> {
     let read = facts.each(items, |facts, item| status(facts, &subject(item)))?;
-    gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap.clone())));
+    gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap())));
     Ok(read.seen.into_iter().filter(|(_, it)| it.phase == phase).map(|(item, _)| item).collect())
 }
 

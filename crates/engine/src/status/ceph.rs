@@ -14,6 +14,7 @@ use crate::facts::tables::{PodRow, is_new_age};
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::ceph::{PgState, Pool};
 use crate::objects::kube::Event;
+use crate::reads::if_available;
 use crate::subject::Subject;
 use crate::{say, time};
 
@@ -47,8 +48,8 @@ pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -
     if is_up != Some(false) && ((is_settled && !may_stop) || (is_up.is_some() && facts.cluster()?.external)) {
         return Ok(Status::current(state, None));
     }
-    let (pod, starts) =
-        both(row.map(|it| of_part(facts, &Subject::pod(it))).transpose(), repeated_starts(facts, kind, id))?;
+    let starts = optional(repeated_starts(facts, kind, id)).map(Option::flatten);
+    let (pod, starts) = both(row.map(|it| of_part(facts, &Subject::pod(it))).transpose(), starts)?;
     let is_updated = replaced.deployments().any(|it| it == deployment_name(kind, id));
     let in_progress = |state, since| Status::new(Phase::InProgress, state, since);
     let down = Status { is_own_fault: kind == "osd", ..Status::failed(say!("{}", state), None) };
@@ -110,7 +111,8 @@ pub(crate) fn repeated_starts(facts: &Facts<'_>, kind: &str, id: &str) -> Result
     {
         return Ok(None);
     }
-    let events = optional(facts.list::<Event>(Some(ns), Select::field("reason=Started")))?.unwrap_or_default().iter();
+    let events =
+        if_available(facts.list::<Event>(Some(ns), Select::field("reason=Started")))?.unwrap_or_default().iter();
     let deployment = deployment_name(kind, id);
     let own = events.filter(|it| {
         it.involved_object.name.starts_with(&deployment) && time::is_within(facts, it.first_seen(), time::STAGE)

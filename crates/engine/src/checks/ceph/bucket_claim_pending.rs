@@ -6,6 +6,7 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::operation::Resource;
+use crate::reads::has_failed;
 use crate::shell::{Command, quoted};
 
 use crate::checks::common::failures::innermost;
@@ -82,9 +83,10 @@ fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, 
     }
     let home = &facts.cluster()?.operator_ns;
     let (classes, stores) = both(facts.storage_classes(), facts.list::<ObjectStore>(Some(ns), Select::all()))?;
-    // Both only explain: that the PVC waits is known without them.
     let config = facts.object::<ConfigMap>(home, OPERATOR_CONFIG).settled();
     let (config, log) = both(config, operator_log(facts).settled())?;
+    // Without it, an OBC that no provisioner serves is found only after its deadline.
+    gaps.extend(config.clone().err().filter(has_failed));
     let answers = config.unwrap_or_default().map(|config| answers_to(config, ns));
     let log = log.unwrap_or_default();
     let mut groups: BTreeMap<(&str, String), (Text, Remedy, Vec<Waiting<'_>>)> = BTreeMap::new();

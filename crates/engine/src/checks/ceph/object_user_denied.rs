@@ -13,7 +13,7 @@ use crate::checks::common::known::is_name;
 use crate::checks::common::{gateway_logs, inspections};
 use crate::facts::query::{BucketUsage, ObjectUser, Quota};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, Settled, Why, both, kinds, known, optional};
+use crate::facts::{Facts, Gap, Select, Settled, Unknown, Why, both, kinds, known, optional};
 use crate::hazard::Hazard;
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::StoreUser;
@@ -78,14 +78,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_complete =
         !read.seen.is_empty() && read.seen.iter().all(|((uid, gateway), _)| has_all_buckets(*uid, *gateway));
     let skipped = if read.seen.is_empty() { "no S3 user was inspected" } else { "not every bucket was inspected" };
-    let refused = known(refused_obcs(facts).settled()?, &mut read.blind).unwrap_or_default();
+    let refused = refused_obcs(facts, &mut read.blind).settled()?;
+    let refused = known(refused, &mut read.blind).unwrap_or_default();
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).chain(refused).collect();
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 
 /// The OBCs whose own pods are always refused, and the clients whose uploads are.
-fn refused_obcs(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let (mut findings, refused) = both(unsigned_headers::findings(facts), refused_clients(facts))?;
+fn refused_obcs(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
+    let (mut findings, refused) = both(unsigned_headers::findings(facts, gaps), refused_clients(facts))?;
     for (pod, code, status) in refused {
         if findings.iter().any(|it| it.severity > Severity::Info && it.objects.first() == Some(&ObjectRef::pod(pod))) {
             continue;

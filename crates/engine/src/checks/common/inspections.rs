@@ -2,8 +2,7 @@
 
 use crate::check::{Answered, Finding};
 use crate::facts::{Fact, Unknown, Why};
-
-const COMMAND_NOT_FOUND: i32 = 127;
+use crate::reads::COMMAND_NOT_FOUND;
 
 /// Whether the inspection does not exist here: an older bundle lacks it, or the image lacks its program.
 pub fn is_unavailable(why: &Why) -> bool {

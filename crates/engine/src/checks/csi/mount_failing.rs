@@ -291,7 +291,7 @@ fn lacks_attachment(pod: &Pod, class: &StorageClass, volumes: &[VolumeRow], atta
 fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let pods = known(mounting(facts).settled()?, gaps).unwrap_or_default();
     let read = facts.each(pods, |facts, (pod, _)| status::status(facts, &Subject::of::<Pod>(&pod.metadata)))?;
-    gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap.clone())));
+    gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap())));
     let (volumes, attachments) = both(facts.volumes(), facts.attachments())?;
     let drivers = optional(facts.list::<CsiDriver>(None, Select::all()))?.unwrap_or_default();
     let attaches = |class: &StorageClass| {
@@ -301,7 +301,7 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
         let is_storage = || {
             time::is_young(facts, it.since) || (attaches(class) && lacks_attachment(pod, class, volumes, attachments))
         };
-        it.obstacle.is_some() || (it.phase == Phase::Failed && it.error.is_none() && is_storage())
+        matches!(it.obstacle, Ok(Some(_))) || (it.phase == Phase::Failed && it.error.is_none() && is_storage())
     });
     let findings = facts.each(failed, |facts, ((pod, class), status)| {
         let (object, node) = (ObjectRef::pod(pod), &pod.spec.node_name);
@@ -310,15 +310,15 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
         let finding = Finding { summary, remedy, ..failed::finding(object, status.clone()) };
         let finding = finding.also([driver_object(&class.provisioner)]).also(class_objects([*class]));
         let finding = finding.at([Place::node(node)]);
-        let Some(held) = status.error.as_ref().filter(|_| status.obstacle.is_some()) else { return Ok(finding) };
+        let (Some(held), Ok(Some(obstacle))) = (&status.error, &status.obstacle) else { return Ok(finding) };
         let is_held = |row: &&VolumeRow| {
             let own = row.claim.split_once('/').filter(|(ns, _)| *ns == pod.metadata.namespace);
             own.is_some_and(|(_, pvc)| words(&held.excerpt).any(|it| it == pvc) && pod.claims().any(|it| it == pvc))
         };
         let rows = Vec::from_iter(facts.volumes()?.iter().filter(is_held));
         let summary = say!("{}: {}", finding.summary, held.excerpt);
-        let remedy = Remedy::proved(match status.obstacle {
-            Some(Obstacle::Attachment) => say!(
+        let remedy = Remedy::proved(match obstacle {
+            Obstacle::Attachment => say!(
                 "stop whatever still holds the volume there, a mount or a process: it is then detached. Do not delete a VolumeAttachment while the volume may still be mounted"
             ),
             _ => say!("find out why that pod stays: the access mode allows one node at a time"),

@@ -10,7 +10,7 @@ use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::{about, name_some};
 use crate::checks::common::pods::{crashing, last_words};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, Settled, both, kinds, known};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::{Event, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
@@ -75,7 +75,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let untouched = facts.each(asked, |facts, event| not_looked_at(facts, event, &remedy))?;
         findings.extend(untouched.seen.into_iter().filter_map(|(_, finding)| finding));
         if findings.is_empty() {
-            findings.extend(known(nobody_looks(facts, remedy).settled()?, &mut gaps).flatten());
+            let unprocessed = nobody_looks(facts, remedy, &mut gaps).settled()?;
+            findings.extend(known(unprocessed, &mut gaps).flatten());
         }
         return Ok(Answered::judged(findings).blind(gaps).blind(untouched.blind));
     }
@@ -161,13 +162,13 @@ fn not_looked_at(facts: &Facts<'_>, event: &Event, remedy: &Remedy) -> Result<Op
 }
 
 /// VolumeSnapshots left untouched since the last one that a controller handled: no controller is running any more.
-fn nobody_looks(facts: &Facts<'_>, remedy: Remedy) -> Result<Option<Finding>, Gap> {
+fn nobody_looks(facts: &Facts<'_>, remedy: Remedy, gaps: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
     let all = snapshots(facts)?;
     let made = |it: &VolumeSnapshot| it.metadata.creation_timestamp;
     let last_served = all.iter().filter(|it| it.status.is_some()).filter_map(made).max();
     let untouched = all.iter().filter(|it| is_untouched(it) && made(it) > last_served);
     let subject = |it: &&VolumeSnapshot| Subject::of::<VolumeSnapshot>(&it.metadata);
-    let failed = status::select(facts, Phase::Failed, untouched, subject, &mut Vec::new())?;
+    let failed = status::select(facts, Phase::Failed, untouched, subject, gaps)?;
     let left = || failed.iter().copied();
     let mut objects: Vec<ObjectRef> = left().map(|it| ObjectRef::of::<VolumeSnapshot>(&it.metadata)).collect();
     let names = name_some(&objects, 0);

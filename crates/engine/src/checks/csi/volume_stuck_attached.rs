@@ -9,13 +9,13 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::csi_plugins::is_ceph_driver;
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
-use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
+use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds, optional};
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Node, Pod, VolumeAttachment, condition};
 use crate::say;
 use crate::shell::Command;
-use crate::status;
+use crate::status::{Phase, Status, status};
 use crate::subject::Subject;
 use crate::time;
 
@@ -139,9 +139,12 @@ fn held<'s>(
             && pod.spec.node_name != attachment.node
     };
     // A volume moving to another node is requested shortly before it is free.
-    let is_moving =
-        pod.flatten().map(|it| status::is_in_progress(facts, &Subject::of::<Pod>(&it.metadata))).transpose()?;
-    let event = event.filter(|_| is_moving != Some(true));
+    let status = pod.flatten().map(|it| optional(status(facts, &Subject::of::<Pod>(&it.metadata)))).transpose()?;
+    let moving = status.flatten().filter(|it| it.phase == Phase::InProgress);
+    if let Some(unknown) = moving.as_ref().and_then(Status::gap) {
+        return Err(Gap::Unknown(unknown));
+    }
+    let event = event.filter(|_| moving.is_none());
     let waits = pod.flatten().filter(waits).zip(event);
     let single = |pvc: &&Claim| pvc.spec.access_modes.iter().all(|mode| mode.starts_with("ReadWriteOnce"));
     let users = if waits.is_some() { users(facts, ns, name, &attachment.node)? } else { None };

@@ -9,6 +9,7 @@ use crate::checks::common::{gateway_logs, inspections, node_mounts};
 use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known, optional};
+use crate::reads::{failures, if_available};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -79,11 +80,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable("the daemons were not inspected"));
     }
-    let slow = both(optional(slow_osds(&facts.fresh(), false)), optional(slow_mons(&facts.fresh())));
+    let slow = both(if_available(slow_osds(&facts.fresh(), false)).settled(), optional(slow_mons(&facts.fresh())));
     let (suspects, (slow, mons)) = both(suspects(facts), slow)?;
-    let (mons, gaps) = mons.unwrap_or_default();
+    let (mons, mut gaps) = mons.unwrap_or_default();
     let Some(suspects) = suspects else {
-        return Ok(Answered::judged([slow.unwrap_or_default(), mons].concat()).blind(gaps));
+        let (mounts, logs) = (node_mounts::sample(&facts.fresh()), gateway_logs::read(&facts.fresh()));
+        gaps.extend([failures(mounts)?, failures(logs)?].concat());
+        let slow = known(slow, &mut gaps).flatten().unwrap_or_default();
+        return Ok(Answered::judged([slow, mons].concat()).blind(gaps));
     };
     let nodes = facts.nodes()?;
     let mut daemons = Vec::new();

@@ -8,7 +8,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::pods::bound_to;
 use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, both};
+use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::kube::{Condition, Node, condition};
 use crate::products::kubernetes::NEEDS_CGROUP_V2;
 use crate::products::version::minor;
@@ -47,9 +47,11 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let down: Vec<&NodeRow> = facts.nodes()?.iter().filter(|row| !row.is_ready()).collect();
-    let unreachable: Vec<Finding> = unreachable::leases(facts)?.into_iter().map(unreachable::finding).collect();
+    let mut gaps = Vec::new();
+    let leases = known(unreachable::leases(facts).settled()?, &mut gaps).unwrap_or_default();
+    let unreachable: Vec<Finding> = leases.into_iter().map(unreachable::finding).collect();
     if down.is_empty() {
-        return Ok(Answered::judged(unreachable));
+        return Ok(Answered::judged(unreachable).blind(gaps));
     }
     let objects = facts.each(down.iter().copied(), |facts, row| facts.object::<Node>("", &row.name));
     let ((pods, waiting), objects) = both(both(rook_pods(facts), unplaced(facts)), objects)?;
@@ -68,7 +70,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Ok(if may_need_cgroup_v2(row, facts.nodes()?) { with_cgroups(finding, row) } else { finding })
     });
     let findings = findings.collect::<Result<Vec<Finding>, Gap>>()?;
-    Ok(Answered::judged([findings, unreachable].concat()).blind(waiting.blind).blind(objects.blind))
+    Ok(Answered::judged([findings, unreachable].concat()).blind(waiting.blind).blind(objects.blind).blind(gaps))
 }
 
 /// Whether the other kubelets were upgraded past the release that refuses cgroup v1, and this node's, which last reported

@@ -95,7 +95,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let findings = alike.values().filter_map(|alike| finding(cluster, alike));
     let findings = findings.chain(shot.iter().map(|(_, finding)| finding.clone()));
     let findings = findings.chain(replaced.seen.into_iter().filter_map(|(_, it)| it)).collect();
-    Ok(Answered::judged(findings).blind(opened.blind).blind(pods.blind))
+    Ok(Answered::judged(findings).blind(opened.blind).blind(pods.blind).blind(replaced.blind))
 }
 
 /// A daemon whose pod is replaced again and again.

@@ -84,19 +84,17 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let deployed = deployed(deployments);
     let object = facts.ceph_cluster()?;
     // Between the preparing of a disk and its Deployment an OSD is in the map alone.
-    let unready = |phase| {
-        status::select(
-            facts,
-            phase,
-            prepare.iter().filter(|pod| !pod.is_well()),
-            |it| Subject::pod(it),
-            &mut Vec::new(),
-        )
+    let mut gaps = Vec::new();
+    let mut unready = |phase| {
+        status::select(facts, phase, prepare.iter().filter(|pod| !pod.is_well()), |it| Subject::pod(it), &mut gaps)
     };
+    let (starting, failing) = both(unready(Phase::InProgress), unready(Phase::Failed))?;
     let at_work = is_new(object, facts.now())
         || is_rolling(object, facts.now())
         || prepare.iter().any(|pod| pod.status == "Running")
-        || !unready(Phase::InProgress)?.is_empty();
+        || !starting.is_empty();
+    // A job whose status is unknown may be at work too, but does not explain that Ceph knows no OSD at all.
+    let may_be_at_work = at_work || !gaps.is_empty();
     let orphaned = orphans.map(osds_of).unwrap_or_default();
     let known: BTreeSet<i64> = tree.osds().chain(&tree.stray).map(|osd| osd.id).collect();
     let idle = tree.osds().chain(&tree.stray).filter(|osd| osd.is_down() && !orphaned.contains(&osd.id));
@@ -109,14 +107,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let stopped = retired.into_iter().filter(|osd| !pods.contains(&osd.id));
     let stopped = facts
         .each(stopped, |facts, osd| facts.object::<Deployment>(&cluster.ns, &deployment(&cluster.ns, osd.id).name))?;
-    let (stopped, mut gaps) = (stopped.seen, stopped.blind);
+    gaps.extend(stopped.blind);
     let replaced = |it: &Option<&Deployment>| it.is_some_and(is_being_replaced);
-    let stopped: Vec<&TreeNode> = stopped.iter().filter(|(_, it)| !replaced(it)).map(|(osd, _)| *osd).collect();
+    let stopped: Vec<&TreeNode> = stopped.seen.iter().filter(|(_, it)| !replaced(it)).map(|(osd, _)| *osd).collect();
     let unknown = deployed.iter().filter(|osd| !known.contains(osd) && !at_work).copied();
-    let left = if at_work { Vec::new() } else { left };
+    let left = if may_be_at_work { Vec::new() } else { left };
     let (unstarted, left) = unexplained(facts, left, prepare, &pods, &mut gaps)?;
     // While a job fails on a requested OSD's disk, the apparent leftover is that OSD.
-    let failing: Vec<&PodRow> = unready(Phase::Failed)?;
     let kind = if failing.is_empty() { Kind::Left } else { Kind::Unmade };
     let nodes = failing.iter().map(|pod| Place::node(&pod.node));
     let findings = [
@@ -128,7 +125,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         if deployed.is_disjoint(&known) {
             forgotten(cluster, object, &unknown.collect())
         } else {
-            without_osd(cluster, &unknown.collect())
+            without_osd(cluster, &unknown.filter(|_| !may_be_at_work).collect())
         },
     ];
     Ok(Answered::judged(findings.into_iter().flatten().collect()).blind(gaps))

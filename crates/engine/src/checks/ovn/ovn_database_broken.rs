@@ -72,13 +72,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = namespace(facts)?;
     let (pods, leader) = both(central(facts, ns), leader_log(facts, ns))?;
     let leaderless = !pods.is_empty() && !faults(pods).is_empty();
+    let mut gaps = Vec::new();
     let starting =
-        !status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut Vec::new())?
-            .is_empty();
+        !status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut gaps)?.is_empty();
     let suspects: Vec<&Pod> = pods.iter().filter(|pod| !starting && (leaderless || !pod.is_ready())).collect();
     let lost = leader.map(|(_, log)| lost_ports(facts, log)).transpose();
     let (broken, lost) = both(broken(facts, &central_object(ns, pods).namespace, &suspects), lost)?;
-    let (mut broken, mut gaps) = broken;
+    let (mut broken, unread) = broken;
+    gaps.extend(unread);
     let refused = leader.and_then(|(pod, log)| Some((pod, *recent(facts, log, "inconsistent data").last()?)));
     broken.extend(refused.and_then(|(pod, line)| Broken::of(Evidence::log(ns, pod, "kube-ovn-controller", line), "")));
     let total = leaderless && !starting || refused.is_some();

@@ -10,6 +10,7 @@ use crate::facts::access_log::Request;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Unknown, both, optional};
 use crate::objects::object_bucket::BucketClaim;
+use crate::reads::failures;
 use crate::{say, time};
 
 /// An S3 user whose last request got 403.
@@ -19,7 +20,7 @@ struct Denied<'s> {
     line: &'s LogLine,
 }
 
-/// The findings, and the reads of an owner that failed.
+/// The findings, and the reads that failed.
 pub(crate) fn findings<'s>(facts: &Facts<'s>, obcs: &'s [BucketClaim]) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let facts = &facts.fresh();
     let mut last: BTreeMap<&str, (&PodRow, &LogLine, u16)> = BTreeMap::new();
@@ -35,7 +36,8 @@ pub(crate) fn findings<'s>(facts: &Facts<'s>, obcs: &'s [BucketClaim]) -> Result
         is_current.then_some((obc, Denied { user, gateway, line }))
     });
     let read = facts.each(denied.take(SAMPLE), |facts, (obc, denied)| finding(facts, obcs, obc, denied))?;
-    Ok((read.seen.into_iter().filter_map(|(_, finding)| finding).collect(), failed(read.blind).collect()))
+    let gaps = failed(read.blind).chain(failures(gateway_logs::read(facts))?).collect();
+    Ok((read.seen.into_iter().filter_map(|(_, finding)| finding).collect(), gaps))
 }
 
 /// Older versions of Rook do not append the UID.

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use super::gateways::{Logged, SAMPLE, requests};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::img::running;
-use crate::facts::{Facts, Gap, LogLine, Select, kinds, optional};
+use crate::facts::{Facts, Gap, LogLine, Select, Unknown, kinds};
 use crate::objects::kube::Pod;
 use crate::products::ceph::fix_for_unsigned_headers;
 use crate::products::version::{Version, dotted};
+use crate::reads::{has_failed, if_available};
 use crate::shell::Command;
 use crate::{say, time};
 
@@ -20,7 +21,7 @@ const OTHER_ERRORS: &[&str] =
     &["SignatureDoesNotMatch", "InvalidAccessKeyId", "RequestTimeTooSkewed", "Request has expired"];
 
 /// One for each client.
-pub(crate) fn findings(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let cluster = facts.ceph_cluster()?;
     let Some(versions) = running(cluster).into_iter().find_map(|it| Some((it, fix_for_unsigned_headers(it)?))) else {
         return Ok(Vec::new());
@@ -33,7 +34,7 @@ pub(crate) fn findings(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
     let refused = clients.filter_map(|(_, all)| Some((refused_upload(all)?, all))).take(SAMPLE);
     let read = facts.fresh().each(refused, |facts, (upload, all)| {
         let pods =
-            optional(facts.list::<Pod>(None, Select::field(format!("status.podIP={}", upload.request.address))))?;
+            if_available(facts.list::<Pod>(None, Select::field(format!("status.podIP={}", upload.request.address))))?;
         let pod =
             pods.into_iter().flatten().find(|it| !it.spec.host_network && it.metadata.creation_timestamp <= upload.at);
         let error = pod.map(|it| last_error(facts, it)).transpose()?.flatten();
@@ -43,6 +44,7 @@ pub(crate) fn findings(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
         let severity = if error.is_some() { Severity::Warning } else { Severity::Info };
         Ok(is_cause.then(|| Finding { severity, ..finding(upload, pod, versions) }.evidence(error.map(|it| it.1))))
     })?;
+    gaps.extend(read.blind.into_iter().filter(has_failed));
     Ok(read.seen.into_iter().filter_map(|(_, it)| it).collect())
 }
 
@@ -71,11 +73,15 @@ fn still_reads(all: &[Logged<'_>], upload: &Logged<'_>) -> bool {
 fn last_error<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Option<(&'s LogLine, Evidence)>, Gap> {
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let logs = facts.each(pod.spec.containers.iter().take(3), |facts, it| facts.log(ns, name, &it.name))?;
-    Ok(logs.seen.into_iter().find_map(|(container, log)| {
+    let error = logs.seen.into_iter().find_map(|(container, log)| {
         let line =
             log.last_of(&[DENIED, OTHER_ERRORS].concat()).filter(|it| time::is_within(facts, it.at, time::RECOVERY))?;
         Some((line, Evidence::log(ns, name, &container.name, line)))
-    }))
+    });
+    match logs.blind.into_iter().find(has_failed) {
+        Some(unknown) if error.is_none() => Err(Gap::Unknown(unknown)),
+        _ => Ok(error),
+    }
 }
 
 fn finding(upload: &Logged<'_>, pod: Option<&Pod>, (running, fixed): (Version, Version)) -> Finding {

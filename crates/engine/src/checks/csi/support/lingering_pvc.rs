@@ -57,7 +57,7 @@ pub(crate) fn findings(
         let Some(pvc) = facts.object::<Claim>(ns, name)? else { return Ok(None) };
         let status = status(facts, &Subject::of::<Claim>(&pvc.metadata))?;
         if status.phase != Phase::Failed {
-            return status.gap.map_or(Ok(None), |it| Err(Gap::Unknown(it)));
+            return status.gap().map_or(Ok(None), |it| Err(Gap::Unknown(it)));
         }
         let found = finding(pvc, volume, &Keepers::of(facts.list(Some(ns), Select::all())?, name));
         Ok(found.or_else(|| Some(failed::finding(ObjectRef::of::<Claim>(&pvc.metadata), status))))

@@ -8,7 +8,7 @@ use crate::checks::common::findings::grouped;
 use crate::checks::common::operator::configure;
 use crate::checks::csi::patch_driver;
 use crate::checks::csi::snapshot_failing::{snapshots, source};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Claim;
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::say;
@@ -24,14 +24,11 @@ pub(crate) fn findings(facts: &Facts<'_>, controllers: &[Plugin<'_>]) -> Result<
     let all = if controllers.is_empty() { &[] } else { snapshots(facts)? };
     let sources = facts.each(all.iter().filter(|it| !it.is_ready()), |facts, it| {
         let status = status(facts, &Subject::of::<VolumeSnapshot>(&it.metadata))?;
-        // A status ignores that a capture lacks the PVC, but here the PVC decides.
-        let name = &it.spec.source.persistent_volume_claim_name;
-        let has_source = it.status.is_some() && !name.is_empty();
-        let pvc = if has_source { facts.object::<Claim>(&it.metadata.namespace, name)? } else { None };
-        if status.obstacle != Some(Obstacle::NoSnapshotter) {
-            return status.gap.map_or(Ok(None), |it| Err(Gap::Unknown(it)));
+        if status.obstacle.map_err(Gap::Unknown)? != Some(Obstacle::NoSnapshotter) {
+            return Ok(None);
         }
-        let classes = facts.storage_classes()?;
+        let pvc = facts.object::<Claim>(&it.metadata.namespace, &it.spec.source.persistent_volume_claim_name);
+        let (pvc, classes) = both(pvc, facts.storage_classes())?;
         Ok(pvc.and_then(|pvc| classes.iter().find(|class| class.metadata.name == pvc.spec.storage_class_name)))
     })?;
     let by_driver = grouped(sources.seen.into_iter().filter_map(|(it, class)| Some((class?.provisioner.as_str(), it))));

@@ -3,7 +3,8 @@
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source};
 use crate::checks::common::ceph_commands::mark_out;
 use crate::facts::query::OsdLatency;
-use crate::facts::{Cluster, Facts, Gap, both, kinds, optional};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
+use crate::reads::if_available;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -18,7 +19,8 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
     if !has_symptom && status.whole["pgmap"]["write_bytes_sec"].is_null() {
         return Ok(Vec::new());
     }
-    let (cluster, (tree, perf)) = (facts.cluster()?, both(facts.osd_tree(), optional(facts.osd_perf()))?);
+    let perf = if has_symptom { optional(facts.osd_perf()) } else { if_available(facts.osd_perf()) };
+    let (cluster, (tree, perf)) = (facts.cluster()?, both(facts.osd_tree(), perf)?);
     let has_slow = |all: &&[OsdLatency]| {
         compare(tree, all.iter().map(|it| (it.id, it.commit_latency_ms))).values().any(|it| it.is_slow())
     };
@@ -31,7 +33,8 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
         return if has_symptom { facts.osd_latencies().map(|_| Vec::new()) } else { Ok(Vec::new()) };
     };
     let values = first.iter().map(|it| (it.id, it.commit_latency_ms));
-    let mut slow = optional(outliers(facts))?.unwrap_or_default();
+    let mut gaps = Vec::new();
+    let mut slow = known(if_available(outliers(facts)).settled()?, &mut gaps).flatten().unwrap_or_default();
     if slow.is_empty() && has_symptom {
         // An idle OSD reports 0.
         let once = compare(tree, values.filter(|(_, ms)| *ms > 0.0)).into_iter();
@@ -44,7 +47,10 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
             reason: Reason::Unknown,
         }));
     }
-    Ok(slow.iter().map(|it| finding(cluster, it)).collect())
+    match gaps.pop() {
+        Some(unknown) if slow.is_empty() => Err(Gap::Unknown(unknown)),
+        _ => Ok(slow.iter().map(|it| finding(cluster, it)).collect()),
+    }
 }
 
 fn finding(cluster: &Cluster, &Outlier { id, latency, ops, throttling, reason }: &Outlier) -> Finding {

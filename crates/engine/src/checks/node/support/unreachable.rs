@@ -5,8 +5,9 @@ use jiff::Timestamp;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::node_mounts;
-use crate::facts::{Facts, Gap, Settled, Why, both, optional};
+use crate::facts::{Fact, Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::kube::Lease;
+use crate::reads::{has_failed, if_available};
 use crate::shell::Command;
 use crate::{say, time};
 
@@ -24,7 +25,7 @@ fn renewed(lease: &Lease) -> Option<Timestamp> {
 /// The Leases of Ready nodes that have missed a renewal, and whose kubelet does not answer either.
 pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Lease>, Gap> {
     let facts = facts.fresh();
-    let Some((leases, nodes)) = optional(both(facts.node_leases(), facts.nodes()))? else { return Ok(Vec::new()) };
+    let Some((leases, nodes)) = if_available(both(facts.node_leases(), facts.nodes()))? else { return Ok(Vec::new()) };
     let newest = leases.iter().filter_map(renewed).max();
     let is_late = |lease: &&Lease| {
         let is_behind =
@@ -36,13 +37,16 @@ pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Lease>, Gap> {
     let tried = facts.each(leases.iter().filter(is_late).take(node_mounts::NODES), |facts, it| {
         node_mounts::on_node(facts, &it.metadata.name).settled()
     })?;
-    let is_unanswered = |why: &Why| *why == Why::Timeout || why.to_string().contains("dial tcp");
-    Ok(tried
-        .seen
-        .into_iter()
-        .filter(|(_, read)| read.as_ref().is_err_and(|it| is_unanswered(&it.why)))
-        .map(|(lease, _)| lease)
-        .collect())
+    // Only the inspection goes through the kubelet.
+    let is_unanswered = |Unknown { fact, why }: &Unknown| {
+        matches!(fact, Fact::Socket { .. }) && (*why == Why::Timeout || why.to_string().contains("dial tcp"))
+    };
+    let unread = tried.seen.into_iter().filter_map(|(lease, read)| Some((lease, read.err()?)));
+    let (down, others): (Vec<_>, Vec<_>) = unread.partition(|(_, it)| is_unanswered(it));
+    match others.into_iter().find(|(_, it)| has_failed(it)) {
+        Some((_, unknown)) if down.is_empty() => Err(Gap::Unknown(unknown)),
+        _ => Ok(down.into_iter().map(|(lease, _)| lease).collect()),
+    }
 }
 
 pub(crate) fn finding(lease: &Lease) -> Finding {

@@ -33,7 +33,7 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
     });
     let findings = unreconciled.take(SHOWN).filter_map(|(kind, Listed { meta, spec, .. })| {
         let status = reads.take(status(facts, &Subject::object(kind, &meta.namespace, &meta.name)))?;
-        reads.failed.extend(status.gap.clone());
+        reads.failed.extend(status.gap());
         let named = |wanted: Kind, name| all().filter(move |(kind, it)| *kind == wanted && it.meta.name == name);
         let has_namesake = named(kind, meta.name.as_str()).any(|(_, it)| it.meta.namespace != meta.namespace);
         let store = spec.and_then(|it| it["store"].as_str());
@@ -60,7 +60,7 @@ fn finding(ns: &str, object: ObjectRef, Status { obstacle, error, since, .. }: S
         "add {} to spec.allowUsersInNamespaces of the CephObjectStore, if those who may create users there may have any capability in it",
         own
     );
-    let (summary, remedy) = match obstacle? {
+    let (summary, remedy) = match obstacle.ok()?? {
         Obstacle::NamespaceNotAllowed => {
             (say!("{} gets no Secret: its store allows no users in namespace {}", object, own), Remedy::proved(allow))
         }
