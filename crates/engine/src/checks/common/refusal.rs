@@ -139,7 +139,7 @@ impl<'t> Refusal<'t> {
         let rule = self.rule_for(&role);
         Ok(match reapply {
             Some(all) => Remedy::proved(remedy.summary)
-                .step(all.when("to restore all roles"))
+                .step(all.when("to reapply the manifest"))
                 .step(rule.when("to add only this rule")),
             None => remedy.step(rule),
         })
