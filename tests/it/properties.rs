@@ -319,6 +319,14 @@ fn a_timeout_of_the_api_server_does_not_show_that_a_node_is_down() {
 }
 
 #[test]
+fn a_node_that_cannot_be_tested_does_not_hide_the_clock_of_another() {
+    let deny = |it: &Fact| (it.to_string() == "daemonsets.apps").then_some(Why::Timeout);
+    let lossy = support::run(&Refusing::new("NODE004-beside-a-late-lease", deny));
+    assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "NODE001").unwrap().status, Status::Unknown);
+    assert!(lossy.findings.iter().any(|it| it.id == "NODE004/Node/birch-cp1"));
+}
+
+#[test]
 fn an_unreadable_prepare_pod_does_not_hide_a_lost_mon_store() {
     let deny = |it: &Fact| it.to_string().starts_with("Pod rook-ceph-osd-prepare").then_some(Why::Timeout);
     let lossy = support::run(&Refusing::new("OSD013-monitors-lost-their-store-and-a-job-hangs", deny));

@@ -31,6 +31,7 @@ pub use policy::{
     DisruptionBudget, DisruptionBudgetSpec, DisruptionBudgetStatus, IpBlock, NetworkPolicy, NetworkPolicySpec,
     PolicyPeer, PolicyPort, PolicyRule,
 };
+pub(crate) use storage::class_of;
 pub use storage::{
     Claim, ClaimSpec, ClaimStatus, CsiDriver, CsiDriverSpec, CsiNode, CsiNodeSpec, CsiSource, PersistentVolume,
     PersistentVolumeSpec, StorageClass, VolumeAttachment, VolumeAttachmentSpec, VolumeAttachmentStatus,

@@ -54,8 +54,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         (Ok(leases), Ok(nodes)) => offsets(leases, nodes, facts.now()),
         _ => BTreeMap::new(),
     };
-    let down = unreachable::leases(facts).settled()?;
-    offsets.retain(|node, _| down.as_ref().is_ok_and(|all| all.iter().all(|it| it.metadata.name != *node)));
+    let late = unreachable::leases(facts).settled()?.unwrap_or_default();
+    let (undecided, gaps): (Vec<_>, Vec<_>) = late.undecided.into_iter().unzip();
+    for lease in late.down.into_iter().chain(undecided) {
+        offsets.remove(&lease.metadata.name);
+    }
     let mut findings = of_mons(facts, &told, &offsets);
     let known: BTreeSet<Place> = findings.iter().flat_map(|finding: &Finding| finding.at.clone()).collect();
     let alone =
@@ -66,7 +69,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let has_mon = told.mons.iter().any(|row| row.node == **node);
         if has_mon && told.sync.is_none() { found.denies(State::MonClock) } else { found }
     }));
-    Ok(Answered::judged(findings).blind(told.blind).blind(leases.err()).blind(nodes.err()).blind(down.err()))
+    Ok(Answered::judged(findings).blind(told.blind).blind(leases.err()).blind(nodes.err()).blind(gaps))
 }
 
 /// Ceph's clock data and the locations of its monitors.

@@ -48,8 +48,9 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let down: Vec<&NodeRow> = facts.nodes()?.iter().filter(|row| !row.is_ready()).collect();
     let mut gaps = Vec::new();
-    let leases = known(unreachable::leases(facts).settled()?, &mut gaps).unwrap_or_default();
-    let unreachable: Vec<Finding> = leases.into_iter().map(unreachable::finding).collect();
+    let late = known(unreachable::leases(facts).settled()?, &mut gaps).unwrap_or_default();
+    gaps.extend(late.undecided.into_iter().map(|(_, unknown)| unknown));
+    let unreachable: Vec<Finding> = late.down.into_iter().map(unreachable::finding).collect();
     if down.is_empty() {
         return Ok(Answered::judged(unreachable).blind(gaps));
     }

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::fields::{age, is_deleted, is_set, list, name, or, text};
+use crate::objects::kube::class_of;
 
 pub(super) fn claim(claim: &Value, now: Timestamp) -> Vec<Value> {
     let volume = text(claim, "/spec/volumeName");
@@ -56,7 +57,7 @@ pub(super) fn phase(object: &Value) -> &str {
 
 pub(super) fn storage_class(object: &Value) -> &str {
     let old = text(object, "/metadata/annotations/volume.beta.kubernetes.io~1storage-class");
-    or(old, text(object, "/spec/storageClassName"))
+    class_of(old, text(object, "/spec/storageClassName"))
 }
 
 pub(super) fn access_modes(object: &Value, path: &str) -> String {

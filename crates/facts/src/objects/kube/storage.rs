@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::{Meta, NameRef, Resources};
+use crate::objects::address::is_masked_name;
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
@@ -63,13 +64,16 @@ struct RawClaim {
 }
 
 impl From<RawClaim> for Claim {
-    /// For Kubernetes, the deprecated annotation takes precedence over `storageClassName`.
     fn from(RawClaim { metadata, mut spec, status }: RawClaim) -> Self {
-        if let Some(class) = metadata.annotations.get("volume.beta.kubernetes.io/storage-class") {
-            spec.storage_class_name.clone_from(class);
-        }
+        let annotation = metadata.annotations.get("volume.beta.kubernetes.io/storage-class");
+        spec.storage_class_name = class_of(annotation.map_or("", String::as_str), &spec.storage_class_name).to_owned();
         Self { metadata, spec, status }
     }
+}
+
+/// The StorageClass of a PVC or PV. For Kubernetes, the deprecated annotation takes precedence over `storageClassName`.
+pub(crate) fn class_of<'a>(annotation: &'a str, field: &'a str) -> &'a str {
+    if annotation.is_empty() || (is_masked_name(annotation) && !field.is_empty()) { field } else { annotation }
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

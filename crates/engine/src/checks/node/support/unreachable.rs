@@ -22,10 +22,20 @@ fn renewed(lease: &Lease) -> Option<Timestamp> {
         .map(|at| at.max(lease.spec.renew_time.unwrap_or(at)))
 }
 
-/// The Leases of Ready nodes that have missed a renewal, and whose kubelet does not answer either.
-pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Lease>, Gap> {
+/// The Leases of Ready nodes that have missed a renewal.
+#[derive(Default)]
+pub(crate) struct Late<'s> {
+    /// Their kubelet does not answer either.
+    pub down: Vec<&'s Lease>,
+    /// With the failed read that would have tested their kubelet.
+    pub undecided: Vec<(&'s Lease, Unknown)>,
+}
+
+pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Late<'s>, Gap> {
     let facts = facts.fresh();
-    let Some((leases, nodes)) = if_available(both(facts.node_leases(), facts.nodes()))? else { return Ok(Vec::new()) };
+    let Some((leases, nodes)) = if_available(both(facts.node_leases(), facts.nodes()))? else {
+        return Ok(Late::default());
+    };
     let newest = leases.iter().filter_map(renewed).max();
     let is_late = |lease: &&Lease| {
         let is_behind =
@@ -42,11 +52,9 @@ pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Lease>, Gap> {
         matches!(fact, Fact::Socket { .. }) && (*why == Why::Timeout || why.to_string().contains("dial tcp"))
     };
     let unread = tried.seen.into_iter().filter_map(|(lease, read)| Some((lease, read.err()?)));
-    let (down, others): (Vec<_>, Vec<_>) = unread.partition(|(_, it)| is_unanswered(it));
-    match others.into_iter().find(|(_, it)| has_failed(it)) {
-        Some((_, unknown)) if down.is_empty() => Err(Gap::Unknown(unknown)),
-        _ => Ok(down.into_iter().map(|(lease, _)| lease).collect()),
-    }
+    let (down, undecided): (Vec<_>, Vec<_>) =
+        unread.filter(|(_, it)| has_failed(it) || is_unanswered(it)).partition(|(_, it)| is_unanswered(it));
+    Ok(Late { down: down.into_iter().map(|(lease, _)| lease).collect(), undecided })
 }
 
 pub(crate) fn finding(lease: &Lease) -> Finding {
