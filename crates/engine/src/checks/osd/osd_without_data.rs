@@ -58,7 +58,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let usage = facts.osd_df()?;
     let (serving, empty) = parted(usage);
     let empty: Vec<&OsdUsage> = empty.into_iter().filter(|osd| young.contains(&osd.id)).collect();
-    let groups: usize = serving.iter().map(|osd| osd.pgs).sum();
+    let groups = serving.iter().map(|osd| osd.pgs).fold(0, usize::saturating_add);
     if empty.is_empty() || groups < MANY * serving.len().max(1) {
         return Ok(Answered::passed());
     }

@@ -27,7 +27,8 @@ pub(crate) fn with_load(facts: &Facts<'_>, finding: Finding) -> Result<Finding, 
         return Ok(finding);
     };
     let osds = tree.osds().filter(|osd| osd.reweight > 0.0).count() as u64;
-    let replicas: u64 = pools.iter().map(|pool| u64::from(pool.pg_num) * pool.size as u64).sum();
+    let replicas = pools.iter().map(|pool| u64::from(pool.pg_num).saturating_mul(pool.size as u64));
+    let replicas = replicas.fold(0, u64::saturating_add);
     let Some(each) = replicas.checked_div(osds) else { return Ok(finding) };
     let set = |all: &Value| all.get("mon_max_pg_per_osd")?.as_array()?.last().and_then(number);
     let load = match settings.map(|all| set(all).unwrap_or(DEFAULT)) {

@@ -61,7 +61,7 @@ pub(crate) fn idle(
     });
     let gone = (gone > 0).then(|| say!("{} for pods that no longer exist, such as {}", gone, first));
     let holders: Vec<Text> = own.into_iter().chain(gone).collect();
-    let size = books.iter().map(|book| book.span.size()).sum();
+    let size = books.iter().map(|book| book.span.size()).fold(0, u128::saturating_add);
     Ok((!holders.is_empty()).then(|| Idle { size, holders: say!("{}", listed(holders)), commands, evidence }))
 }
 
