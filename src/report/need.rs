@@ -16,6 +16,7 @@ pub fn need(unknown: &Unknown) -> Text {
         Why::Unreachable(_) if of_ceph => say!("a way to run ceph: a running operator, toolbox or monitor pod"),
         Why::Unreachable(_) => say!("a cluster that responds: check what kubectl returns for the same request"),
         Why::Failed { .. } => say!("the same command run manually in the toolbox or the operator pod"),
+        Why::Malformed(why) if why.ends_with("redacted from the bundle") => say!("a bundle that is not redacted"),
         Why::Malformed(_) => say!("a readable response; if the cluster's response is valid, report this"),
         Why::OverBudget => say!("a manual check: it exceeds the read limit for one run"),
         Why::NotOffered(_) => say!("nothing: this layout does not provide it"),
@@ -44,7 +45,12 @@ fn permission(fact: &Fact) -> Text {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::facts::{CephCommand, Select, kinds};
+    use crate::facts::{CephCommand, Select, kinds, masked};
+
+    #[test]
+    fn a_redacted_value_is_not_a_bug_to_report() {
+        assert_eq!(need(&masked(kinds::SERVICE, "rook-ceph", "mon-a")).english(), "a bundle that is not redacted");
+    }
 
     #[test]
     fn a_refusal_names_the_rule() {

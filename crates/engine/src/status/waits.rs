@@ -4,6 +4,7 @@ use crate::check::{Evidence, ObjectRef};
 use crate::components::csi_plugins::{is_ceph_driver, plugins};
 use crate::components::operator::OPERATOR;
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, Why, both, kinds, optional};
+use crate::objects::address::is_masked_name;
 use crate::objects::kube::{Claim, Deployment, Meta, Pod, VolumeAttachment};
 use crate::objects::rook::CephCluster;
 use crate::objects::snapshot::VolumeSnapshot;
@@ -53,7 +54,11 @@ fn operator(facts: &Facts<'_>) -> Result<Option<Wait>, Gap> {
 }
 
 fn provisioner<'s>(facts: &Facts<'s>, pvc: &Claim) -> Result<Option<&'s str>, Gap> {
-    let class = facts.storage_classes()?.iter().find(|it| it.metadata.name == pvc.spec.storage_class_name);
+    let name = &pvc.spec.storage_class_name;
+    if is_masked_name(name) {
+        return metadata::unless_incomplete(facts, None);
+    }
+    let class = facts.storage_classes()?.iter().find(|it| it.metadata.name == *name);
     Ok(class.map(|it| it.provisioner.as_str()))
 }
 

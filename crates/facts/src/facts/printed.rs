@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::{Kind, Table};
 pub use fields::{age, duration, list, name, number, or, text, time};
+pub(super) use storage::storage_class;
 pub use workloads::{pairs, selector, template};
 
 use nodes::{event, lease, node};

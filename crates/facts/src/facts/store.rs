@@ -4,7 +4,7 @@ use std::any::Any;
 use std::collections::BTreeMap;
 
 use super::bundle::Bundle;
-use super::{Fact, Reading, Why, parallel, read};
+use super::{Fact, Reading, Why, masked, parallel, read};
 
 type Parsed = Box<dyn Any + Send + Sync>;
 
@@ -25,7 +25,10 @@ struct Known {
 impl Known {
     fn of(fact: &Fact, answer: Result<Reading, Why>) -> Self {
         match answer {
-            Ok(Reading { answer, flaws }) => Self { answer: read::parse(fact, answer).map_err(Why::Malformed), flaws },
+            Ok(Reading { answer, mut flaws }) => {
+                flaws.extend(masked::class_flaw(fact, &answer));
+                Self { answer: read::parse(fact, answer).map_err(Why::Malformed), flaws }
+            }
             Err(why) => Self { answer: Err(why), flaws: Vec::new() },
         }
     }

@@ -10,6 +10,7 @@ use crate::checks::common::pods::unschedulable;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::cause;
+use crate::objects::address::is_masked_name;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::objects::rook::{CephCluster, Storage};
 use crate::operation::Edit;
@@ -79,7 +80,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut gaps = Vec::new();
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let mut groups: BTreeMap<(&str, &str), Vec<Waiting<'_>>> = BTreeMap::new();
-    for pvc in waiting {
+    for pvc in waiting.into_iter().filter(|it| !is_masked_name(&it.spec.storage_class_name)) {
         let class = classes.iter().find(|class| class.metadata.name == pvc.spec.storage_class_name);
         let one = look(pvc, &pods.seen, events);
         let by_design = class.is_some_and(|class| class.volume_binding_mode == "WaitForFirstConsumer");

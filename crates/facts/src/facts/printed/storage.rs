@@ -55,7 +55,7 @@ pub(super) fn phase(object: &Value) -> &str {
     if is_deleted(object) { "Terminating" } else { text(object, "/status/phase") }
 }
 
-pub(super) fn storage_class(object: &Value) -> &str {
+pub(crate) fn storage_class(object: &Value) -> &str {
     let old = text(object, "/metadata/annotations/volume.beta.kubernetes.io~1storage-class");
     class_of(old, text(object, "/spec/storageClassName"))
 }

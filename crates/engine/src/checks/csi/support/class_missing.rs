@@ -10,7 +10,7 @@ use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::csi::support::events::pvcs_named;
 use crate::checks::csi::{ceph_classes, claim_place, class_with};
 use crate::facts::tables::ClaimRow;
-use crate::facts::{Fact, Facts, Gap, Unknown, Why, both, kinds, optional};
+use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::Claim;
@@ -46,7 +46,7 @@ fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) ->
     // Manually created volumes may name a class that need not exist.
     missing.retain(|class, _| {
         let is_manual = volumes.iter().any(|it| it.storage_class == *class && !it.name.starts_with("pvc-"));
-        !is_manual && classes.iter().all(|it| it.metadata.name != *class)
+        !is_manual && !is_masked_name(class) && classes.iter().all(|it| it.metadata.name != *class)
     });
     // The first PVC of each class shows whether it waits for a manually created volume.
     let read = facts.each(missing, |facts, (_, row)| pvcs_named(facts, &row.name))?;
@@ -60,12 +60,7 @@ fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) ->
         .seen
         .into_iter()
         .flat_map(|((class, _), pvcs)| pvcs.iter().filter(move |it| it.spec.storage_class_name == class));
-    let (masked, waiting): (Vec<&Claim>, Vec<&Claim>) =
-        waiting.filter(waits).partition(|it| is_masked_name(&it.spec.storage_class_name));
-    gaps.extend(masked.into_iter().map(|Claim { metadata, .. }| Unknown {
-        fact: Fact::Object { kind: kinds::CLAIM, ns: metadata.namespace.clone(), name: metadata.name.clone() },
-        why: Why::Malformed("its StorageClass was redacted from the bundle".to_owned()),
-    }));
+    let waiting = waiting.filter(waits);
     let failed = status::select(facts, Phase::Failed, waiting, |it| Subject::of::<Claim>(&it.metadata), gaps)?;
     let by_class = grouped(failed.into_iter().map(|it| (it.spec.storage_class_name.clone(), it)));
     Ok(by_class.into_iter().map(|(class, overdue)| Missing { class, overdue }).collect())
