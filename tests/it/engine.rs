@@ -34,7 +34,11 @@ pub struct Refusing<F> {
 
 impl<F: Fn(&Fact) -> Option<Why>> Refusing<F> {
     pub fn new(cluster: &str, refuse: F) -> Self {
-        Self { inner: support::bundle(support::cluster(cluster)), refuse, asked: Mutex::default() }
+        Self::of(support::cluster(cluster), refuse)
+    }
+
+    pub fn of(tree: Tree, refuse: F) -> Self {
+        Self { inner: support::bundle(tree), refuse, asked: Mutex::default() }
     }
 }
 

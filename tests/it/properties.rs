@@ -163,6 +163,7 @@ fn was_reported(Placed { id, check, finding, .. }: &Placed, source: &Faulty, who
 /// The cluster, check and lost fact of each answer that changes on purpose: see `docs/limits.md`.
 const FALLBACKS: &[(&str, &str, &str)] = &[
     // A paste has no CephCluster to show that the cluster is new.
+    ("no-device-mapper", "CEPH006", "API discovery"),
     ("CEPH006-being-made-near-miss", "CEPH006", "API discovery"),
     ("CEPH006-being-made-near-miss", "CEPH006", "cephclusters"),
     ("combined-two-minutes-old-near-miss", "CEPH012", "cephclusters"),
@@ -172,6 +173,10 @@ const FALLBACKS: &[(&str, &str, &str)] = &[
     // Earlier captures lack the PVC and PV of a pod that has only just begun to wait.
     ("CSI011-waits-after-a-change", "CSI011", "PersistentVolumeClaim "),
     ("CSI011-waits-after-a-change", "CSI011", "PersistentVolume "),
+    // The roles of earlier versions cannot read Jobs, so the PVC is reported after its deadline.
+    ("finished-job-holds-claim", "CSI020", "Job export"),
+    // Users are listed across namespaces only where the role allows it. ACC002 reports the denied read.
+    ("object-user-in-app-namespace", "OPR017", "cephobjectstoreusers"),
     // Downgraded mons may not answer, so the CephCluster's status stands in.
     ("IMG010-stale-status-near-miss", "IMG010", "ceph versions"),
     // The failure was observed, and what accounts for it cannot be read.
@@ -184,9 +189,20 @@ const FALLBACKS: &[(&str, &str, &str)] = &[
     ("rollout-between-daemons", "MON002", "ceph status"),
 ];
 
+/// Reads that show the first sign of a fault and that older bundles lack: see `docs/limits.md`.
+const UNRECORDED: &[(&str, &str)] = &[
+    ("CEPH020", "log of rook-ceph/rook-ceph-rgw"),
+    ("NODE001", "leases"),
+    ("NODE020", "ceph osd perf"),
+    ("NODE020", "ceph osd tree"),
+    ("NODE020", "log of rook-ceph/rook-ceph-rgw"),
+];
+
 fn falls_back(name: &str, check: &Check, source: &Faulty) -> bool {
     let is_lost = |fact: &str| source.lost.lock().unwrap().iter().any(|it| it.to_string().starts_with(fact));
+    let is_older = matches!(source.loss, Some(Loss::NotCaptured)) && real::names().any(|it| it == name);
     FALLBACKS.iter().any(|&(cluster, code, fact)| (cluster, code) == (name, check.code) && is_lost(fact))
+        || (is_older && UNRECORDED.iter().any(|&(code, fact)| code == check.code && is_lost(fact)))
 }
 
 fn compare(name: &str, source: &Faulty, whole: &Diagnosis, lossy: &Diagnosis) -> Vec<String> {
@@ -300,12 +316,75 @@ fn no_single_lost_fact_changes_an_answer() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Real captures have inspections, which a role or an older bundle may lack: see `docs/evidence.md`.
 #[test]
-fn no_single_timeout_changes_the_answer_of_a_real_capture() {
+fn no_single_lost_fact_changes_the_answer_of_a_real_capture() {
     let work = support::one_in(30, 0, real::names());
-    let wrong = support::in_parallel(&work, |name| changed_by_one_fact(name, capture(name), &[Loss::Timeout]));
-    assert!(wrong.concat().is_empty(), "{}", wrong.concat().join("\n"));
+    let losses = [Loss::Timeout, Loss::NotCaptured, Loss::Forbidden];
+    let wrong = support::in_parallel(&work, |name| changed_by_one_fact(name, capture(name), &losses)).concat();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// An older bundle may lack these reads, but the rest of it already shows a sign of the fault.
+#[test]
+fn a_sign_of_a_fault_is_unknown_in_a_capture_without_the_read_that_decides() {
+    let cases = [
+        ("disk-slow-before-warning", "NODE020", "inspection of osd-sample"),
+        ("node-off-and-still-ready", "NODE001", "inspection of mounts"),
+        ("object-user-in-app-namespace", "OPR017", "cephclusters.ceph.rook.io in default"),
+        ("osd-restarted-every-minute", "NODE016", "events (reason=Started)"),
+        ("s3-unsigned-header", "CEPH024", "log of default/uploader"),
+        ("s3-unsigned-header", "CEPH024", "pods (status.podIP="),
+    ];
+    for (name, code, fact) in cases {
+        let omit = move |it: &Fact| it.to_string().starts_with(fact).then_some(Why::NotCaptured);
+        let lossy = support::run(&Refusing::of(capture(name), omit));
+        let outcome = lossy.outcomes.iter().find(|it| it.check.code == code).unwrap();
+        assert_eq!(outcome.status, Status::Unknown, "{code} in {name} without {fact}");
+    }
+}
+
+#[test]
+fn a_late_lease_is_unknown_where_the_node_may_not_be_inspected() {
+    let deny =
+        |it: &Fact| it.to_string().starts_with("inspection of mounts").then(|| Why::NotOffered("not for you".into()));
+    let lossy = support::run(&Refusing::of(capture("node-off-and-still-ready"), deny));
+    assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "NODE001").unwrap().status, Status::Unknown);
+}
+
+#[test]
+fn a_client_that_still_reads_gets_a_note_without_its_log() {
+    let mut tree = capture("s3-unsigned-header");
+    let is_gateway_log = |path: &str| path.contains("/rgw/logs/");
+    let (path, log) = tree.below("namespaces/rook-ceph/pods/").find(|(path, _)| is_gateway_log(path)).unwrap();
+    let (path, mut log) = (path.to_owned(), log.bytes().unwrap().to_vec());
+    log.extend(b"2027-01-01T16:18:03.395954262Z beast: - 10.244.3.11 - photos [-] \"GET - -\" 200\n");
+    tree.write(&path, log);
+    for (why, status) in [(Why::Forbidden("not for you".into()), Status::Found), (Why::Timeout, Status::Unknown)] {
+        let deny = |it: &Fact| it.to_string().starts_with("log of default/uploader").then(|| why.clone());
+        let lossy = support::run(&Refusing::of(tree.clone(), deny));
+        assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "CEPH024").unwrap().status, status, "{why}");
+    }
+}
+
+#[test]
+fn a_masked_storage_class_is_neither_missing_nor_of_another_driver() {
+    let cases = [
+        (capture("cephfs-pvc-filled-up"), "CSI024", "default/core/persistentvolumeclaims"),
+        (capture("osd-frozen"), "NODE020", "default/core/persistentvolumeclaims"),
+        (capture("driver-without-snapshotter"), "CSI017", "default/core/persistentvolumeclaims"),
+        (support::cluster("OSD012-no-such-class"), "OSD012", "rook-ceph/core/persistentvolumeclaims"),
+        (support::cluster("CEPH018-store-and-class"), "CEPH018", "apps/objectbucket.io/objectbucketclaims"),
+    ];
+    let class = regex::Regex::new(r#"(storageClassName"?: ?)"?[a-z][\w.-]*"?"#).unwrap();
+    for (mut tree, code, file) in cases {
+        let path = format!("namespaces/{file}.yaml");
+        let text = String::from_utf8_lossy(&tree.file(&path).unwrap().bytes().unwrap()).into_owned();
+        tree.write(&path, class.replace_all(&text, r#"$1"***HIDDEN***""#).into_owned().into_bytes());
+        let masked = support::run(&support::bundle(tree));
+        let outcome = masked.outcomes.iter().find(|it| it.check.code == code).unwrap();
+        assert_eq!(outcome.status, Status::Unknown, "{code}");
+        assert!(outcome.why().contains("StorageClass was redacted"), "{code}{}", outcome.why());
+    }
 }
 
 #[test]

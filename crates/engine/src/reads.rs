@@ -45,17 +45,26 @@ pub(crate) fn is_unrecorded(Unknown { fact, why }: &Unknown) -> bool {
     *why == Why::NotCaptured && !is_overview
 }
 
-/// Whether a read has failed, unlike one that the role, the image, the bundle or the sample leaves out.
-pub(crate) fn has_failed(Unknown { why, .. }: &Unknown) -> bool {
-    match why {
-        Why::Timeout | Why::Deadline | Why::Malformed(_) => true,
-        Why::Unreachable(_) => *why != Why::pod_is_gone(),
+/// Whether a read has failed, unlike one that the image, an older bundle or the sample leaves out.
+pub(crate) fn has_failed(unknown: &Unknown) -> bool {
+    match &unknown.why {
+        Why::Timeout | Why::Deadline | Why::Malformed(_) | Why::Forbidden(_) => true,
+        Why::NotCaptured => !is_unrecorded(unknown),
+        why @ Why::Unreachable(_) => *why != Why::pod_is_gone(),
         Why::Failed { rc, .. } => *rc != COMMAND_NOT_FOUND,
-        Why::Forbidden(_) | Why::NotCaptured | Why::Part | Why::OverBudget | Why::NotOffered(_) => false,
+        Why::Part | Why::OverBudget | Why::NotOffered(_) => false,
     }
 }
 
-/// Like [`optional`], for data without which a fault would be missed: a read that [`has_failed`] stays unknown.
+/// Like [`optional`], for a read that confirms or refutes a sign of a fault: whatever prevents it stays unknown.
+pub(crate) fn if_offered<T>(read: Result<T, Gap>) -> Result<Option<T>, Gap> {
+    match read {
+        Err(Gap::NotOffered(_)) => Ok(None),
+        read => read.map(Some),
+    }
+}
+
+/// Like [`optional`], for a read that looks for the first sign of a fault: one that [`has_failed`] stays unknown.
 pub(crate) fn if_available<T>(read: Result<T, Gap>) -> Result<Option<T>, Gap> {
     match read {
         Err(Gap::Unknown(unknown)) if has_failed(&unknown) => Err(Gap::Unknown(unknown)),

@@ -14,7 +14,6 @@ use crate::facts::tables::{PodRow, is_new_age};
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::ceph::{PgState, Pool};
 use crate::objects::kube::Event;
-use crate::reads::if_available;
 use crate::subject::Subject;
 use crate::{say, time};
 
@@ -111,8 +110,7 @@ pub(crate) fn repeated_starts(facts: &Facts<'_>, kind: &str, id: &str) -> Result
     {
         return Ok(None);
     }
-    let events =
-        if_available(facts.list::<Event>(Some(ns), Select::field("reason=Started")))?.unwrap_or_default().iter();
+    let events = facts.list::<Event>(Some(ns), Select::field("reason=Started"))?.iter();
     let deployment = deployment_name(kind, id);
     let own = events.filter(|it| {
         it.involved_object.name.starts_with(&deployment) && time::is_within(facts, it.first_seen(), time::STAGE)

@@ -6,7 +6,6 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::operation::Resource;
-use crate::reads::has_failed;
 use crate::shell::{Command, quoted};
 
 use crate::checks::common::failures::innermost;
@@ -17,6 +16,7 @@ use crate::checks::common::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both};
 use crate::lang::cause;
+use crate::objects::address::is_masked_name;
 use crate::objects::kube::{ConfigMap, Namespace, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
@@ -77,7 +77,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let claims = facts.list::<BucketClaim>(None, Select::all())?;
-    let pending: Vec<&BucketClaim> = claims.iter().filter(|claim| is_waiting(claim)).collect();
+    let pending: Vec<&BucketClaim> =
+        claims.iter().filter(|it| is_waiting(it) && !is_masked_name(&it.spec.storage_class_name)).collect();
     if pending.is_empty() {
         return Ok(Vec::new());
     }
@@ -86,7 +87,7 @@ fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, 
     let config = facts.object::<ConfigMap>(home, OPERATOR_CONFIG).settled();
     let (config, log) = both(config, operator_log(facts).settled())?;
     // Without it, an OBC that no provisioner serves is found only after its deadline.
-    gaps.extend(config.clone().err().filter(has_failed));
+    gaps.extend(config.clone().err());
     let answers = config.unwrap_or_default().map(|config| answers_to(config, ns));
     let log = log.unwrap_or_default();
     let mut groups: BTreeMap<(&str, String), (Text, Remedy, Vec<Waiting<'_>>)> = BTreeMap::new();

@@ -78,9 +78,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_complete =
         !read.seen.is_empty() && read.seen.iter().all(|((uid, gateway), _)| has_all_buckets(*uid, *gateway));
     let skipped = if read.seen.is_empty() { "no S3 user was inspected" } else { "not every bucket was inspected" };
-    let refused = refused_obcs(facts, &mut read.blind).settled()?;
+    let mut unread_clients = Vec::new();
+    let refused = refused_obcs(facts, &mut unread_clients).settled()?;
     let refused = known(refused, &mut read.blind).unwrap_or_default();
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).chain(refused).collect();
+    if !unread_clients.is_empty() {
+        return Ok(Answered::judged(findings).blind(unread_clients).blind(inspections::failed(read.blind)));
+    }
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 

@@ -9,7 +9,7 @@ use crate::checks::common::{gateway_logs, inspections, node_mounts};
 use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known, optional};
-use crate::reads::{failures, if_available};
+use crate::reads::{failures, has_failed, if_offered};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -80,12 +80,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable("the daemons were not inspected"));
     }
-    let slow = both(if_available(slow_osds(&facts.fresh(), false)).settled(), optional(slow_mons(&facts.fresh())));
+    let slow = both(if_offered(slow_osds(&facts.fresh(), false)).settled(), optional(slow_mons(&facts.fresh())));
     let (suspects, (slow, mons)) = both(suspects(facts), slow)?;
     let (mons, mut gaps) = mons.unwrap_or_default();
     let Some(suspects) = suspects else {
-        let (mounts, logs) = (node_mounts::sample(&facts.fresh()), gateway_logs::read(&facts.fresh()));
-        gaps.extend([failures(mounts)?, failures(logs)?].concat());
+        let clients = &facts.fresh();
+        gaps.extend([failures(node_mounts::sample(clients))?, failures(gateway_logs::read(clients))?].concat());
+        gaps.extend(clients.flaws().into_iter().filter(has_failed));
         let slow = known(slow, &mut gaps).flatten().unwrap_or_default();
         return Ok(Answered::judged([slow, mons].concat()).blind(gaps));
     };

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use super::gateways::{Logged, SAMPLE, requests};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::img::running;
-use crate::facts::{Facts, Gap, LogLine, Select, Unknown, kinds};
+use crate::facts::{Facts, Gap, LogLine, Select, Unknown, Why, kinds};
 use crate::objects::kube::Pod;
 use crate::products::ceph::fix_for_unsigned_headers;
 use crate::products::version::{Version, dotted};
-use crate::reads::{has_failed, if_available};
 use crate::shell::Command;
+use crate::subject::metadata::unless_incomplete;
 use crate::{say, time};
 
 /// The user of a request that failed to authenticate. A policy denies a named user, or `anonymous`.
@@ -33,19 +33,33 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
     let clients = by_address.iter().filter(|(address, _)| address.parse::<std::net::IpAddr>().is_ok());
     let refused = clients.filter_map(|(_, all)| Some((refused_upload(all)?, all))).take(SAMPLE);
     let read = facts.fresh().each(refused, |facts, (upload, all)| {
-        let pods =
-            if_available(facts.list::<Pod>(None, Select::field(format!("status.podIP={}", upload.request.address))))?;
-        let pod =
-            pods.into_iter().flatten().find(|it| !it.spec.host_network && it.metadata.creation_timestamp <= upload.at);
-        let error = pod.map(|it| last_error(facts, it)).transpose()?.flatten();
+        // Where the role or the bundle leaves the client out, the gateway's log alone is worth a note.
+        let is_left_out =
+            |it: &Unknown| matches!(it.why, Why::Forbidden(_) | Why::NotCaptured) && still_reads(all, upload);
+        let pod = match client(&facts.fresh(), upload) {
+            Err(Gap::Unknown(unknown)) if is_left_out(&unknown) => None,
+            pod => pod?,
+        };
+        let error = match pod.map(|it| last_error(facts, it)) {
+            Some(Err(Gap::Unknown(unknown))) if is_left_out(&unknown) => None,
+            error => error.transpose()?.flatten(),
+        };
         let is_denied = error.as_ref().map(|(line, _)| OTHER_ERRORS.iter().all(|it| !line.text.contains(it)));
         let is_cause = is_denied.unwrap_or_else(|| still_reads(all, upload));
         // Without the client's own error it may be an expired URL, or one of many clients behind an ingress.
         let severity = if error.is_some() { Severity::Warning } else { Severity::Info };
         Ok(is_cause.then(|| Finding { severity, ..finding(upload, pod, versions) }.evidence(error.map(|it| it.1))))
     })?;
-    gaps.extend(read.blind.into_iter().filter(has_failed));
+    gaps.extend(read.blind);
     Ok(read.seen.into_iter().filter_map(|(_, it)| it).collect())
+}
+
+fn client<'s>(facts: &Facts<'s>, upload: &Logged<'_>) -> Result<Option<&'s Pod>, Gap> {
+    let pods = facts.list::<Pod>(None, Select::field(format!("status.podIP={}", upload.request.address)))?;
+    unless_incomplete(
+        facts,
+        pods.iter().find(|it| !it.spec.host_network && it.metadata.creation_timestamp <= upload.at),
+    )
 }
 
 fn is_upload(logged: &Logged<'_>) -> bool {
@@ -78,7 +92,7 @@ fn last_error<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Option<(&'s LogLine, E
             log.last_of(&[DENIED, OTHER_ERRORS].concat()).filter(|it| time::is_within(facts, it.at, time::RECOVERY))?;
         Some((line, Evidence::log(ns, name, &container.name, line)))
     });
-    match logs.blind.into_iter().find(has_failed) {
+    match logs.blind.into_iter().next() {
         Some(unknown) if error.is_none() => Err(Gap::Unknown(unknown)),
         _ => Ok(error),
     }

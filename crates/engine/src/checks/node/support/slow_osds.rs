@@ -4,7 +4,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source};
 use crate::checks::common::ceph_commands::mark_out;
 use crate::facts::query::OsdLatency;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
-use crate::reads::if_available;
+use crate::reads::{if_available, if_offered};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -19,8 +19,12 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
     if !has_symptom && status.whole["pgmap"]["write_bytes_sec"].is_null() {
         return Ok(Vec::new());
     }
-    let perf = if has_symptom { optional(facts.osd_perf()) } else { if_available(facts.osd_perf()) };
-    let (cluster, (tree, perf)) = (facts.cluster()?, both(facts.osd_tree(), perf)?);
+    let read = match has_symptom {
+        true => both(facts.osd_tree(), optional(facts.osd_perf())).map(Some),
+        false => if_available(both(facts.osd_tree(), facts.osd_perf().map(Some))),
+    };
+    let Some((tree, perf)) = read? else { return Ok(Vec::new()) };
+    let cluster = facts.cluster()?;
     let has_slow = |all: &&[OsdLatency]| {
         compare(tree, all.iter().map(|it| (it.id, it.commit_latency_ms))).values().any(|it| it.is_slow())
     };
@@ -34,7 +38,7 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
     };
     let values = first.iter().map(|it| (it.id, it.commit_latency_ms));
     let mut gaps = Vec::new();
-    let mut slow = known(if_available(outliers(facts)).settled()?, &mut gaps).flatten().unwrap_or_default();
+    let mut slow = known(if_offered(outliers(facts)).settled()?, &mut gaps).flatten().unwrap_or_default();
     if slow.is_empty() && has_symptom {
         // An idle OSD reports 0.
         let once = compare(tree, values.filter(|(_, ms)| *ms > 0.0)).into_iter();

@@ -5,9 +5,9 @@ use jiff::Timestamp;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::node_mounts;
-use crate::facts::{Fact, Facts, Gap, Settled, Unknown, Why, both};
+use crate::facts::{Fact, Facts, Gap, Settled, Unknown, Why, both, kinds};
 use crate::objects::kube::Lease;
-use crate::reads::{has_failed, if_available};
+use crate::reads::if_available;
 use crate::shell::Command;
 use crate::{say, time};
 
@@ -45,15 +45,20 @@ pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Late<'s>, Gap> {
             && nodes.iter().any(|it| it.name == lease.metadata.name && it.is_ready())
     };
     let tried = facts.each(leases.iter().filter(is_late).take(node_mounts::NODES), |facts, it| {
-        node_mounts::on_node(facts, &it.metadata.name).settled()
+        match node_mounts::on_node(facts, &it.metadata.name) {
+            Err(Gap::NotOffered(reason)) => {
+                let fact = Fact::Object { kind: kinds::NODE, ns: String::new(), name: it.metadata.name.clone() };
+                Ok(Err(Unknown { fact, why: Why::NotOffered(reason) }))
+            }
+            read => read.settled(),
+        }
     })?;
     // Only the inspection goes through the kubelet.
     let is_unanswered = |Unknown { fact, why }: &Unknown| {
         matches!(fact, Fact::Socket { .. }) && (*why == Why::Timeout || why.to_string().contains("dial tcp"))
     };
     let unread = tried.seen.into_iter().filter_map(|(lease, read)| Some((lease, read.err()?)));
-    let (down, undecided): (Vec<_>, Vec<_>) =
-        unread.filter(|(_, it)| has_failed(it) || is_unanswered(it)).partition(|(_, it)| is_unanswered(it));
+    let (down, undecided): (Vec<_>, Vec<_>) = unread.partition(|(_, it)| is_unanswered(it));
     Ok(Late { down: down.into_iter().map(|(lease, _)| lease).collect(), undecided })
 }
 

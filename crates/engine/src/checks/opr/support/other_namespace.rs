@@ -20,12 +20,13 @@ const KINDS: [Kind; 7] = [
 ];
 const SHOWN: usize = 8;
 
-/// What a role or a bundle does not show of other namespaces is left out.
+/// A kind that the role or the bundle does not list in other namespaces is left out.
 pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let (facts, mut reads) = (&facts.fresh(), Reads::default());
     let ns = &facts.cluster()?.ns;
     let lists =
         KINDS.map(|kind| (kind, reads.take(metadata::select(facts, kind, None, Select::all())).unwrap_or_default()));
+    reads.failed.retain(|it| !matches!(it.why, Why::Forbidden(_) | Why::NotCaptured));
     let all = || lists.iter().flat_map(|(kind, all)| all.iter().map(move |it| (*kind, it)));
     let unreconciled = all().filter(|(kind, it)| {
         let is_new = |phase: &str| phase.is_empty() || (*kind == kinds::STORE_USER && phase != "Ready");
@@ -50,7 +51,7 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
         Some(Finding { remedy, ..finding })
     });
     let findings = findings.collect();
-    gaps.extend(reads.failed.drain(..).filter(|it| !matches!(it.why, Why::Forbidden(_) | Why::NotCaptured)));
+    gaps.append(&mut reads.failed);
     reads.finish(findings)
 }
 
