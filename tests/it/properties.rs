@@ -352,6 +352,15 @@ fn a_late_lease_is_unknown_where_the_node_may_not_be_inspected() {
 }
 
 #[test]
+fn a_slow_osd_is_unknown_where_it_may_not_be_sampled() {
+    let deny = |it: &Fact| {
+        it.to_string().starts_with("inspection of osd-sample").then(|| Why::NotOffered("not for you".into()))
+    };
+    let lossy = support::run(&Refusing::of(capture("disk-slow-before-warning"), deny));
+    assert_eq!(lossy.outcomes.iter().find(|it| it.check.code == "NODE020").unwrap().status, Status::Unknown);
+}
+
+#[test]
 fn a_client_that_still_reads_gets_a_note_without_its_log() {
     let mut tree = capture("s3-unsigned-header");
     let is_gateway_log = |path: &str| path.contains("/rgw/logs/");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{CephCommand, Each, Fact, Gap, Unknown, Why, kinds, optional};
+use crate::facts::{CephCommand, Each, Fact, Gap, Kind, Unknown, Why, kinds, optional};
 
 pub(crate) const COMMAND_NOT_FOUND: i32 = 127;
 
@@ -56,7 +56,18 @@ pub(crate) fn has_failed(unknown: &Unknown) -> bool {
     }
 }
 
-/// Like [`optional`], for a read that confirms or refutes a sign of a fault: whatever prevents it stays unknown.
+/// For an inspection that confirms or refutes a sign of a fault in an object: if it cannot run, the object is unknown.
+pub(crate) fn required<T>(read: Result<T, Gap>, kind: Kind, ns: &str, name: &str) -> Result<T, Gap> {
+    read.map_err(|gap| match gap {
+        Gap::NotOffered(reason) => {
+            let fact = Fact::Object { kind, ns: ns.to_owned(), name: name.to_owned() };
+            Gap::Unknown(Unknown { fact, why: Why::NotOffered(reason) })
+        }
+        gap => gap,
+    })
+}
+
+/// Like [`optional`], but every unknown stays unknown.
 pub(crate) fn if_offered<T>(read: Result<T, Gap>) -> Result<Option<T>, Gap> {
     match read {
         Err(Gap::NotOffered(_)) => Ok(None),

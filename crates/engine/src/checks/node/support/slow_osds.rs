@@ -4,7 +4,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source};
 use crate::checks::common::ceph_commands::mark_out;
 use crate::facts::query::OsdLatency;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
-use crate::reads::{if_available, if_offered};
+use crate::reads::{if_available, required};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -38,7 +38,8 @@ pub(crate) fn slow_osds(facts: &Facts<'_>, has_symptom: bool) -> Result<Vec<Find
     };
     let values = first.iter().map(|it| (it.id, it.commit_latency_ms));
     let mut gaps = Vec::new();
-    let mut slow = known(if_offered(outliers(facts)).settled()?, &mut gaps).flatten().unwrap_or_default();
+    let sampled = required(outliers(facts), kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name);
+    let mut slow = known(sampled.settled()?, &mut gaps).unwrap_or_default();
     if slow.is_empty() && has_symptom {
         // An idle OSD reports 0.
         let once = compare(tree, values.filter(|(_, ms)| *ms > 0.0)).into_iter();

@@ -7,7 +7,7 @@ use crate::checks::common::age::older;
 use crate::checks::common::node_mounts;
 use crate::facts::{Fact, Facts, Gap, Settled, Unknown, Why, both, kinds};
 use crate::objects::kube::Lease;
-use crate::reads::if_available;
+use crate::reads::{if_available, required};
 use crate::shell::Command;
 use crate::{say, time};
 
@@ -45,13 +45,7 @@ pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Late<'s>, Gap> {
             && nodes.iter().any(|it| it.name == lease.metadata.name && it.is_ready())
     };
     let tried = facts.each(leases.iter().filter(is_late).take(node_mounts::NODES), |facts, it| {
-        match node_mounts::on_node(facts, &it.metadata.name) {
-            Err(Gap::NotOffered(reason)) => {
-                let fact = Fact::Object { kind: kinds::NODE, ns: String::new(), name: it.metadata.name.clone() };
-                Ok(Err(Unknown { fact, why: Why::NotOffered(reason) }))
-            }
-            read => read.settled(),
-        }
+        required(node_mounts::on_node(facts, &it.metadata.name), kinds::NODE, "", &it.metadata.name).settled()
     })?;
     // Only the inspection goes through the kubelet.
     let is_unanswered = |Unknown { fact, why }: &Unknown| {
