@@ -19,6 +19,7 @@ pub fn need(unknown: &Unknown) -> Text {
         Why::Malformed(why) if why.ends_with("redacted from the bundle") => say!("a bundle that is not redacted"),
         Why::Malformed(_) => say!("a readable response; if the cluster's response is valid, report this"),
         Why::OverBudget => say!("a manual check: it exceeds the read limit for one run"),
+        Why::NotOffered(_) if *why == Why::no_commands() => say!("a run without --no-exec"),
         Why::NotOffered(_) => say!("nothing: this layout does not provide it"),
     }
 }
@@ -50,6 +51,12 @@ mod tests {
     #[test]
     fn a_redacted_value_is_not_a_bug_to_report() {
         assert_eq!(need(&masked(kinds::SERVICE, "rook-ceph", "mon-a")).english(), "a bundle that is not redacted");
+    }
+
+    #[test]
+    fn a_read_that_a_flag_prevents_names_the_flag() {
+        let fact = Fact::Object { kind: kinds::NODE, ns: String::new(), name: "a".into() };
+        assert_eq!(need(&Unknown { fact, why: Why::no_commands() }).english(), "a run without --no-exec");
     }
 
     #[test]

@@ -7,13 +7,13 @@ use std::time::Duration;
 use futures::future::join_all;
 use rookdoctor::diagnosis::Status;
 use rookdoctor::facts::live::{Options, connect};
-use rookdoctor::facts::{Fact, Source, Why, inspect};
+use rookdoctor::facts::{Cluster, Fact, Inspection, Source, Why, inspect};
 use rookdoctor::serve::exec::Ran;
 use rookdoctor_scenarios::happens::edit::add;
 use serde_json::json;
 
 use crate::cli::{program, stdout};
-use crate::double::{Double, Faults};
+use crate::double::{Act, Double, Fault, Faults};
 use crate::support::{self, Scenario, base};
 
 const GATEWAY: &str = "rook-ceph-rgw-objects-a-z694sd9zxt-fsmcg";
@@ -65,6 +65,47 @@ fn missing_program_is_not_verified_and_other_errors_are_unknown() {
         let screen = stdout(&output).split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(output.status.code(), Some(exit), "{screen}");
         assert_eq!(screen.contains("not verified: mounts, S3 endpoints, bucket quotas"), exit == 0, "{screen}");
+    }
+}
+
+#[test]
+fn denied_inspection_is_unknown_live_and_in_a_capture() {
+    let deny = Fault::at(&format!("/api/v1/namespaces/rook-ceph/pods/{GATEWAY}/exec"), Act::Refuse(403));
+    let double = Double::serve(Scenario::named("CEPH022-bucket-quota-reached").tree(), Faults::some([deny]));
+    let directory = tempfile::tempdir().unwrap();
+    let run = |args: &[&str]| {
+        program().env("KUBECONFIG", double.kubeconfig()).current_dir(&directory).args(args).output().unwrap()
+    };
+    run(&["capture", "-f", "denied.tar.gz"]);
+    for output in [run(&[]), run(&["--bundle", "denied.tar.gz"])] {
+        let screen = stdout(&output);
+        assert_eq!(output.status.code(), Some(3), "{screen}");
+        assert!(screen.contains("not permitted: pods/exec") && screen.contains("inspection of bucket"), "{screen}");
+    }
+}
+
+#[test]
+fn denied_inspection_is_optional_only_outside_the_namespaces_of_rook() {
+    let deny = ["exec", "log"].map(|it| Fault::at(&format!("/api/v1/namespaces/*/pods/*/{it}"), Act::Refuse(403)));
+    let double = Double::serve(base("healthy-classic-podnet"), Faults::some(deny));
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let options = Options { kubeconfig: Some(double.kubeconfig()), ..Options::default() };
+    let live = runtime.block_on(connect(&options)).unwrap();
+    let (ns, name, operator_ns) = ("storage".into(), "ceph".into(), "operator".into());
+    live.clusters(&[Cluster { ns, name, operator_ns, external: false, without_rook: false }]);
+    for (ns, is_optional) in [("storage", false), ("operator", false), ("kube-system", true)] {
+        let (pod, container) = (|| "pod".to_owned(), || "container".to_owned());
+        for fact in [
+            Fact::Socket { ns: ns.into(), pod: pod(), container: container(), daemon: "a".into(), command: "bucket" },
+            Fact::Inspect { ns: ns.into(), pod: pod(), container: container(), inspection: Inspection::Links },
+            Fact::FileErrors { ns: ns.into(), pod: pod(), container: container(), previous: false },
+        ] {
+            match runtime.block_on(live.fetch(&fact)).err() {
+                Some(Why::NotOffered(_)) if is_optional => {}
+                Some(Why::Forbidden(_)) if !is_optional => {}
+                why => panic!("{fact}: {why:?}"),
+            }
+        }
     }
 }
 

@@ -165,6 +165,11 @@ impl Live {
         })
     }
 
+    fn is_rook_namespace(&self, ns: &str) -> bool {
+        let clusters = self.clusters.read().unwrap_or_else(PoisonError::into_inner);
+        clusters.iter().any(|cluster| cluster.ns == ns || cluster.operator_ns == ns)
+    }
+
     async fn nodes(&self) -> Result<Table, Why> {
         self.nodes.get_or_init(|| self.table(kinds::NODE, "", "")).await.clone()
     }
@@ -182,11 +187,9 @@ impl Live {
             }
             Fact::OkToStop { ns, osds } => Answer::Text(self.ok_to_stop(ns, osds).await?),
             Fact::Log { ns, pod, container, previous } => Answer::Text(self.log(ns, pod, container, *previous).await?),
-            Fact::FileErrors { ns, pod, container, previous } => match self.log(ns, pod, container, *previous).await {
-                // The roles that this tool prints do not cover logs of unrelated pods.
-                Err(Why::Forbidden(text)) => return Err(Why::NotOffered(text)),
-                log => Answer::Text(file_errors::of(&log?)),
-            },
+            Fact::FileErrors { ns, pod, container, previous } => {
+                Answer::Text(file_errors::of(&self.log(ns, pod, container, *previous).await?))
+            }
             Fact::Ceph { ns, command } => Answer::Text(self.ceph(ns, *command).await?),
             Fact::Socket { ns, command, .. } if crate::facts::query::is_ceph_command(command) => {
                 Answer::Text(self.ceph_answer(ns, &Vec::from_iter(command.split(' ')), true, false).await?)
@@ -210,6 +213,11 @@ impl Source for Live {
                 (Err(Why::NotCaptured), Fact::List { kind, ns: None, select }) if *kind == kinds::POD => {
                     self.captured_part(*kind, select).await
                 }
+                // The roles of `rbac` cover neither an application's log nor exec in Multus' namespace.
+                (
+                    Err(Why::Forbidden(text)),
+                    Fact::Socket { ns, .. } | Fact::Inspect { ns, .. } | Fact::FileErrors { ns, .. },
+                ) if !self.is_rook_namespace(ns) => Err(Why::NotOffered(text)),
                 (answer, _) => answer.map(Reading::from),
             }
         }

@@ -39,8 +39,6 @@ impl Live {
 pub(super) fn inspection_error(why: Why) -> Why {
     const COMMAND_NOT_FOUND: i32 = 127;
     match why {
-        // Inspections are optional, and may need exec in a namespace that the roles of `rbac --exec` leave out.
-        Why::Forbidden(text) => Why::NotOffered(text),
         // The container runtime did not find the first program.
         Why::Unreachable(stderr) | Why::Failed { stderr, .. }
             if stderr.contains("executable file") && stderr.contains("not found") =>
