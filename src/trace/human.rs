@@ -48,17 +48,16 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
         (Some(root), _) => {
             page.blank();
             if own.is_none() {
-                let text = say!("the cluster itself is unhealthy: {}", Title::of(report, root).sentence);
-                page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
+                ending::cluster_cause(&mut page, report, root, &Title::of(report, root).sentence);
             }
             ending::draw(&mut page, report, root, true);
         }
         (None, Some(link)) => unexplained(&mut page, report, link),
         (None, None) => {
             if let Some(root) = headline::first_root(report) {
-                let text = say!("the cluster itself is unhealthy: {}", brief::gist(&root.summary, page.room(1)));
+                let summary = brief::gist(&root.summary, page.room(1));
                 page.blank();
-                page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
+                ending::cluster_cause(&mut page, report, root, &summary);
                 ending::next(&mut page, report, root);
             }
         }

@@ -115,8 +115,8 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject, look: Look) {
         if phase.is_some() {
             page.blank();
         }
-        let text = say!("the cluster itself is unhealthy: {}", brief::gist(&root.summary, page.room(1)));
-        page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
+        let summary = brief::gist(&root.summary, page.room(1));
+        ending::cluster_cause(page, report, root, &summary);
         ending::next(page, report, root);
     }
 }

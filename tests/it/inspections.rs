@@ -10,10 +10,11 @@ use rookdoctor::facts::live::{Options, connect};
 use rookdoctor::facts::{Cluster, Fact, Inspection, Source, Why, inspect};
 use rookdoctor::serve::exec::Ran;
 use rookdoctor_scenarios::happens::edit::add;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::cli::{program, stdout};
 use crate::double::{Act, Double, Fault, Faults};
+use crate::fixes::capture;
 use crate::support::{self, Scenario, base};
 
 const GATEWAY: &str = "rook-ceph-rgw-objects-a-z694sd9zxt-fsmcg";
@@ -84,6 +85,29 @@ fn denied_inspection_is_unknown_live_and_in_a_capture() {
     }
 }
 
+fn with_denied_inspections(name: &str) -> Double {
+    let tree = capture(name);
+    let mons = support::names(&tree, "namespaces/rook-ceph/core/pods").into_iter().filter(|it| it.contains("-mon-"));
+    let deny = mons.map(|it| Fault::at(&format!("/api/v1/namespaces/rook-ceph/pods/{it}/exec"), Act::Refuse(403)));
+    Double::serve(tree, Faults::some(Vec::from_iter(deny)))
+}
+
+#[test]
+fn denied_inspection_ranks_below_a_fault() {
+    let double = with_denied_inspections("noout-left");
+    let output = program().env("KUBECONFIG", double.kubeconfig()).args(["-o", "json"]).output().unwrap();
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let roots = report["rootCauses"].as_array().unwrap().iter().map(|it| &it.as_str().unwrap()[..6]);
+    assert_eq!(Vec::from_iter(roots)[..3], ["CSI019", "OSD011", "ACC002"]);
+}
+
+#[test]
+fn denied_inspection_does_not_make_the_cluster_unhealthy() {
+    let double = with_denied_inspections("healthy-with-volumes");
+    let screen = stdout(&program().env("KUBECONFIG", double.kubeconfig()).args(["why", "osd.1"]).output().unwrap());
+    assert!(screen.contains("not permitted: pods/exec") && !screen.contains("unhealthy"), "{screen}");
+}
+
 #[test]
 fn denied_inspection_is_optional_only_outside_the_namespaces_of_rook() {
     let deny = ["exec", "log"].map(|it| Fault::at(&format!("/api/v1/namespaces/*/pods/*/{it}"), Act::Refuse(403)));
@@ -91,9 +115,15 @@ fn denied_inspection_is_optional_only_outside_the_namespaces_of_rook() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let options = Options { kubeconfig: Some(double.kubeconfig()), ..Options::default() };
     let live = runtime.block_on(connect(&options)).unwrap();
-    let (ns, name, operator_ns) = ("storage".into(), "ceph".into(), "operator".into());
-    live.clusters(&[Cluster { ns, name, operator_ns, external: false, without_rook: false }]);
-    for (ns, is_optional) in [("storage", false), ("operator", false), ("kube-system", true)] {
+    let cluster = |ns: &str, operator_ns: &str, without_rook| Cluster {
+        ns: ns.into(),
+        name: ns.into(),
+        operator_ns: operator_ns.into(),
+        external: false,
+        without_rook,
+    };
+    live.clusters(&[cluster("storage", "operator", false), cluster("ceph-csi", "ceph-csi", true)]);
+    for (ns, is_optional) in [("storage", false), ("operator", false), ("ceph-csi", true), ("kube-system", true)] {
         let (pod, container) = (|| "pod".to_owned(), || "container".to_owned());
         for fact in [
             Fact::Socket { ns: ns.into(), pod: pod(), container: container(), daemon: "a".into(), command: "bucket" },

@@ -167,7 +167,7 @@ impl Live {
 
     fn is_rook_namespace(&self, ns: &str) -> bool {
         let clusters = self.clusters.read().unwrap_or_else(PoisonError::into_inner);
-        clusters.iter().any(|cluster| cluster.ns == ns || cluster.operator_ns == ns)
+        clusters.iter().any(|cluster| !cluster.without_rook && (cluster.ns == ns || cluster.operator_ns == ns))
     }
 
     async fn nodes(&self) -> Result<Table, Why> {

@@ -6,7 +6,7 @@ use super::format::aligned;
 use crate::check::Confidence;
 use crate::page::{Ink, Page};
 use crate::report::{Finding, Report, next};
-use crate::say;
+use crate::{lookup, say};
 
 /// Where no runbook has them, the commands are shown. All or none, as a part of them may do harm.
 const COMMANDS: usize = 4;
@@ -37,6 +37,16 @@ pub(crate) fn next(page: &mut Page, report: &Report, root: &Finding) {
     if let Some(command) = next::command(report, root) {
         page.blank();
         page.hang_unwrapped(&[(Ink::Bold, &format!("{}  ", say!("Next").told(report.lang)))], Ink::Bold, &command);
+    }
+}
+
+/// A root cause that is not on the path of the object. A failed read does not show that the cluster is unhealthy.
+pub(crate) fn cluster_cause(page: &mut Page, report: &Report, root: &Finding, summary: &str) {
+    if lookup::check(&root.code).is_ok_and(|check| check.about_sight) {
+        page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, summary);
+    } else {
+        let text = say!("the cluster itself is unhealthy: {}", summary);
+        page.hang(&[(Ink::Warning, "▲ ")], Ink::Plain, &text.told(report.lang));
     }
 }
 

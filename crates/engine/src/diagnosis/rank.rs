@@ -25,7 +25,7 @@ fn loss(placed: &Placed) -> Loss {
     let is_request = check.area != Area::Opr
         && finding.objects.first().is_some_and(|it| [kinds::CLAIM.kind, kinds::BUCKET_CLAIM.kind].contains(&&*it.kind));
     match (placed.state(), finding.severity) {
-        (_, Severity::Info) => Loss::Housekeeping,
+        (_, Severity::Info) | (Rights, _) => Loss::Housekeeping,
         (Advised | Clean | Replicas | MonStore | Deletion | Definitions, Severity::Critical) => Loss::AtRisk,
         (_, Severity::Critical) | (Bucket, _) => Loss::Unavailable,
         (Bound, _) if is_request => Loss::Unavailable,
@@ -64,8 +64,9 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
     (
         below.iter().chain([&at]).map(|&at| loss(&findings[at])).min(),
         Reverse(worst),
-        // That something cannot be seen, for no known reason, says less than any fault that was seen.
-        placed.check.about_sight && placed.finding.explanation.confidence == Confidence::Low,
+        // That something cannot be seen, for no known reason or for lack of a permission, says less than a fault that was seen.
+        placed.check.about_sight
+            && (placed.finding.explanation.confidence == Confidence::Low || placed.state() == Rights),
         Reverse(below.len()),
         Reverse(placed.finding.explanation.confidence),
         placed.check.is_symptom,
