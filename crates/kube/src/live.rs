@@ -165,9 +165,15 @@ impl Live {
         })
     }
 
-    fn is_rook_namespace(&self, ns: &str) -> bool {
+    /// An inspection outside Rook's namespaces: the roles of `rbac` cover neither an application's log nor exec in Multus' pods.
+    fn is_optional(&self, fact: &Fact) -> bool {
+        let ns = match fact {
+            Fact::Socket { ns, command, daemon, .. } if crate::facts::query::command(command, daemon).is_some() => ns,
+            Fact::Inspect { ns, .. } | Fact::FileErrors { ns, .. } => ns,
+            _ => return false,
+        };
         let clusters = self.clusters.read().unwrap_or_else(PoisonError::into_inner);
-        clusters.iter().any(|cluster| !cluster.without_rook && (cluster.ns == ns || cluster.operator_ns == ns))
+        !clusters.iter().any(|cluster| !cluster.without_rook && [&cluster.ns, &cluster.operator_ns].contains(&ns))
     }
 
     async fn nodes(&self) -> Result<Table, Why> {
@@ -213,11 +219,7 @@ impl Source for Live {
                 (Err(Why::NotCaptured), Fact::List { kind, ns: None, select }) if *kind == kinds::POD => {
                     self.captured_part(*kind, select).await
                 }
-                // The roles of `rbac` cover neither an application's log nor exec in Multus' namespace.
-                (
-                    Err(Why::Forbidden(text)),
-                    Fact::Socket { ns, .. } | Fact::Inspect { ns, .. } | Fact::FileErrors { ns, .. },
-                ) if !self.is_rook_namespace(ns) => Err(Why::NotOffered(text)),
+                (Err(Why::Forbidden(text)), _) if self.is_optional(fact) => Err(Why::NotOffered(text)),
                 (answer, _) => answer.map(Reading::from),
             }
         }
