@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use rookdoctor::diagnosis::Status;
+use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::live::{Options, connect};
 use rookdoctor::facts::{Cluster, Fact, Inspection, Source, Why, inspect};
 use rookdoctor::serve::exec::Ran;
@@ -14,6 +15,7 @@ use serde_json::{Value, json};
 
 use crate::cli::{program, stdout};
 use crate::double::{Act, Double, Fault, Faults};
+use crate::engine::Refusing;
 use crate::fixes::capture;
 use crate::support::{self, Scenario, base};
 
@@ -139,6 +141,65 @@ fn denied_inspection_is_optional_only_outside_the_namespaces_of_rook() {
     }
 }
 
+/// The status of a check where the reads that mention `skipped` are not offered.
+fn status_without(tree: &Tree, code: &str, skipped: Option<&str>) -> Status {
+    let skip =
+        |fact: &Fact| skipped.filter(|it| format!("{fact:?}").contains(it)).map(|_| Why::NotOffered("busy".into()));
+    let diagnosis = support::run(&Refusing::of(tree.clone(), skip));
+    diagnosis.outcomes.iter().find(|it| it.check.code == code).unwrap().status
+}
+
+#[test]
+fn fault_behind_an_inspection_that_is_not_offered_is_not_passed() {
+    for (name, code, skipped) in
+        [("kernel-firewalled", "CSI027", "nodeplugin-xw5z5"), ("advertised-host-in-old-pod", "CEPH023", "s3-old")]
+    {
+        let statuses = [None, Some(skipped)].map(|it| status_without(&capture(name), code, it));
+        assert_eq!(statuses, [Status::Found, Status::NotApplicable], "{code}");
+    }
+}
+
+#[test]
+fn quotas_pass_only_if_the_whole_sample_was_inspected() {
+    const OBCS: &str = "namespaces/apps/objectbucket.io/objectbucketclaims.yaml";
+    let copy_output = |tree: &mut Tree, from: &str, to: &str| {
+        let [from, to] = [from, to].map(|it| inspect::path("rook-ceph", GATEWAY, "rgw", it) + ".stdout");
+        let output = tree.file(&from).unwrap().bytes().unwrap().to_vec();
+        tree.write(&to, output);
+    };
+    let mut buckets = Scenario::named("CEPH022-bucket-quota-reached-near-miss").tree();
+    let mut obcs = buckets.file(OBCS).unwrap().objects().unwrap();
+    obcs.retain(|it| it["metadata"]["name"] == "photos");
+    obcs[0]["metadata"]["name"] = json!("videos");
+    obcs[0]["spec"]["bucketName"] = json!("videos");
+    add(&mut buckets, OBCS, &obcs).unwrap();
+    copy_output(&mut buckets, "bucket-photos", "bucket-videos");
+
+    let mut users = Scenario::named("CEPH024-denied-by-a-policy-near-miss").tree();
+    let user = json!({
+        "apiVersion": "ceph.rook.io/v1",
+        "kind": "CephObjectStoreUser",
+        "metadata": {"name": "videos", "namespace": "rook-ceph"},
+        "spec": {"store": "objects", "quotas": {"maxObjects": 11}},
+        "status": {"phase": "Ready"},
+    });
+    add(&mut users, "namespaces/rook-ceph/ceph.rook.io/cephobjectstoreusers/videos.yaml", &[user]).unwrap();
+    copy_output(&mut users, "object-user-loki", "object-user-videos");
+
+    for (tree, code) in [(buckets, "CEPH022"), (users, "CEPH024")] {
+        let statuses = [None, Some("videos")].map(|it| status_without(&tree, code, it));
+        assert_eq!(statuses, [Status::Passed, Status::NotApplicable], "{code}");
+    }
+}
+
+/// The control plane node has no node plugin.
+#[test]
+fn node_without_a_plugin_leaves_the_mounts_unverified_unless_attachments_rule_it_out() {
+    let tree = Scenario::named("CSI027-mount-hangs-near-miss").tree();
+    let statuses = [None, Some("VolumeAttachment")].map(|it| status_without(&tree, "CSI027", it));
+    assert_eq!(statuses, [Status::Passed, Status::NotApplicable]);
+}
+
 #[test]
 fn total_of_buckets_is_compared_only_with_the_quota_of_the_user() {
     let quota = |objects: u32| json!({"enabled": true, "max_size": -1, "max_objects": objects});
@@ -150,8 +211,12 @@ fn total_of_buckets_is_compared_only_with_the_quota_of_the_user() {
             &(inspect::path("rook-ceph", GATEWAY, "rgw", "object-user-loki") + ".stdout"),
             user.to_string().into_bytes(),
         );
-        let diagnosis = support::run(&support::bundle(tree));
-        assert_eq!(diagnosis.outcomes.iter().find(|it| it.check.code == "CEPH024").unwrap().status, status);
+        assert_eq!(status_without(&tree, "CEPH024", None), status);
+        let double = Double::serve(tree, Faults::none());
+        let output = program().env("KUBECONFIG", double.kubeconfig()).output().unwrap();
+        let screen = stdout(&output).split_whitespace().collect::<Vec<_>>().join(" ");
+        let is_unverified = screen.split_once("not verified:").is_some_and(|(_, rest)| rest.contains("S3 users"));
+        assert_eq!(is_unverified, status == Status::NotApplicable, "{screen}");
     }
 }
 

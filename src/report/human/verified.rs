@@ -8,8 +8,13 @@ use crate::page::{Ink, Page};
 use crate::report::{CheckStatus, Report};
 use crate::say;
 
-/// The reason of a check whose inspection could not start.
-const LACKS_PROGRAM: &str = "the image lacks a program that the inspection needs";
+/// The reasons of a check that had more to inspect.
+const INCOMPLETE: [&str; 4] = [
+    "the image lacks a program that the inspection needs",
+    "not every S3 endpoint was tried",
+    "not every bucket was inspected",
+    "not every S3 user was inspected",
+];
 
 pub(super) fn draw(page: &mut Page, report: &Report) {
     let passed = |code| report.checks.iter().any(|it| it.code == code && it.status == CheckStatus::Passed);
@@ -22,13 +27,17 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
         passed(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
         passed(bucket_quota_reached::CHECK.code).then(|| say!("a sample of bucket quotas")),
     ];
-    let lacks_program =
-        |code| report.checks.iter().any(|it| it.code == code && it.reason.as_deref() == Some(LACKS_PROGRAM));
+    let is_incomplete = |code| {
+        report
+            .checks
+            .iter()
+            .any(|it| it.code == code && it.reason.as_deref().is_some_and(|it| INCOMPLETE.contains(&it)))
+    };
     let unverified = [
         (!has_mounts).then(|| say!("mounts")),
-        lacks_program(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
-        lacks_program(bucket_quota_reached::CHECK.code).then(|| say!("bucket quotas")),
-        lacks_program(object_user_denied::CHECK.code).then(|| say!("S3 users")),
+        is_incomplete(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
+        is_incomplete(bucket_quota_reached::CHECK.code).then(|| say!("bucket quotas")),
+        is_incomplete(object_user_denied::CHECK.code).then(|| say!("S3 users")),
         Some(say!("I/O (probe --storage)")),
     ];
     let line = say!(

@@ -42,9 +42,11 @@ const SIZE_QUOTAS: [&str; 2] = ["maxSize", "bucketMaxSize"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let read = facts.each(sample(facts)?, |facts, obc| of_obc(facts, obc))?;
-    let is_inspected = !read.seen.is_empty();
+    let has_all = read.seen.len() == sample(facts)?.count();
+    let has_bucket = read.seen.iter().any(|(obc, _)| matches!(store_of(facts, obc), Ok(Some(_))));
+    let skipped = if has_all { "no OBC has a quota that can be compared" } else { "not every bucket was inspected" };
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
-    Ok(inspections::result(findings, read.blind, is_inspected, "no OBC has a quota that can be compared"))
+    Ok(inspections::result(findings, read.blind, has_all && has_bucket, skipped))
 }
 
 pub(super) fn sample<'s>(facts: &Facts<'s>) -> Result<impl Iterator<Item = &'s BucketClaim>, Gap> {

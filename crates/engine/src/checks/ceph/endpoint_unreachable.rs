@@ -45,7 +45,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let read = facts.each(stores.iter().take(SAMPLE), |facts, store| of_store(facts, store))?;
     let is_complete = !stores.is_empty() && read.seen.len() == stores.len().min(SAMPLE);
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
-    let skipped = if stores.len() > 1 { "not every S3 endpoint was tried" } else { "no S3 endpoint was tried" };
+    let is_partial = stores.len() > 1 || stores.first().is_some_and(|it| of_urls(facts, it).is_ok());
+    let skipped = if is_partial { "not every S3 endpoint was tried" } else { "no S3 endpoint was tried" };
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 

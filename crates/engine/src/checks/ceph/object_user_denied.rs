@@ -66,18 +66,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         || declared.unwrap_or_default().iter().filter(|it| it.status.phase == "Ready" && it.spec["quotas"].is_object());
     let others = limited()
         .filter_map(|it| Some((it.metadata.name.as_str(), ready_gateway(facts, it.spec["store"].as_str()?).ok()?)));
+    let has_all_gateways = others.clone().count() == limited().count();
     let users = denied.clone().into_iter().chain(others.filter(|(uid, _)| !denied.contains_key(uid)));
-    let mut read = facts.each(users.take(SAMPLE), |facts, (uid, gateway)| {
+    let users = Vec::from_iter(users.take(SAMPLE));
+    let mut read = facts.each(users.iter().copied(), |facts, (uid, gateway)| {
         finding(facts, gateway, uid, limited().find(|it| it.metadata.name == *uid))
     })?;
+    let has_all_users = has_all_gateways && read.seen.len() + read.blind.len() == users.len();
     read.blind.retain(|it| !matches!(&it.why, Why::Failed { stderr, .. } if stderr.contains(NO_SUCH_USER)));
     read.blind.extend(inspections::failed(gateway_logs::read(facts)?.blind));
     let has_all_buckets = |uid, gateway| {
         facts.object_user(gateway, uid).is_ok_and(|user| user.buckets.iter().all(|it| it.bucket != TOTAL))
     };
-    let is_complete =
-        !read.seen.is_empty() && read.seen.iter().all(|((uid, gateway), _)| has_all_buckets(*uid, *gateway));
-    let skipped = if read.seen.is_empty() { "no S3 user was inspected" } else { "not every bucket was inspected" };
+    let is_complete = has_all_users
+        && !read.seen.is_empty()
+        && read.seen.iter().all(|((uid, gateway), _)| has_all_buckets(*uid, *gateway));
+    let skipped = match (has_all_users, read.seen.is_empty()) {
+        (false, _) => "not every S3 user was inspected",
+        (true, true) => "no S3 user was inspected",
+        (true, false) => "not every bucket was inspected",
+    };
     let mut unread_clients = Vec::new();
     let refused = refused_obcs(facts, &mut unread_clients).settled()?;
     let refused = known(refused, &mut read.blind).unwrap_or_default();

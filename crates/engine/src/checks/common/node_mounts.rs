@@ -27,8 +27,13 @@ pub(crate) fn node_plugin<'s>(facts: &Facts<'s>, node: &str) -> Result<(&'s PodR
     found.ok_or_else(|| Gap::NotOffered("no CSI node plugin is Ready on the node".into()))
 }
 
-/// The mounts by node: first where volumes are attached, and among those where applications fail.
+/// The mounts by node, without the nodes where the inspection is not offered.
 pub(crate) fn sample<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, &'s [Mount]>, Gap> {
+    facts.each(sampled_nodes(facts)?, |facts, node| on_node(facts, node))
+}
+
+/// First the nodes where volumes are attached, and among those where applications fail.
+pub(crate) fn sampled_nodes<'s>(facts: &Facts<'s>) -> Result<Vec<&'s str>, Gap> {
     let failing = optional(both(troubles(facts, "Unhealthy"), troubles(facts, "BackOff")));
     let (((classes, pvcs), nodes), (attachments, failing)) = both(
         both(both(facts.storage_classes(), facts.claims()), facts.nodes()),
@@ -56,7 +61,8 @@ pub(crate) fn sample<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, &'s [Mount]>
         nodes.iter().filter(|node| has_volumes && node.is_ready()).map(|node| node.name.as_str()).collect();
     nodes.retain(|node| !are_listed || attached.contains(node) || failing.contains(node));
     nodes.sort_by_key(|node| (!attached.contains(node), !failing.contains(node)));
-    facts.each(nodes.into_iter().take(NODES), |facts, node| on_node(facts, node))
+    nodes.truncate(NODES);
+    Ok(nodes)
 }
 
 pub(crate) fn hangs(mount: &Mount) -> bool {

@@ -44,8 +44,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.extend(finding(facts, node, mounts)?);
     }
     let has_mounts = nodes.seen.iter().any(|(_, mounts)| !mounts.is_empty());
+    let is_complete = has_mounts && nodes.seen.len() == mounts::sampled_nodes(facts)?.len();
     let skipped = "no volume is mounted, or a node's mounts cannot be inspected";
-    Ok(inspections::result(findings, nodes.blind, has_mounts, skipped))
+    Ok(inspections::result(findings, nodes.blind, is_complete, skipped))
 }
 
 fn finding(facts: &Facts<'_>, node: &str, mounts: &[Mount]) -> Result<Option<Finding>, Gap> {

@@ -106,16 +106,19 @@ pub(super) fn find<'s>(
     }
     let traffic = Traffic { history, requests };
     let has_stop = traffic.requests.iter().any(|it| has_stopped(facts, it.at, history.service_changed()));
-    let (mut reads, mut silent) = (Reads::default(), Vec::new());
+    let (mut reads, mut silent, mut not_offered) = (Reads::default(), Vec::new(), None);
     for bucket in affected.into_iter().filter(|it| has_stop || it.updated().or(it.moved(history)).is_some()) {
         let pods = reads.take(clients(facts, bucket.obc)).unwrap_or_default();
         for pod in pods.iter().filter(|it| it.metadata.deletion_timestamp.is_none()) {
-            silent.extend(reads.take(traffic.judge(facts, bucket, pod, &pods)).flatten());
+            match traffic.judge(facts, bucket, pod, &pods) {
+                Err(gap @ Gap::NotOffered(_)) => not_offered = Some(gap),
+                read => silent.extend(reads.take(read).flatten()),
+            }
         }
     }
     let failed = reads.failed.pop().filter(|_| silent.iter().all(|it| it.cause.is_none()));
     let silent = reads.finish(silent)?;
-    failed.map_or(Ok(silent), |it| Err(Gap::Unknown(it)))
+    failed.map(Gap::Unknown).or(not_offered.filter(|_| silent.is_empty())).map_or(Ok(silent), Err)
 }
 
 struct Traffic<'a> {

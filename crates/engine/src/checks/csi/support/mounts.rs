@@ -7,7 +7,7 @@ use super::fault::Fault;
 use crate::check::{Evidence, ObjectRef};
 use crate::checks::common::inspections::is_unavailable;
 pub use crate::checks::common::node_mounts::{NODES, on_node};
-pub(crate) use crate::checks::common::node_mounts::{hangs, node_plugin, sample};
+pub(crate) use crate::checks::common::node_mounts::{hangs, node_plugin, sample, sampled_nodes};
 use crate::checks::csi::ceph_classes;
 use crate::checks::csi::mount_failing::failing_mounts;
 use crate::facts::query::{Mount, MountState};
