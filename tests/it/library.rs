@@ -3,6 +3,7 @@
 
 #![allow(dead_code, unused_imports, clippy::all)]
 
+mod at_0a978f8e;
 mod at_432d42af;
 mod at_53c01b3d;
 #[rustfmt::skip]
