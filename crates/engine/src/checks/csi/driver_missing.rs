@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
+use super::support::no_node_plugin;
 use super::support::refused_driver::owner;
 use super::{ceph_classes, driver_object, maker};
 use crate::check;
@@ -10,10 +11,10 @@ use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::{class_objects, grouped};
 use crate::checks::common::operator::OPERATOR_CONFIG;
 use crate::checks::common::operator::{configure, rook_version};
-use crate::facts::{Facts, Gap, both, kinds};
+use crate::facts::{Facts, Gap, Unknown, both, kinds};
 use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Event, StorageClass};
-use crate::products::ceph_csi::install_drivers;
+use crate::products::ceph_csi::{self, install_drivers};
 use crate::say;
 use crate::shell::{Command, Install};
 use crate::time;
@@ -26,7 +27,8 @@ check! {
     /// For each StorageClass of this operator's own drivers (`<operator namespace>.rbd.csi.ceph.com` and `.cephfs.`):
     /// the controller Deployment and the node plugin DaemonSet, in either layout, and the CSIDriver; and FailedCreate
     /// events on these workloads about a ServiceAccount that does not exist. If the ceph-csi-operator deploys the
-    /// drivers, also whether it treats the CSIDriver as its own, and what it logs.
+    /// drivers, also whether it treats the CSIDriver as its own, and what it logs. A driver with an attached volume or a
+    /// Bound PVC needs a node plugin pod on some node, whatever its name and its StorageClasses.
     ///
     /// # Why it matters
     /// Without the controller nothing is created, deleted, resized or attached; without the node plugin nothing is
@@ -48,7 +50,7 @@ check! {
     "CSI001" "driver-missing" Csi,
     needs: [
         Discovery, CephClusters, Operators, CsiDeployments, DaemonSets, StorageClasses, CsiDrivers, OperatorEvents, CsiPods,
-        Objects, Logs,
+        Attachments, Claims, Nodes, Objects, Logs,
     ],
     breaks: Driver,
 }
@@ -84,11 +86,37 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.push(absent(facts, driver, family, &missing, &classes)?);
     }
     let names: Vec<&str> = refused.keys().copied().collect();
-    let classes = class_objects(refused.into_values().flatten());
+    let of_refused = class_objects(refused.into_values().flatten());
     if let Some(owner) = (!names.is_empty()).then(|| owner(facts)).transpose()?.flatten() {
-        findings.extend(owner.refused(facts, &names, drivers, classes)?);
+        findings.extend(owner.refused(facts, &names, drivers, of_refused)?);
     }
-    Ok(Answered::judged(findings))
+    let mut gaps = Vec::new();
+    let mut unmountable = no_node_plugin::findings(facts, &plugins, &classes, &mut gaps)?;
+    if !is_new {
+        unmountable.extend(without_daemon_set(facts, &plugins, &classes, &mut gaps)?);
+    }
+    unmountable
+        .retain(|new| findings.iter().all(|it| it.severity < new.severity || !it.objects.contains(&new.objects[0])));
+    findings.extend(unmountable);
+    Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// The drivers that have a controller and volumes, but no DaemonSet.
+fn without_daemon_set(
+    facts: &Facts<'_>,
+    plugins: &[Plugin<'_>],
+    classes: &BTreeMap<&str, &StorageClass>,
+    gaps: &mut Vec<Unknown>,
+) -> Result<Vec<Finding>, Gap> {
+    let drivers = plugins.iter().filter_map(|it| Some((it.driver(), ceph_csi::family(it.driver())?)));
+    let lacking =
+        drivers.filter(|(_, family)| !plugins.iter().any(|it| it.is_node_plugin() && it.is_of_family(family)));
+    let read = facts.each(BTreeMap::from_iter(lacking), |facts, (driver, family)| {
+        let Some(volume) = no_node_plugin::volume(facts, driver, classes)? else { return Ok(None) };
+        Ok(Some(absent(facts, driver, family, &say!("no node plugin"), &[])?.evidence([volume])))
+    })?;
+    gaps.extend(read.blind);
+    Ok(read.seen.into_iter().filter_map(|(_, it)| it).collect())
 }
 
 /// `rbd` or `cephfs` if the driver is one that this operator deploys.

@@ -20,6 +20,7 @@ pub(crate) mod lingering_pvc;
 pub(crate) mod mount_options;
 #[doc(hidden)]
 pub mod mounts;
+pub(crate) mod no_node_plugin;
 pub(crate) mod old_address;
 pub(crate) mod old_provisioner;
 pub(crate) mod own_config;
