@@ -190,6 +190,9 @@ fn namespaces(place: Where, places: &Places) -> Vec<&str> {
 
 /// Where a kind is read: most of the objects of some belong to strangers.
 fn wherever(kind: Kind, places: &Places) -> Vec<&str> {
+    if kind == kinds::SERVICE_MONITOR {
+        return vec![&places.cluster];
+    }
     let is_within = WITHIN.contains(&kind) || (kind.namespaced && kinds::ON_DEMAND.contains(&kind));
     if is_within { places.all() } else { vec![""] }
 }

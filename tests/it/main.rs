@@ -50,6 +50,7 @@ mod manifests;
 #[cfg(unix)]
 mod manual;
 mod masked;
+mod monitoring;
 mod order;
 mod overviews;
 mod pasted;

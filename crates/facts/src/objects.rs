@@ -11,6 +11,7 @@ pub mod kube_ovn;
 pub mod local_storage;
 pub mod multus;
 pub mod object_bucket;
+pub mod prometheus;
 pub mod rook;
 pub mod snapshot;
 pub mod whereabouts;

@@ -7,7 +7,8 @@ use std::hash::{Hash, Hasher};
 use serde_json::Value;
 
 use crate::objects::{
-    ceph_csi, cilium, csi_addons, kube, kube_ovn, local_storage, multus, object_bucket, rook, snapshot, whereabouts,
+    ceph_csi, cilium, csi_addons, kube, kube_ovn, local_storage, multus, object_bucket, prometheus, rook, snapshot,
+    whereabouts,
 };
 use crate::operation::{Resource, Target};
 
@@ -142,11 +143,12 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// The kinds that only explain a finding. A capture has them only then.
+    /// The kinds that are read only for a finding or a setting. A capture has them only then.
     ON_DEMAND:
     CONTROLLER_REVISION: kube::ControllerRevision = "apps" "v1" "controllerrevisions" "ControllerRevision" true;
     ROLE: kube::Role = "rbac.authorization.k8s.io" "v1" "roles" "Role" true;
     CLUSTER_ROLE: kube::ClusterRole = "rbac.authorization.k8s.io" "v1" "clusterroles" "ClusterRole" false;
+    SERVICE_MONITOR: prometheus::ServiceMonitor = "monitoring.coreos.com" "v1" "servicemonitors" "ServiceMonitor" true;
 }
 
 kinds! {

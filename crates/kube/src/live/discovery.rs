@@ -89,7 +89,7 @@ impl Discovered {
 
     /// A group whose discovery failed: its kinds count as served until a query shows otherwise.
     fn add_unseen(&mut self, group: &str) {
-        for kind in kinds::ALL.iter().filter(|kind| kind.group == group) {
+        for kind in kinds::ALL.iter().chain(kinds::ON_DEMAND).filter(|kind| kind.group == group) {
             self.add(group, kind.plural, kind.version);
         }
     }
@@ -204,7 +204,7 @@ impl Live {
 
     /// One request for each version of each group that we read from, and no others.
     async fn add_legacy_groups(&self, found: &mut Discovered, groups: LegacyGroups) {
-        let ours: BTreeSet<&str> = kinds::ALL.iter().map(|kind| kind.group).collect();
+        let ours: BTreeSet<&str> = kinds::ALL.iter().chain(kinds::ON_DEMAND).map(|kind| kind.group).collect();
         for group in groups.groups.into_iter().filter(|group| ours.contains(group.name.as_str())) {
             let versions = group.versions.into_iter().map(|version| version.version).collect();
             self.add_legacy(found, &group.name, versions).await;

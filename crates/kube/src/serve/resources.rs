@@ -133,7 +133,7 @@ pub(super) async fn served(bundle: &Bundle) -> Vec<Resource> {
     };
     let mut resources: Vec<Resource> = BUILTIN.map(Resource::builtin).into();
     let is_served = |kind: &&Kind| names.contains(&format!("{}/{}", kind.group, kind.plural));
-    for kind in kinds::ALL.iter().filter(is_served) {
+    for kind in kinds::ALL.iter().chain(kinds::ON_DEMAND).filter(is_served) {
         match resources.iter_mut().find(|resource| resource.is(kind.group, kind.plural)) {
             Some(builtin) => builtin.known = Some(*kind),
             None => resources.push(Resource::known(*kind)),
@@ -145,7 +145,8 @@ pub(super) async fn served(bundle: &Bundle) -> Vec<Resource> {
         for found in objects.iter().filter_map(Resource::defined) {
             has_crds = true;
             match resources.iter_mut().find(|old| old.is(&found.group, &found.plural)) {
-                Some(old) => *old = Resource { known: old.known, ..found },
+                // A capture withholds the scope of other people's CRDs.
+                Some(old) => *old = Resource { known: old.known, namespaced: old.namespaced, ..found },
                 None => resources.push(found),
             }
         }

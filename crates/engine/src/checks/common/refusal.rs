@@ -9,7 +9,7 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object, Upgrade};
 use crate::check::{Remedy, Text};
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled};
+use crate::facts::{Cluster, Facts, Gap, Kind, Log, LogLine, Settled};
 use crate::hazard::Hazard;
 use crate::objects::kube::Deployment;
 use crate::say;
@@ -61,6 +61,11 @@ pub(crate) fn newest<'l>(facts: &Facts<'_>, log: &'l Log) -> Result<Option<(&'l 
 }
 
 impl<'t> Refusal<'t> {
+    /// The refusal that a ServiceAccount would get for this request in the namespace `place`.
+    pub fn of((ns, account): (&'t str, &'t str), verb: &'t str, kind: Kind, place: &'t str) -> Self {
+        Self { ns, account, verb, resource: kind.plural, group: kind.group, place: Some(place) }
+    }
+
     pub fn what(&self) -> String {
         let dot = if self.group.is_empty() { "" } else { "." };
         format!("{} {}{dot}{}", self.verb, self.resource, self.group)

@@ -1,6 +1,7 @@
 use serde_json::json;
 
 use super::support::missing_crds;
+use super::support::service_monitor::{self, Monitor};
 use crate::action::{Mutation, Object, Upgrade};
 use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::restart;
@@ -14,7 +15,8 @@ use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::{OPERATOR, operator, operator_log, operator_object};
 use crate::checks::common::refusal::refusal;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
+use crate::facts::tables::PodRow;
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, Unknown, both, known};
 use crate::objects::kube::Deployment;
 use crate::products::version;
 use crate::products::{ceph_csi, rook};
@@ -31,6 +33,8 @@ check! {
     /// The last twenty minutes of the operator's log: `is forbidden: User "system:serviceaccount:… cannot …`, which
     /// names the permission that its service account lacks, and `no matches for kind "…"` or `the server could not find
     /// the requested resource` for Rook's own kinds, which points to a missing or outdated CRD.
+    /// With `spec.monitoring.enabled` and the ServiceMonitor CRD: whether the ServiceMonitor `rook-ceph-mgr` exists, and
+    /// if not, whether the operator's roles allow it to create one.
     ///
     /// # Why it matters
     /// Upgrading only the operator's image leaves the previous version's CRDs and roles in place. The operator then
@@ -54,11 +58,36 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (log, (missing, operator)) =
-        both(operator_log(facts).settled(), both(missing_crds::find(facts).settled(), operator(facts)))?;
     let mut gaps = Vec::new();
+    let ((log, monitor), _) = both(
+        both(operator_log(facts).settled(), service_monitor::read(facts).settled()),
+        missing_crds::find(facts).settled(),
+    )?;
+    let (log, monitor) = (known(log, &mut gaps).flatten(), known(monitor, &mut gaps).unwrap_or(Monitor::NotRequested));
+    let mut findings = of_crds_and_log(facts, log, &monitor, &mut gaps)?;
+    let cluster = facts.cluster()?;
+    let logged = log.and_then(|(pod, log)| {
+        let says = |it: &LogLine| refused(&it.text, |ns| ns == cluster.ns).filter(|_| monitor.covers(it));
+        let (line, summary) = newest(facts, log, says)?;
+        Some((Evidence::log(&cluster.operator_ns, &pod.name, OPERATOR, line), summary))
+    });
+    let grant = monitoring(cluster, operator(facts)?);
+    if let Some(finding) = service_monitor::finding(facts, &monitor, logged, grant, &mut gaps)? {
+        let is_taken = findings.iter().any(|it| it.detail.as_deref() == Some("rights"));
+        findings.push(finding.detail(if is_taken { "monitoring" } else { "rights" }));
+    }
+    Ok(Answered::judged(findings).blind(gaps))
+}
+
+fn of_crds_and_log(
+    facts: &Facts<'_>,
+    log: Option<(&PodRow, &Log)>,
+    monitor: &Monitor<'_>,
+    gaps: &mut Vec<Unknown>,
+) -> Result<Vec<Finding>, Gap> {
+    let (missing, operator) = both(missing_crds::find(facts).settled(), operator(facts))?;
     let mut findings = Vec::new();
-    if let Some(missing) = known(missing, &mut gaps).flatten() {
+    if let Some(missing) = known(missing, gaps).flatten() {
         let Cluster { ns, operator_ns, .. } = facts.cluster()?;
         let remedy = if missing.is_upgrade_useless && operator.and_then(helm_release).is_some() {
             Remedy::proved(say!("apply the CRDs for {}, the operator's version", missing.version)).step(apply(
@@ -72,11 +101,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         };
         findings.push(missing.finding(operator_object(facts)?, remedy));
     }
-    let Some((pod, log)) = known(log, &mut gaps).flatten() else { return Ok(Answered::judged(findings).blind(gaps)) };
+    let Some((pod, log)) = log else { return Ok(findings) };
     let cluster = facts.cluster()?;
     let ours = |ns: &str| ns == cluster.ns || ns == cluster.operator_ns;
-    let permissions = newest(facts, log, |text| refused(text, ours));
-    let mut crds = newest(facts, log, unserved);
+    let permissions = newest(facts, log, |it| refused(&it.text, ours).filter(|_| !monitor.covers(it)));
+    let mut crds = newest(facts, log, |it| unserved(&it.text));
     if let Some((line, _)) = &crds {
         // The line is evidence that the operator fails on the missing CRDs. One about another group replaces that finding.
         let missing = findings.pop();
@@ -106,7 +135,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         };
         findings.push(Finding::warning(object, summary, remedy).detail(detail).since(line.at).evidence([evidence]));
     }
-    Ok(Answered::judged(findings).blind(gaps))
+    Ok(findings)
 }
 
 /// The operator's RoleBindings that are gone, although Rook's others in the same namespace are there.
@@ -142,10 +171,10 @@ fn missing_bindings(facts: &Facts<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
 }
 
 /// The newest line that says so, if it is recent.
-fn newest<'l>(facts: &Facts<'_>, log: &'l Log, says: impl Fn(&str) -> Option<Text>) -> Option<(&'l LogLine, Text)> {
+fn newest<'l>(facts: &Facts<'_>, log: &'l Log, says: impl Fn(&LogLine) -> Option<Text>) -> Option<(&'l LogLine, Text)> {
     let mut recent =
         log.lines.iter().rev().filter(|line| line.at.is_some() && !older(facts, line.at, time::RECONCILE_REPEAT));
-    recent.find_map(|line| Some((line, says(&line.text)?)))
+    recent.find_map(|line| Some((line, says(line)?)))
 }
 
 /// A refusal in another cluster's namespace is not this cluster's.

@@ -6,4 +6,5 @@ pub(crate) mod missing_crds;
 pub(crate) mod multisite;
 pub(crate) mod other_namespace;
 pub(crate) mod restore;
+pub(crate) mod service_monitor;
 pub(crate) mod stuck_finalizer;
