@@ -4,6 +4,7 @@
 
 mod ask;
 pub(crate) mod brief;
+pub(crate) mod concerns;
 mod consequences;
 pub(crate) mod degraded;
 pub(crate) mod diff;
@@ -178,6 +179,10 @@ pub struct Report {
     /// If its cause is not known: the tree from its object to the deepest one that has failed.
     #[serde(skip)]
     pub(crate) path: Vec<crate::page::Node>,
+    #[serde(skip)]
+    pub(crate) verified: crate::verified::Verified,
+    #[serde(skip)]
+    pub(crate) concerns: concerns::Concerns,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]

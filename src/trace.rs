@@ -18,12 +18,13 @@ use serde::Serialize;
 
 use crate::check::{Severity, Text};
 use crate::clean::{SENTENCE, clean};
-use crate::facts::{Fact, Facts, Gap};
+use crate::facts::{Fact, Facts, Gap, kinds};
 use crate::lang::Lang;
 use crate::report::Report;
-use crate::say;
+use crate::report::concerns::Concerns;
 use crate::shell::quoted;
 use crate::why::{Answer, KINDS, Kind, Subject};
+use crate::{say, subject};
 pub use loss::{Effect, Hit, Loss};
 pub(crate) use sight::Asking;
 
@@ -201,6 +202,22 @@ impl Volume {
             let subject = Subject::known(&link.name, link.names.clone(), link.at.clone());
             if let Some(finding) = Answer::new(report, &subject).about.first() {
                 (link.state, link.said) = (State::NotWell(finding.severity), say!("{} {}", finding.code, finding.name));
+            }
+        }
+    }
+
+    /// Takes the tick from the node, the class or the pool of an unhealthy volume, if a finding is about it.
+    pub(crate) fn add_concerns(&mut self, concerns: &Concerns) {
+        let State::NotWell(_) = self.state() else { return };
+        for link in self.links.iter_mut().filter(|it| it.state == State::Well) {
+            let subject = match link.part {
+                Part::Node => subject::Subject::node(&link.name),
+                Part::Class => subject::Subject::object(kinds::STORAGE_CLASS, "", &link.name),
+                Part::Pool => subject::Subject::Pool(link.name.clone()),
+                _ => continue,
+            };
+            if let Some(concern) = concerns.about(&subject) {
+                (link.state, link.said) = (chain::WEAK, concern.text.clone());
             }
         }
     }

@@ -22,7 +22,8 @@ pub(super) async fn illustrate(source: &dyn Source, diagnosis: &Diagnosis, repor
             report.diff = ask(source, cluster, timeout, |facts| Diff::read(facts, placed)).await.unwrap_or_default();
         }
     } else if let Some(subject) = placed.finding.objects.first().and_then(Subject::of_object) {
-        report.path =
-            ask(source, cluster, timeout, |facts| failing_branch(facts, &subject, lang)).await.unwrap_or_default();
+        report.path = ask(source, cluster, timeout, |facts| failing_branch(facts, &subject, &report.concerns, lang))
+            .await
+            .unwrap_or_default();
     }
 }

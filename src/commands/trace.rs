@@ -142,7 +142,10 @@ async fn read(
         asked.reports.iter().cloned().zip(traces).filter_map(|(report, trace)| Some((report, trace?))).collect();
     for (report, trace) in &mut seen {
         if let Trace::Volumes(volumes) = trace {
-            volumes.iter_mut().for_each(|volume| volume.add_findings(report));
+            for volume in volumes.iter_mut() {
+                volume.add_findings(report);
+                volume.add_concerns(&report.concerns);
+            }
             volumes.sort_by_key(|volume| std::cmp::Reverse(volume.state()));
         }
     }

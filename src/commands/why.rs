@@ -190,7 +190,7 @@ fn item(report: &Report, subject: &Subject) -> Item {
         because: ids(&answer.way),
         blind: blind(report),
         degraded: report.degraded.clone(),
-        details: Details::new(subject, Lang::English, true),
+        details: Details::new(subject, &report.concerns, Lang::English, true),
         outcome: subject.conclusion.as_ref().map(|it| it.outcome),
         reason: subject.conclusion.as_ref().map(|it| clean::sentence(it.reason.english())),
     }

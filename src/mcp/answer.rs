@@ -226,7 +226,7 @@ pub(crate) fn why(looks: &[(Subject, Report)], full: bool) -> anyhow::Result<Val
             "cluster": name(report),
             "about": subject.title,
             "isThere": subject.is_there,
-            "object": Details::new(subject, report.lang, full),
+            "object": Details::new(subject, &report.concerns, report.lang, full),
             "rootCause": answer.way.first().map(|root| serde_json::to_value(cause(report, root))).transpose()?,
             "whatLedToIt": answer.way.iter().map(said).collect::<Vec<_>>(),
             "foundAboutIt": answer.about.iter().take(most).map(said).collect::<Vec<_>>(),

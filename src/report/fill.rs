@@ -7,6 +7,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::ask::ask_for;
+use super::concerns::Concerns;
 use super::degraded::Degraded;
 use super::explanation::{Alternative, Reason, RecentChange, RuledOut};
 use super::need::need;
@@ -96,6 +97,8 @@ impl Report {
                 .collect(),
             diff: None,
             path: Vec::new(),
+            verified: diagnosis.verified(),
+            concerns: Concerns::of(&diagnosis.findings),
         }
     }
 

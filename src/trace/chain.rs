@@ -43,7 +43,7 @@ pub(super) fn volume<'s>(facts: &Facts<'s>, sight: &Sight<'s>, seed: &Seed<'s>, 
         (None, Some(volume)) => volume.metadata.name.clone(),
         (None, None) => String::new(),
     };
-    let mut links = vec![pod(facts, &known, &name, asking)];
+    let mut links = vec![pod(facts, sight, &known, &name, asking)];
     links.extend(claim(facts, &known, seed, asking));
     links.extend(class(&known));
     if is_ceph_driver(known.driver) {
@@ -112,7 +112,7 @@ fn state(facts: &Facts<'_>, subject: &Subject, otherwise: State, asking: &mut As
     }
 }
 
-fn pod(facts: &Facts<'_>, known: &Parts<'_>, claim: &str, asking: &mut Asking) -> Link {
+fn pod(facts: &Facts<'_>, sight: &Sight<'_>, known: &Parts<'_>, claim: &str, asking: &mut Asking) -> Link {
     let pods = match &known.pods {
         Ok(pods) => pods,
         Err(why) => return Link::new(Part::Pod, "", State::Unknown, why.clone()),
@@ -122,10 +122,13 @@ fn pod(facts: &Facts<'_>, known: &Parts<'_>, claim: &str, asking: &mut Asking) -
     };
     let broken = if pod.status.phase == "Running" { WEAK } else { BROKEN };
     let (state, text) = state(facts, &Subject::of::<Pod>(&pod.metadata), broken, asking);
-    let said = match state {
-        State::Well if pod.is_ready() => say!("Running on {}", pod.spec.node_name),
-        BROKEN if pod.spec.node_name.is_empty() => say!("Pending, not scheduled yet"),
-        _ => text,
+    let (state, said) = match state {
+        State::Well if sight.is_unheard(&pod.spec.node_name) => {
+            (State::Unknown, say!("{} when its node last reported", text))
+        }
+        State::Well if pod.is_ready() => (state, say!("Running on {}", pod.spec.node_name)),
+        BROKEN if pod.spec.node_name.is_empty() => (state, say!("Pending, not scheduled yet")),
+        _ => (state, text),
     };
     let said = if pods.len() > 1 { say!("{}; 1 of {} pods", said, pods.len()) } else { said };
     let Pod { metadata, .. } = pod;
@@ -274,6 +277,9 @@ fn node_plugin(facts: &Facts<'_>, sight: &Sight<'_>, driver: &str, pod: &Pod, as
     let (state, text) = state(facts, &Subject::pod(row), broken, asking);
     if state != State::Well {
         return link(&row.name, state, text).object(&row.ns, &row.name);
+    }
+    if sight.is_unheard(node) {
+        return link(&row.name, State::Unknown, say!("{} when its node last reported", text));
     }
     match csi_node {
         Ok(Some(known)) if !known.spec.drivers.iter().any(|known| known.name == driver) => {

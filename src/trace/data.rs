@@ -211,10 +211,23 @@ fn hosts(sight: &Sight<'_>, tree: &OsdTree, osds: &BTreeSet<i64>, broken: State)
     let bad = rows.iter().filter(|row| !row.is_ready() && names.contains(crush_name(&row.name).as_str()));
     let bad: Vec<&str> = bad.map(|row| row.name.as_str()).collect();
     if bad.is_empty() {
-        return Link::new(Part::OsdNodes, some(names), State::Well, say!("Ready"));
+        return ready_hosts(sight, tree, osds, names);
     }
     let link = Link::new(Part::OsdNodes, some(bad.iter().copied()), broken, say!("not Ready, out of {}", names.len()));
     bad.into_iter().fold(link, |link, name| link.at(Place::node(name)))
+}
+
+/// A Ready node may have a late Lease, or keep its OSD off.
+fn ready_hosts(sight: &Sight<'_>, tree: &OsdTree, osds: &BTreeSet<i64>, names: BTreeSet<&str>) -> Link {
+    let late = sight.late.iter().filter(|node| names.contains(crush_name(node).as_str()));
+    let late = late.map(|node| (node, say!("{}, but its kubelet does not renew its Lease", "Ready")));
+    let down = tree.osds().filter(|it| it.is_down() && osds.contains(&it.id));
+    let down: BTreeSet<&str> = down.filter_map(|it| tree.host_of(it.id)).collect();
+    let barring = sight.obstacles.iter().filter(|(node, _)| down.contains(crush_name(node).as_str()));
+    match late.chain(barring.map(|(node, text)| (node, text.clone()))).next() {
+        Some((node, text)) => Link::new(Part::OsdNodes, node, WEAK, text).at(Place::node(*node)),
+        None => Link::new(Part::OsdNodes, some(names), State::Well, say!("Ready")),
+    }
 }
 
 /// `osd.0, osd.1 and 30 more`

@@ -1,6 +1,6 @@
 //! Inputs of a trace: read together, each part known or unknown.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::Text;
 use crate::checks::csi::{Plugin, plugins};
@@ -9,7 +9,8 @@ use crate::facts::{Cluster, Fact, Facts, Gap, Unknown, Why};
 use crate::lang::phrase;
 use crate::objects::ceph::{CrushRule, Health, OsdTree, Pg, Pool, Status};
 use crate::objects::kube::{CsiDriver, StorageClass};
-use crate::say;
+use crate::status::late_nodes;
+use crate::{obstacles, say};
 
 /// The value read, or a short reason why not.
 pub(crate) type Known<T> = Result<T, Text>;
@@ -64,6 +65,10 @@ pub(super) struct Sight<'s> {
     pub plugins: Known<Vec<Plugin<'s>>>,
     pub csi_pods: Known<&'s [PodRow]>,
     pub nodes: Known<&'s [NodeRow]>,
+    /// Ready nodes whose Lease is late.
+    pub late: Vec<&'s str>,
+    /// The taints and cordons that keep Rook's pods off, by node.
+    pub obstacles: BTreeMap<&'s str, Text>,
     pub attachments: Known<&'s [AttachmentRow]>,
     pub osd_pods: Known<&'s [PodRow]>,
     pub status: Known<&'s Status>,
@@ -84,6 +89,8 @@ impl<'s> Sight<'s> {
             plugins: asking.ask(plugins(facts)),
             csi_pods: asking.ask(facts.csi_pods()),
             nodes: asking.ask(facts.nodes()),
+            late: asking.ask(late_nodes(facts)).unwrap_or_default(),
+            obstacles: asking.ask(obstacles::of_nodes(facts, &[])).unwrap_or_default(),
             attachments: asking.ask(facts.attachments()),
             osd_pods: asking.ask(facts.osd_pods()),
             status: asking.ask(facts.ceph_status()),
@@ -98,6 +105,11 @@ impl<'s> Sight<'s> {
     /// Whether the node is known not to be Ready: what Kubernetes says of its pods is then old.
     pub fn is_lost(&self, node: &str) -> bool {
         self.nodes.as_ref().is_ok_and(|rows| rows.iter().any(|row| row.name == node && !row.is_ready()))
+    }
+
+    /// Whether the node is lost, or its Lease is late.
+    pub fn is_unheard(&self, node: &str) -> bool {
+        self.is_lost(node) || self.late.contains(&node)
     }
 
     /// Whether the pod is serving, judging by its row and node.

@@ -8,6 +8,8 @@ use super::find::label;
 use super::path::{Part, Phase};
 use crate::clean::{clean, sentence};
 use crate::lang::Lang;
+use crate::page::Ink;
+use crate::report::concerns::Concerns;
 
 /// Parts and settings in the short form.
 const PARTS: usize = 12;
@@ -34,6 +36,11 @@ pub(super) struct Line {
     pub depth: usize,
     pub phase: Phase,
     pub state: String,
+    /// Why it is not healthy, although it is current.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub concern: Option<String>,
+    #[serde(skip)]
+    pub mark: (Ink, &'static str),
     #[serde(skip_serializing_if = "Option::is_none")]
     pub since: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -49,11 +56,12 @@ pub(super) struct Warning {
 }
 
 impl Details {
-    /// The short form keeps the branches that are not current, then the nearest parts.
-    pub fn new(subject: &Subject, lang: Lang, full: bool) -> Self {
-        let mut parts: Vec<_> = subject.path.roots.iter().flat_map(|it| it.flatten(0)).enumerate().collect();
+    /// The short form keeps the branches that are not healthy, then the nearest parts.
+    pub fn new(subject: &Subject, concerns: &Concerns, lang: Lang, full: bool) -> Self {
+        let path = subject.path.clone().with_concerns(concerns);
+        let mut parts: Vec<_> = path.roots.iter().flat_map(|it| it.flatten(0)).enumerate().collect();
         let (count, limit) = (parts.len(), if full { usize::MAX } else { PARTS });
-        parts.sort_by_key(|(at, (depth, it))| (*at > 0, it.worst() == Phase::Current, *depth));
+        parts.sort_by_key(|(at, (depth, it))| (*at > 0, it.flatten(0).iter().all(|(_, it)| it.is_healthy()), *depth));
         parts.truncate(limit);
         parts.sort_by_key(|(at, _)| *at);
         let mut lines = parts.iter().map(|(_, (depth, it))| line(it, *depth, lang));
@@ -79,6 +87,8 @@ fn line(part: &Part, depth: usize, lang: Lang) -> Line {
         depth,
         phase: part.phase,
         state: sentence(part.state.told(lang)),
+        concern: part.concern.as_ref().map(|it| sentence(it.text.told(lang))),
+        mark: part.mark(),
         since: part.since,
         error: part
             .error

@@ -38,7 +38,7 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean::sentence(it.reason.told(report.lang)));
     }
     signs(&mut page, report);
-    details::draw(&mut page, subject, report.lang, look.verbose);
+    details::draw(&mut page, report, subject, look.verbose);
     if answer.way.len() > 1 {
         page.heading(&say!("Consequences").told(report.lang));
         let steps = answer.way.iter().enumerate().skip(1);
@@ -96,8 +96,11 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject, look: Look) {
             (Ink::Info, "i", say!("{} is not Ready, and nothing points to storage", title))
         }
         _ if phase == Some(Phase::InProgress) => (Ink::Info, "i", say!("{} is in progress", title)),
-        _ if is_complete => (Ink::Good, "✔", say!("no known problems with {}", title)),
-        _ => unchecked(),
+        _ => match subject.path.roots.first().and_then(|it| it.concern.as_ref()) {
+            Some(concern) => (Ink::Info, "i", say!("{}: {}", title, concern.text)),
+            None if is_complete => (Ink::Good, "✔", say!("no known problems with {}", title)),
+            None => unchecked(),
+        },
     };
     page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &clean::sentence(text.told(report.lang)));
     if let Some(Conclusion { reason, .. }) = &subject.conclusion {
@@ -110,7 +113,7 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject, look: Look) {
     if let Some(unseen) = unseen::brief(report) {
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &unseen.told(report.lang));
     }
-    details::draw(page, subject, report.lang, look.verbose);
+    details::draw(page, report, subject, look.verbose);
     if let Some(root) = headline::first_root(report) {
         if phase.is_some() {
             page.blank();

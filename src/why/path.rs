@@ -12,10 +12,14 @@ use super::target::Target;
 use crate::check::{Evidence, Text};
 use crate::checks::common::inspections::is_unavailable;
 use crate::checks::common::namespaces::system_namespaces;
-use crate::facts::{Fact, Facts, Gap, OPEN_AT_MOST, Unknown, kinds};
+use crate::facts::{Fact, Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
 use crate::lang::phrase;
 use crate::needs::needs;
+use crate::objects::kube::Pod;
+use crate::obstacles;
 use crate::page::Ink;
+use crate::report::concerns::{Concern, Concerns};
+use crate::report::human::format::severity;
 use crate::say;
 use crate::status::{self, status};
 use crate::subject::Subject;
@@ -54,6 +58,8 @@ pub(super) struct Part {
     pub state: Text,
     pub since: Option<Timestamp>,
     pub error: Option<Evidence>,
+    /// Only of a part that is current.
+    pub concern: Option<Concern>,
     /// An application's pod or workload, which can fail for reasons other than storage.
     pub is_application: bool,
     /// It is unknown because a read failed, and not because a bundle or `--no-exec` leaves it out.
@@ -71,6 +77,7 @@ impl Part {
             state,
             since: None,
             error: None,
+            concern: None,
             is_application: false,
             is_unreadable: false,
             needs: Vec::new(),
@@ -80,6 +87,22 @@ impl Part {
     /// Itself and all below it, each with its depth.
     pub fn flatten(&self, depth: usize) -> Vec<(usize, &Self)> {
         [(depth, self)].into_iter().chain(self.needs.iter().flat_map(|it| it.flatten(depth + 1))).collect()
+    }
+
+    pub fn mark(&self) -> (Ink, &'static str) {
+        self.concern.as_ref().map_or(self.phase.mark(), |it| severity(it.severity))
+    }
+
+    pub fn is_healthy(&self) -> bool {
+        self.phase == Phase::Current && self.concern.is_none()
+    }
+
+    /// Gives itself and the parts below it their concerns.
+    fn add_concerns(&mut self, about: &impl Fn(&Subject) -> Option<Concern>) {
+        if self.is_healthy() {
+            self.concern = self.subject.as_ref().and_then(about);
+        }
+        self.needs.iter_mut().for_each(|it| it.add_concerns(about));
     }
 
     pub fn worst(&self) -> Phase {
@@ -110,7 +133,26 @@ impl Path {
         let mut roots: Vec<Part> = found.iter().map(|it| walk.root(it)).collect();
         roots.sort_by_key(|it| Reverse((it.phase, it.worst())));
         walk.path.settings.retain(|it| walk.seen.insert(it.clone()));
-        if walk.wanted.is_empty() { Ok(Self { roots, ..walk.path }) } else { Err(Gap::Wanted(walk.wanted)) }
+        if !walk.wanted.is_empty() {
+            return Err(Gap::Wanted(walk.wanted));
+        }
+        Self { roots, ..walk.path }.with_obstacles(facts)
+    }
+
+    fn with_obstacles(mut self, facts: &Facts<'_>) -> Result<Self, Gap> {
+        let pods = self.parts().filter_map(|it| pod(facts, it.subject.as_ref()?));
+        let obstacles = optional(obstacles::of_nodes(facts, &Vec::from_iter(pods)))?.unwrap_or_default();
+        let about = |subject: &Subject| {
+            let (_, text) = obstacles.iter().find(|(node, _)| Subject::node(node) == *subject)?;
+            Some(Concern::obstacle(text.clone()))
+        };
+        self.roots.iter_mut().for_each(|it| it.add_concerns(&about));
+        Ok(self)
+    }
+
+    pub fn with_concerns(mut self, concerns: &Concerns) -> Self {
+        self.roots.iter_mut().for_each(|it| it.add_concerns(&|subject| concerns.about(subject).cloned()));
+        self
     }
 
     pub fn parts(&self) -> impl Iterator<Item = &Part> {
@@ -202,8 +244,11 @@ impl Walk<'_, '_> {
     }
 
     fn part(&mut self, subject: &Subject) -> Part {
-        let part = match status(self.facts, subject) {
-            Ok(status::Status { phase, state, since, error, waits_for, .. }) => {
+        let part = match both(status(self.facts, subject), is_on_failed_node(self.facts, subject)) {
+            Ok((own, true)) if own.phase == status::Phase::Current => {
+                Part::new(label(subject), Phase::Unknown, say!("{} when its node last reported", own.state))
+            }
+            Ok((status::Status { phase, state, since, error, waits_for, .. }, _)) => {
                 let phase = match phase {
                     status::Phase::Current => Phase::Current,
                     status::Phase::InProgress => Phase::InProgress,
@@ -241,6 +286,21 @@ impl Walk<'_, '_> {
         };
         Part { is_unreadable, ..Part::new(label, Phase::Unknown, say!("not checked: {}", reason)) }
     }
+}
+
+/// If it is a pod, and was read.
+fn pod<'s>(facts: &Facts<'s>, subject: &Subject) -> Option<&'s Pod> {
+    match subject {
+        Subject::Object { ns, name, .. } if subject.is(kinds::POD) => facts.object(ns, name).ok()?,
+        _ => None,
+    }
+}
+
+/// The status of a running pod is what its kubelet last wrote.
+fn is_on_failed_node(facts: &Facts<'_>, subject: &Subject) -> Result<bool, Gap> {
+    let Some(pod) = pod(facts, subject).filter(|it| it.status.phase == "Running") else { return Ok(false) };
+    let node = optional(status(facts, &Subject::node(&pod.spec.node_name)))?;
+    Ok(node.is_some_and(|it| it.phase == status::Phase::Failed))
 }
 
 fn is_workload(subject: &Subject) -> bool {

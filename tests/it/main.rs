@@ -79,6 +79,7 @@ mod support;
 mod suppress;
 mod tailored;
 mod talos;
+mod ticks;
 mod timeline;
 mod top;
 mod trace;

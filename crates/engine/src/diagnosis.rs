@@ -38,6 +38,7 @@ use crate::overview::{Listing, Overview};
 use crate::products::version::parse_version;
 use crate::reading::{self, Analysis};
 use crate::redact;
+use crate::verified::{Verified, verified};
 use crate::vitals::{Vitals, vitals};
 
 pub use crate::check::outcome::{Outcome, Placed, Status};
@@ -114,6 +115,7 @@ pub struct Basis {
     namespace: Option<String>,
     /// Always kept. It is here because [`Diagnosis`] can get no new field.
     degraded: Degraded,
+    verified: Verified,
     /// Without a search for causes, `low` is only the default confidence.
     is_searched: bool,
     is_without_kubernetes: bool,
@@ -136,6 +138,12 @@ impl Diagnosis {
     #[doc(hidden)]
     pub fn degraded(&self) -> &Degraded {
         &self.basis.degraded
+    }
+
+    /// The kinds of things that were all seen to be current.
+    #[doc(hidden)]
+    pub fn verified(&self) -> Verified {
+        self.basis.verified
     }
 
     /// Whether the input is of a Ceph cluster on plain hosts.
@@ -225,6 +233,7 @@ pub async fn diagnose_since(
             rounds: reader.rounds,
             basis: Basis {
                 degraded: diagnosis.basis.degraded,
+                verified: diagnosis.basis.verified,
                 is_searched: !scope.as_written,
                 is_without_kubernetes: facts.is_without_kubernetes(),
                 ..kept(&basis)
@@ -294,6 +303,7 @@ fn conclude(
     present(facts, &mut findings, &outcomes, scope, operator_version.as_deref());
     let roots = rank::rank(&mut findings);
 
+    let degraded = degraded(facts, &outcomes, &findings);
     let object = facts.ceph_clusters().ok().and_then(|all| {
         let cluster = cluster?;
         all.iter().find(|object| object.metadata.namespace == cluster.ns && object.metadata.name == cluster.name)
@@ -305,7 +315,7 @@ fn conclude(
         object: object.cloned(),
         operator_version,
         vitals: cluster.map(|_| vitals(facts, object)),
-        basis: Basis { degraded: degraded(facts, &outcomes, &findings), ..Basis::default() },
+        basis: Basis { verified: verified(facts, &findings, &degraded), degraded, ..Basis::default() },
         outcomes,
         findings,
         roots,

@@ -26,6 +26,8 @@
 //! - [`reading`]: from the status, Events and logs of broken objects to a cause and its confidence.
 //! - [`causes`]: which finding explains which.
 //! - [`degraded`]: mons and OSDs that are down and PGs that lack replicas, with or without a finding.
+//! - [`verified`]: which kinds of things were all seen to be current.
+//! - [`obstacles`]: the taints and cordons that keep pods off their nodes.
 //! - [`diagnosis`]: rounds, ranking, the answer.
 //! - [`timeline`]: what happened, in order, for `--timeline`.
 //! - [`suppress`]: accepted findings, from a file or from the cluster.
@@ -44,6 +46,8 @@ pub mod diagnosis;
 pub mod hazards;
 pub mod lookup;
 pub mod needs;
+#[doc(hidden)]
+pub mod obstacles;
 pub mod overview;
 pub mod reading;
 mod reads;
@@ -56,6 +60,8 @@ mod time;
 pub mod timeline;
 #[doc(hidden)]
 pub mod usage;
+#[doc(hidden)]
+pub mod verified;
 pub mod vitals;
 
 #[doc(hidden)]

@@ -19,6 +19,7 @@ use jiff::{SignedDuration, Timestamp};
 use self::error::Error;
 use self::waits::Wait;
 use crate::check::{Evidence, Text};
+use crate::components::leases;
 use crate::facts::{Facts, Gap, Unknown, Why, kinds, optional};
 use crate::needs::{follow, path, services};
 use crate::reads::{Reads, is_unrecorded};
@@ -135,6 +136,12 @@ pub fn status(facts: &Facts<'_>, subject: &Subject) -> Result<Status, Gap> {
         }
         _ => own,
     })
+}
+
+/// The nodes that Kubernetes still calls Ready, although their kubelet has missed the renewal of its Lease.
+#[doc(hidden)]
+pub fn late_nodes<'s>(facts: &Facts<'s>) -> Result<Vec<&'s str>, Gap> {
+    Ok(leases::late(&facts.fresh())?.into_iter().map(|it| it.metadata.name.as_str()).collect())
 }
 
 /// The items whose subject is in this phase. A status that is unknown is added to the gaps.

@@ -64,6 +64,7 @@ fn state(report: &Report, area: Area, checks: &[&Check]) -> Word {
     let any = |status| checks.iter().any(|check| check.status == status);
     match worst {
         Some(severity @ (Severity::Critical | Severity::Warning)) => words::severity(severity),
+        _ if report.concerns.has_cause_in(area) => words::severity(Severity::Warning),
         _ if any(CheckStatus::Unknown) => words::status(CheckStatus::Unknown),
         None if any(CheckStatus::Passed) => words::status(CheckStatus::Passed),
         // All that was found is suppressed.

@@ -45,12 +45,13 @@ struct State {
     passed: usize,
     not_applicable: usize,
     suppressed: usize,
+    has_cause: bool,
 }
 
 impl State {
     /// None if no check of the area was selected.
     fn of(report: &Report, area: Area) -> Option<Self> {
-        let mut state = Self::default();
+        let mut state = Self { has_cause: report.concerns.has_cause_in(area), ..Self::default() };
         let checks: Vec<&Check> = report.checks.iter().filter(|check| area_of(&check.code) == Some(area)).collect();
         for check in &checks {
             match check.status {
@@ -74,7 +75,7 @@ impl State {
     fn ink_and_mark(&self) -> (Ink, &'static str) {
         match self {
             Self { critical: 1.., .. } => (Ink::Critical, "✖"),
-            Self { warning: 1.., .. } => (Ink::Warning, "▲"),
+            Self { warning: 1.., .. } | Self { has_cause: true, .. } => (Ink::Warning, "▲"),
             Self { unknown: 1.., .. } => (Ink::Unknown, "?"),
             Self { passed: 1.., .. } | Self { info: 1.., .. } | Self { suppressed: 1.., .. } => (Ink::Good, "✔"),
             _ => (Ink::Dim, "-"),

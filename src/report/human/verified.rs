@@ -17,12 +17,16 @@ const INCOMPLETE: [&str; 4] = [
 ];
 
 pub(super) fn draw(page: &mut Page, report: &Report) {
-    let passed = |code| report.checks.iter().any(|it| it.code == code && it.status == CheckStatus::Passed);
-    let has_mounts = passed(mount_hangs::CHECK.code);
+    let has = |code, status| report.checks.iter().any(|it| it.code == code && it.status == status);
+    let (passed, applies) = (|code| has(code, CheckStatus::Passed), |code| !has(code, CheckStatus::NotApplicable));
+    let has_daemons = report.verified.daemons;
+    let has_pvcs = report.verified.pvcs && passed(provisioning_failing::CHECK.code);
+    let has_obcs = report.verified.obcs && passed(bucket_claim_pending::CHECK.code);
+    let has_mounts = report.verified.mounts && passed(mount_hangs::CHECK.code);
     let verified = [
-        Some(say!("daemons")),
-        passed(provisioning_failing::CHECK.code).then(|| say!("PVCs")),
-        passed(bucket_claim_pending::CHECK.code).then(|| say!("OBCs")),
+        has_daemons.then(|| say!("daemons")),
+        has_pvcs.then(|| say!("PVCs")),
+        has_obcs.then(|| say!("OBCs")),
         has_mounts.then(|| say!("mounts on up to {} nodes", NODES)),
         passed(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
         passed(bucket_quota_reached::CHECK.code).then(|| say!("a sample of bucket quotas")),
@@ -34,16 +38,19 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
             .any(|it| it.code == code && it.reason.as_deref().is_some_and(|it| INCOMPLETE.contains(&it)))
     };
     let unverified = [
+        (!has_daemons).then(|| say!("daemons")),
+        (!has_pvcs && applies(provisioning_failing::CHECK.code)).then(|| say!("PVCs")),
+        (!has_obcs && applies(bucket_claim_pending::CHECK.code)).then(|| say!("OBCs")),
         (!has_mounts).then(|| say!("mounts")),
         is_incomplete(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
         is_incomplete(bucket_quota_reached::CHECK.code).then(|| say!("bucket quotas")),
         is_incomplete(object_user_denied::CHECK.code).then(|| say!("S3 users")),
         Some(say!("I/O (probe --storage)")),
     ];
-    let line = say!(
-        "verified: {}; not verified: {}",
-        listed(verified.into_iter().flatten()),
-        listed(unverified.into_iter().flatten())
-    );
+    let unverified = listed(unverified.into_iter().flatten());
+    let line = match verified.iter().any(Option::is_some) {
+        true => say!("verified: {}; not verified: {}", listed(verified.into_iter().flatten()), unverified),
+        false => say!("not verified: {}", unverified),
+    };
     page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &line.told(report.lang));
 }

@@ -1,8 +1,8 @@
 //! The sections of the screen that show the object's state and its path.
 
 use crate::clean::{clean, telling};
-use crate::lang::Lang;
 use crate::page::{Ink, Node, Page};
+use crate::report::Report;
 use crate::say;
 use crate::why::Subject;
 use crate::why::details::{Details, Line};
@@ -11,9 +11,10 @@ use crate::why::details::{Details, Line};
 const ATTACHMENT: usize = 29;
 const SETTINGS: usize = 2;
 
-pub(super) fn draw(page: &mut Page, subject: &Subject, lang: Lang, verbose: bool) {
+pub(super) fn draw(page: &mut Page, report: &Report, subject: &Subject, verbose: bool) {
+    let lang = report.lang;
     let Details { status: Some(status), warning_event, path, path_omitted, settings, load } =
-        Details::new(subject, lang, verbose)
+        Details::new(subject, &report.concerns, lang, verbose)
     else {
         return;
     };
@@ -68,5 +69,6 @@ fn node(part: &Line, full: bool) -> Node {
         }
         name => format!("{name} · {}", part.state),
     };
-    Node::new(part.depth, part.phase.mark(), text)
+    let concern = part.concern.as_ref().map(|it| format!(" · {it}")).unwrap_or_default();
+    Node::new(part.depth, part.mark, text + &concern)
 }

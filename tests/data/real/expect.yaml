@@ -19,6 +19,7 @@ default-route: {truth: The public NAD has a default route to a gateway that forw
 shim-busy: {truth: "After a power cycle Multus' init container fails with Text file busy.", roots: [NET002]}
 full-ratio-low: {truth: 'full_ratio is 0.002, and the OSDs are empty.', roots: [OSD008], confidence: high, says: [full_ratio is 0.002]}
 taint-mon: {truth: 'node3 has the taint dedicated=gpu, so mon.c is Pending.', roots: [MON006], confidence: high, says: [dedicated=gpu], never: [labels]}
+node-plugin-lacks-toleration: {truth: 'node2 has the taint workload=search, which an application tolerates and the node plugins do not.', roots: [CSI006], says: [workload=search]}
 monitoring-enabled-without-rbac: {truth: 'Monitoring is enabled, and the operator has no Role for ServiceMonitors. Its last try is a minute old.', roots: [OPR012], says: [servicemonitors]}
 multus-socket-gone: {truth: The socket of Multus is gone on node2., roots: [NET003], confidence: medium}
 osd-device-zeroed: {truth: The first MiB of the disk of osd.2 was zeroed., roots: [OSD006], confidence: medium, reason: ceph-bdev-label-copy-damaged}

@@ -4,19 +4,28 @@ use super::error::Error;
 use super::{OfPart, Phase, Status, worst_part};
 use crate::check::{Evidence, ObjectRef};
 use crate::components::boots::boots;
+use crate::components::leases;
 use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, View, optional};
-use crate::objects::kube::{Condition, DaemonSet, Deployment, Job, Meta, condition};
+use crate::facts::{Facts, Gap, View, both, optional};
+use crate::objects::kube::{Condition, DaemonSet, Deployment, Job, Lease, Meta, condition};
 use crate::subject::Subject;
 use crate::{say, time};
 
 /// After a boot it is in progress until its pods are Ready.
 pub(super) fn node(facts: &Facts<'_>, node: &NodeRow) -> Result<Status, Gap> {
-    let booted = boots(facts, |it| it == node.name)?.seen.remove(&node.name).map(|it| it.at);
+    let (mut boots, late) = both(boots(facts, |it| it == node.name), optional(leases::late(facts)))?;
+    let booted = boots.seen.remove(&node.name).map(|it| it.at);
     let starts_pods =
         || facts.pods_at_hand().iter().any(|it| it.node == node.name && !it.is_well() && !it.is_replaced());
     Ok(if time::is_within(facts, booted, time::RECOVERY) && (!node.is_ready() || starts_pods()) {
         Status::new(Phase::InProgress, say!("{}, and still starting after a boot", node.status), booted)
+    } else if let Some(lease) = late.into_iter().flatten().find(|it| it.metadata.name == node.name) {
+        let object = ObjectRef::of::<Lease>(&lease.metadata);
+        let error = lease
+            .spec
+            .renew_time
+            .map(|at| Evidence::field(&object, "spec.renewTime", format!("last renewed at {at:.0}")));
+        Status::failed(say!("{}, but its kubelet does not renew its Lease", node.status), error)
     } else if node.is_ready() {
         Status::current(&node.status, booted)
     } else {

@@ -266,7 +266,7 @@ fn known_error(failing: &Failing<'_>) -> Option<&'static str> {
 }
 
 /// Pods that are on a node and wait for a Ceph volume, and may still be in progress.
-pub(super) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
+pub(crate) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
     let pods = facts.list::<Pod>(None, Select::field("status.phase=Pending,spec.nodeName!="));
     let (pods, (volumes, classes)) = both(pods, both(facts.volumes(), ceph_classes(facts)))?;
     let class_of = |pod: &Pod| {

@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use super::ceph_classes;
 use super::mount_failing::mounting;
 use super::support::events::pvcs_named;
+use super::support::old_provisioner::FLEX;
 use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, ObjectRef, Remedy, Severity};
@@ -83,8 +84,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The Pending PVCs of Ceph, and those whose StorageClass may still be applied.
 fn pvcs(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
     let (rows, (own, all)) = both(facts.claims(), both(ceph_classes(facts), facts.storage_classes()))?;
-    let may_be_own =
-        |class: &str| own.contains_key(class) || (!class.is_empty() && all.iter().all(|it| it.metadata.name != class));
+    let may_be_own = |name: &str| match all.iter().find(|it| it.metadata.name == name) {
+        Some(class) => own.contains_key(name) || FLEX.contains(&class.provisioner.as_str()),
+        None => !name.is_empty(),
+    };
     let pending = rows.iter().filter(|it| it.status == "Pending" && may_be_own(&it.storage_class));
     let names: BTreeSet<&str> = pending.map(|it| it.name.as_str()).collect();
     let mut read = facts.each(names.into_iter().take(OPEN_AT_MOST), |facts, name| pvcs_named(facts, name))?;

@@ -12,7 +12,7 @@ use crate::status::{self, Phase};
 use crate::subject::Subject;
 
 /// Rook 1.4 stopped starting it by default, and 1.8 removed it.
-const FLEX: &[&str] = &["ceph.rook.io/block", "rook.io/block"];
+pub(crate) const FLEX: &[&str] = &["ceph.rook.io/block", "rook.io/block"];
 
 /// Those that PVCs wait for, longer than a driver needs that may still run.
 pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {

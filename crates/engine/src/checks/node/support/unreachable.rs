@@ -1,26 +1,13 @@
 //! Nodes that are down, before Kubernetes marks them NotReady. An old Lease alone may be a wrong clock.
 
-use jiff::Timestamp;
-
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::age::older;
 use crate::checks::common::node_mounts;
-use crate::facts::{Fact, Facts, Gap, Settled, Unknown, Why, both, kinds};
+use crate::components::leases::late;
+use crate::facts::{Fact, Facts, Gap, Settled, Unknown, Why, kinds};
 use crate::objects::kube::Lease;
-use crate::reads::{if_available, required};
+use crate::reads::required;
+use crate::say;
 use crate::shell::Command;
-use crate::{say, time};
-
-/// `renewTime` is by the node's clock, which may be behind. `managedFields` has the API server's; without it the time is unknown.
-fn renewed(lease: &Lease) -> Option<Timestamp> {
-    lease
-        .metadata
-        .managed_fields
-        .iter()
-        .filter_map(|it| it.time)
-        .max()
-        .map(|at| at.max(lease.spec.renew_time.unwrap_or(at)))
-}
 
 /// The Leases of Ready nodes that have missed a renewal.
 #[derive(Default)]
@@ -33,18 +20,7 @@ pub(crate) struct Late<'s> {
 
 pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Late<'s>, Gap> {
     let facts = facts.fresh();
-    let Some((leases, nodes)) = if_available(both(facts.node_leases(), facts.nodes()))? else {
-        return Ok(Late::default());
-    };
-    let newest = leases.iter().filter_map(renewed).max();
-    let is_late = |lease: &&Lease| {
-        let is_behind =
-            newest.zip(renewed(lease)).is_some_and(|(newest, own)| newest.duration_since(own) > time::FIRST_RETRIES);
-        is_behind
-            && older(&facts, renewed(lease), time::FIRST_RETRIES)
-            && nodes.iter().any(|it| it.name == lease.metadata.name && it.is_ready())
-    };
-    let tried = facts.each(leases.iter().filter(is_late).take(node_mounts::NODES), |facts, it| {
+    let tried = facts.each(late(&facts)?.into_iter().take(node_mounts::NODES), |facts, it| {
         required(node_mounts::on_node(facts, &it.metadata.name), kinds::NODE, "", &it.metadata.name).settled()
     })?;
     // Only the inspection goes through the kubelet.
@@ -67,20 +43,4 @@ pub(crate) fn finding(lease: &Lease) -> Finding {
         .since(renewed)
         .evidence(evidence)
         .inferred()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_lease_from_a_slow_clock_was_renewed_at_the_time_of_the_api_server() {
-        let lease = |managed: serde_json::Value| -> Lease {
-            let spec = serde_json::json!({"renewTime": "2026-01-01T00:00:00Z"});
-            serde_json::from_value(serde_json::json!({"metadata": {"managedFields": managed}, "spec": spec})).unwrap()
-        };
-        let slow = lease(serde_json::json!([{"time": "2026-01-01T00:01:12Z"}]));
-        assert_eq!(renewed(&slow), "2026-01-01T00:01:12Z".parse().ok());
-        assert_eq!(renewed(&lease(serde_json::json!([]))), None);
-    }
 }

@@ -1,0 +1,88 @@
+//! Which kinds of things were all seen to be current. A check also passes while one of them is in progress.
+//!
+//! Reads nothing: what the checks have not read is not verified.
+
+use crate::check::outcome::Placed;
+use crate::check::{Activity, Severity};
+use crate::checks::ceph::bucket_claim_pending::unbound;
+use crate::checks::csi::mount_failing::mounting;
+use crate::checks::csi::support::events::pvcs_named;
+use crate::checks::csi::support::mounts;
+use crate::checks::csi::support::pending_pvcs::is_waiting;
+use crate::components::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::components::daemons::rook_pods;
+use crate::components::leases;
+use crate::components::pods::is_lost;
+use crate::degraded::Degraded;
+use crate::facts::tables::{ClaimRow, PodRow};
+use crate::facts::{Facts, Gap, Kind, kinds};
+use crate::objects::kube::Claim;
+
+/// Each is false if one of its kind is in progress, has failed, or was not read.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Verified {
+    pub daemons: bool,
+    pub pvcs: bool,
+    pub obcs: bool,
+    pub mounts: bool,
+}
+
+pub(crate) fn verified(facts: &Facts<'_>, findings: &[Placed], degraded: &Degraded) -> Verified {
+    let facts = &facts.fresh();
+    Verified {
+        daemons: are_daemons_ready(facts).unwrap_or(false)
+            && degraded.degradations.iter().all(|it| it.daemon.is_none()),
+        pvcs: are_pvcs_bound(facts).unwrap_or(false) && !is_reported(findings, kinds::CLAIM),
+        obcs: unbound(facts).is_ok_and(|it| it.is_empty()) && !is_reported(findings, kinds::BUCKET_CLAIM),
+        mounts: do_mounts_work(facts).unwrap_or(false),
+    }
+}
+
+/// Whether an object of this kind has a fault, even a suppressed one, or is recovering from one.
+fn is_reported(findings: &[Placed], kind: Kind) -> bool {
+    let all = findings.iter().map(|it| &it.finding);
+    let mut open = all.filter(|it| it.severity > Severity::Info || it.activity == Activity::Recovering);
+    open.any(|finding| finding.objects.iter().any(|it| it.kind == kind.kind))
+}
+
+fn are_daemons_ready(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let (pods, nodes, late) = (rook_pods(facts)?, facts.nodes()?, leases::late(facts)?);
+    let is_ready = |pod: &PodRow| {
+        pod.is_well() && !is_lost(nodes, &pod.node) && late.iter().all(|it| it.metadata.name != pod.node)
+    };
+    let are_ready = pods.rows.iter().all(|it| it.is_replaced() || it.is_done() || is_ready(it));
+    let has_own_daemons = !facts.is_without_rook() && !facts.cluster()?.external;
+    let lacks_daemon = has_own_daemons && facts.daemon_deployments()?.iter().any(|it| it.ready.0 < it.ready.1);
+    let lacks_pod = |plugin: &Plugin<'_>| {
+        let ready = pods.rows.iter().filter(|it| plugin.owns(it) && it.is_well()).count();
+        usize::try_from(plugin.wanted).is_ok_and(|wanted| ready < wanted)
+    };
+    Ok(pods.blind.is_empty() && are_ready && !lacks_daemon && !plugins(facts)?.iter().any(lacks_pod))
+}
+
+fn are_pvcs_bound(facts: &Facts<'_>) -> Result<bool, Gap> {
+    Ok(facts.claims()?.iter().all(|it| it.status == "Bound" || waits_for_consumer(facts, it).unwrap_or(false)))
+}
+
+fn waits_for_consumer(facts: &Facts<'_>, row: &ClaimRow) -> Result<bool, Gap> {
+    let class = facts.storage_classes()?.iter().find(|it| it.metadata.name == row.storage_class);
+    let Some(class) = class.filter(|it| row.status == "Pending" && it.volume_binding_mode == "WaitForFirstConsumer")
+    else {
+        return Ok(false);
+    };
+    let has_no_consumer = |pvc: &Claim| pvc.spec.volume_name.is_empty() && !is_waiting(pvc, class);
+    match pvcs_named(facts, &row.name) {
+        // No check opens the PVCs of other storage.
+        Err(Gap::Wanted(_)) => Ok(!is_ceph_driver(&class.provisioner)),
+        pvcs => Ok(pvcs?
+            .iter()
+            .filter(|it| it.status.phase == "Pending" && it.spec.storage_class_name == row.storage_class)
+            .all(has_no_consumer)),
+    }
+}
+
+fn do_mounts_work(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let sample = mounts::sample(facts)?;
+    Ok(mounting(facts)?.is_empty() && sample.seen.iter().flat_map(|(_, all)| *all).all(mounts::works))
+}
