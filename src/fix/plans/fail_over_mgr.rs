@@ -30,6 +30,6 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         .guard(Condition::MgrActive)
         .step(Step::ceph(say!("fail the active mgr"), &["mgr", "fail"], None).guard(Condition::StandbyMgr))
         .step(Step::wait(say!("wait until a mgr is active"), Condition::MgrActive, ACTIVE_WITHIN))
-        .next(say!("if the module fails there too, the active mgr's log has its traceback: disable the module if it is not needed, or upgrade Ceph"));
+        .next(say!("if the module fails there too, the active mgr's log has its traceback: disable the module if it is not needed"));
     Ok(Proposal::Plan(plan))
 }

@@ -1,16 +1,19 @@
 //! Locates a program's crash by the names of its own functions.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::candidate::{Candidate, Cause, Proximity};
 use super::observations::Observation;
 use crate::check::{Confidence, Evidence, Remedy, Source, Text};
-use crate::checks::common::commands::patch_spec;
+use crate::checks::common::commands::ceph_call;
 use crate::checks::common::operator::{OPERATOR, upgrade};
-use crate::facts::{Cluster, Facts, Gap};
+use crate::facts::{Facts, Gap};
 use crate::knowledge::{Change, Subject};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
+
+/// The names of their containers.
+const CEPH_DAEMONS: [&str; 5] = ["mon", "mgr", "osd", "mds", "rgw"];
 
 /// The cause shown by a program's stack trace.
 pub(super) fn candidate(facts: &Facts<'_>, observations: &[Observation]) -> Result<Option<Candidate>, Gap> {
@@ -35,25 +38,24 @@ fn died(facts: &Facts<'_>, container: &str, function: &str, path: Option<Vec<Str
             ))
             .changing(facts, vec![change]),
         ),
+        // An upgrade of Ceph restarts every daemon, and cannot be undone.
+        None if CEPH_DAEMONS.contains(&container) => {
+            let remedy = Remedy::advice(say!(
+                "Check the disk and the memory of its node, and search Ceph's tracker for the function name before you recreate anything. Keep the Ceph version, unless the tracker names a fix for this crash"
+            ));
+            let crashes = facts.cluster().ok().map(|cluster| ceph_call(Effect::Reads, cluster, "crash ls"));
+            let remedy = remedy.steps(crashes.map(|it| it.note("whether other daemons have crashed too")));
+            (say!("it crashes in {}, on damaged data or a bug", function), remedy)
+        }
         None => {
             let remedy = Remedy::advice(say!(
                 "Update to the latest patch version, which may fix the bug. If it still crashes, its data is corrupted: search the project's issues for the function name before you recreate anything"
             ));
-            let update = facts.cluster().ok().and_then(|cluster| update(cluster, container));
-            let remedy = remedy.steps(update.map(|update| update.when("with that version")));
+            let cluster = facts.cluster().ok().filter(|_| container == OPERATOR);
+            let remedy =
+                remedy.steps(cluster.map(|it| upgrade(&it.operator_ns, "<release>").when("with that version")));
             (say!("it crashes in {}: usually a bug in this version", function), remedy)
         }
-    }
-}
-
-/// The command that gives another release to the program of a container, if that is Rook or Ceph.
-fn update(cluster: &Cluster, container: &str) -> Option<Command> {
-    match container {
-        OPERATOR => Some(upgrade(&cluster.operator_ns, "<release>")),
-        "mon" | "mgr" | "osd" | "mds" | "rgw" => {
-            Some(patch_spec(cluster, json!({"cephVersion": {"image": "<image>"}})))
-        }
-        _ => None,
     }
 }
 
@@ -116,6 +118,8 @@ fn field_read(functions: &[String], spec: &Value) -> Option<Vec<String>> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
     #[test]

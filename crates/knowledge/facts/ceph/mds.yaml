@@ -67,9 +67,9 @@ messages:
   weak: true
   restart_cures: true
   means: the MDS of Ceph 20.2.0 and 20.2.1 can crash when it retries waiting requests
-  cure: 'The standby takes over. Upgrade Ceph to 20.2.2 or later.'
+  cure: 'The standby takes over. Only if the backtrace is that of Ceph''s pull request 68905, upgrade Ceph to 20.2.2 or later.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a version with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'only if the backtrace is that of this bug'}
   seen: '*** Caught signal (Segmentation fault) ** in thread 7f1c2a7fc640 thread_name:mds-rank-fin'
   source: https://github.com/ceph/ceph/pull/68905
 - id: ceph-cluster-respawning-see-monitor-logs-details

@@ -74,7 +74,9 @@ messages:
   says:
   - 'Corruption: block checksum mismatch'
   - 'rocksdb: submit_transaction_sync error: Corruption'
+  - 'ceph_abort_msg("block checksum mismatch: {...}/store.db/'
   in: [rook-ceph-mon]
+  lasts: true
   means: the store of this mon is damaged on its disk; the other mons have the same data
   cure: Leave the mon down, if the others have a quorum; Rook replaces it after 10 minutes with an empty one that copies the data. Check the disk of the node. Without a quorum bring back the other mons first.
   risky:
@@ -85,9 +87,11 @@ messages:
   seen:
   - 'Compaction error: Corruption: block checksum mismatch: expected 4038471299, got 3632190262  in /var/lib/ceph/mon/ceph-a/store.db/272775.sst'
   - 'rocksdb: submit_transaction_sync error: Corruption: block checksum mismatch'
+  - 'ceph_abort_msg("block checksum mismatch: stored = 2088140544, computed = 2679674465, type = 4  in /var/lib/ceph/mon/ceph-b/store.db/000156.sst offset 8082034 size 6107")'
   source:
   - https://github.com/allenporter/k8s-gitops/issues/489
   - https://github.com/rook/rook/issues/5109
+  - https://github.com/ceph/ceph/blob/v20.2.4/src/kv/RocksDBStore.cc
 - id: ceph-corruption-error-middle-record
   says:
   - 'Corruption: error in middle of record'

@@ -69,7 +69,7 @@ messages:
   says: 'is missing a topic inside ARN'
   lasts: true
   means: the object store returned an address for the CephBucketTopic that names no topic, so notifications cannot use it
-  cure: Delete the CephBucketTopic and recreate it; its notifications follow. If it repeats, upgrade Ceph to the newest patch release of its series.
+  cure: Delete the CephBucketTopic and recreate it; its notifications follow.
   seen: 'CephBucketTopic "uploads" is missing a topic inside ARN "arn:aws:sns:my-store::"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/notification/provisioner.go
 - id: rook-multiple-endpoint-specs
