@@ -15,6 +15,7 @@ mod api;
 mod browser;
 mod capture;
 mod ceph_report;
+mod ceph_upgrades;
 mod cli;
 mod compatibility;
 mod completion;

@@ -32,5 +32,5 @@ write:
     [{"pool_id": 1, "pool_name": ".mgr", "flags_names": "hashpspool", "type": 1, "size": 3, "min_size": 2, "application_metadata": {"mgr": {}}}, {"pool_id": 2, "pool_name": "replicapool", "flags_names": "hashpspool,selfmanaged_snaps", "type": 1, "size": 3, "min_size": 2, "application_metadata": {"rbd": {}}}, {"pool_id": 9, "pool_name": "ec-data", "flags_names": "hashpspool,ec_overwrites,ec_optimizations", "type": 3, "size": 3, "min_size": 2, "application_metadata": {"rbd": {}}}]
 expect:
   finds:
-    - {code: IMG005, id: IMG005/CephCluster/rook-ceph/rook-ceph#ec-optimizations, severity: warning, says: ["quay.io/ceph/ceph:v20.2.2", ec-data, "tracker 71642"]}
+    - {code: IMG005, id: IMG005/CephCluster/rook-ceph/rook-ceph#ec-optimizations, severity: warning, says: ["quay.io/ceph/ceph:v20.2.5", ec-data, "tracker 71642"]}
   roots: [IMG005]

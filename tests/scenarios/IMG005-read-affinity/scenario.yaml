@@ -32,5 +32,5 @@ expect:
     - code: IMG005
       id: IMG005/CephCluster/rook-ceph/rook-ceph#read-affinity
       severity: critical
-      says: ["rook issue 16839", "20.2.2 or later", "spec.readAffinity.crushLocationLabels", '"readAffinity":{"enabled":false}']
+      says: ["rook issue 16839", "20.2.5 or later", "spec.readAffinity.crushLocationLabels", '"readAffinity":{"enabled":false}']
   roots: [IMG005]

@@ -161,10 +161,10 @@ messages:
   says: 'error setting modifier for [{entity}] type=key'
   if: ['CephCluster no spec.external.enable']
   releases: 'ceph >=20.2.0, ceph <20.2.4'
-  means: this Ceph version cannot read keys of the new type aes256k, which Ceph 19.2.6 gave to {entity}; an upgrade from 19.2.6 must go to 20.2.4 or newer
-  cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.4 or newer. If only some daemons run the new image, the others keep working meanwhile: do not delete any pods or keys.'
+  means: this Ceph version cannot read keys of the new type aes256k, which Ceph 19.2.6 gave to {entity}; an upgrade from 19.2.6 must go to 20.2.5 or newer
+  cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.5 or newer. If only some daemons run the new image, the others keep working meanwhile: do not delete any pods or keys.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'to this version or a newer one'}
   seen: 'auth: error parsing file /etc/ceph/keyring-store/keyring: error setting modifier for [mgr.a] type=key val=REDACTED: Malformed input [buffer:3]'
   source: https://github.com/ceph/ceph/blob/02c438cf7e1b89295546608307aaac362a53a2ff/doc/releases/tentacle.rst
 - id: ceph-fetch-mon-config-no-skip

@@ -110,7 +110,7 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph =19.2.0'
   means: Ceph 19.2.0 crashes when it tries to expand an OSD onto an enlarged disk
-  cure: Set spec.cephVersion.image to v19.2.1 or newer; the OSD then grows and starts.
+  cure: Set spec.cephVersion.image to v19.2.4 or newer; the OSD then grows and starts.
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to a version with the fix'}
   seen: 'BlueStore.cc: In function ''int BlueStore::expand_devices(std::ostream&)'' thread 7fb4b70d2940'
@@ -275,7 +275,7 @@ messages:
   releases: 'ceph <19.2.3'
   restart_cures: true
   means: bdev_enable_discard is on, and the thread that returns freed blocks to the disk has a bug in this version
-  cure: The OSD starts again automatically. Upgrade Ceph to 19.2.3 or later, or remove bdev_enable_discard from spec.cephConfig of the CephCluster and restart the OSDs one at a time, each when all PGs are active+clean.
+  cure: The OSD starts again automatically. Upgrade Ceph to 19.2.4 or later, or remove bdev_enable_discard from spec.cephConfig of the CephCluster and restart the OSDs one at a time, each when all PGs are active+clean.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bdev_enable_discard":null},"osd":{"bdev_enable_discard":null}}}}''', if: 'until the upgrade, if spec.cephConfig has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bdev_enable_discard', if: 'and with the section in which it is set, as Rook leaves it in Ceph'}

@@ -73,9 +73,9 @@ messages:
   says: 'No udev data could be retrieved for {device}'
   releases: 'ceph >=20.2.0, ceph <20.2.2'
   means: ceph-volume of Ceph 20.2 fails on a device without udev data, such as a loop device, so no OSD can be prepared
-  cure: Set spec.cephVersion.image to v20.2.4 or newer. Until then detach {device} from the node, if nothing needs it.
+  cure: Set spec.cephVersion.image to v20.2.5 or newer. Until then detach {device} from the node, if nothing needs it.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'to this version or a newer one'}
   seen: 'RuntimeError: No udev data could be retrieved for /dev/loop0'
   source: https://github.com/rook/rook/issues/17746
 - id: ceph-osd-id-already-use-does-not-exist
@@ -277,9 +277,9 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph >=19.2.1, ceph <19.2.3'
   means: the label of a file system on one of the disks of this node has an equals sign, which this version of ceph-volume fails on
-  cure: Set spec.cephVersion.image of the CephCluster to v19.2.3 or newer. Or, if nothing mounts that file system by its label (/etc/fstab), give it another one; the command below, on the node, shows which it is. The OSDs are healthy.
+  cure: Set spec.cephVersion.image of the CephCluster to v19.2.4 or newer. Or, if nothing mounts that file system by its label (/etc/fstab), give it another one; the command below, on the node, shows which it is. The OSDs are healthy.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to this version or a newer one'}
   - {reads: 'grep -l "ID_FS_LABEL=.*=" /run/udev/data/b*', on: '{node}'}
   seen: 'ValueError: too many values to unpack (expected 2)'
   source: https://github.com/ceph/ceph/pull/63004

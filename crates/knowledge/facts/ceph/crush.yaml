@@ -114,9 +114,9 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph >=20.2.0, ceph <20.2.1'
   means: a bug in Ceph 20.2.0 crashes OSDs of erasure coded pools that have allow_ec_optimizations on
-  cure: Set spec.cephVersion.image to v20.2.4 or newer. Do not turn on allow_ec_optimizations for an existing pool with 20.2.0, since it cannot be turned off again.
+  cure: Set spec.cephVersion.image to v20.2.5 or newer. Do not turn on allow_ec_optimizations for an existing pool with 20.2.0, since it cannot be turned off again.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'to this version or a newer one'}
   seen: ' 5: (ECTransaction::WritePlanObj::WritePlanObj(hobject_t const&, PGTransaction::ObjectOperation const&)+0x3a1) [0x55d0]'
   source: https://docs.clyso.com/blog/2026/01/13/tentacle-v20.2.0-ec-bug
 - id: ceph-erasure-coded-pool-no-overwrite-support
@@ -174,12 +174,12 @@ messages:
   releases: 'ceph =20.2.0'
   lasts: true
   means: Ceph 20.2.0 miscounts the length of small objects when it recovers an erasure-coded pool, and the OSD then aborts
-  cure: Upgrade Ceph to 20.2.1 or later, and do not replace any OSD before that.
+  cure: Upgrade Ceph to 20.2.5 or later, and do not replace any OSD before that.
   risky:
     interrupts: Rook then restarts daemons without checking that Ceph can spare them, so I/O can stop, above all while PGs are not active+clean
     advice: If the operator does not start the upgrade because of the state of the cluster, set spec.skipUpgradeChecks of the CephCluster to true for this upgrade only.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a version with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'to a version with the fix'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":true}}''', if: 'if the operator does not start the upgrade'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"skipUpgradeChecks":false}}''', if: 'after the upgrade'}
   seen: 'src/osd/ECCommon.cc: 1243: FAILED ceph_assert(shard_size >= tobj_size)'
@@ -251,9 +251,9 @@ messages:
   releases: 'ceph =20.2.0'
   lasts: true
   means: Ceph 20.2.0 miscounts the bytes of optimized erasure-coded pools, especially with snapshots, and scrub notices that
-  cure: Upgrade Ceph to 20.2.1 or later first. Then repair the PG that the line names; that only corrects the counters if no object is listed with it.
+  cure: Upgrade Ceph to 20.2.5 or later first. Then repair the PG that the line names; that only corrects the counters if no object is listed with it.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'first, to a version with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'first, to a version with the fix'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph pg repair <pg>', if: 'then, with the PG at the beginning of the line'}
   seen: '3.1f scrub : stat mismatch, got 12/12 objects, 2/2 clones, 12/12 dirty, 0/0 omap, 0/0 pinned, 0/0 hit_set_archive, 0/0 whiteouts, 40960/45056 bytes, 0/0 manifest objects, 0/0 hit_set_archive bytes.'
   source: https://github.com/ceph/ceph/pull/67137

@@ -139,9 +139,9 @@ messages:
   releases: 'ceph =20.2.0'
   lasts: true
   means: a bug in Ceph 20.2.0 stops the prometheus module of the mgr, so there are no metrics; the data is not affected
-  cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.4 or newer. Archive the crash reports afterwards.'
+  cure: 'Set spec.cephVersion.image of the CephCluster to v20.2.5 or newer. Archive the crash reports afterwards.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'to this version or a newer one'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'after that', hazard: irreversible}
   seen: 'Module ''prometheus'' has failed: not all arguments converted during string formatting'
   source: https://github.com/rook/rook/issues/16887

@@ -3,9 +3,9 @@ faults:
   releases: 'ceph =19.2.1'
   if: ['Ceph servicemap.services.rgw.daemons']
   means: 'objects lose their data when an S3 client copies them onto themselves, which many clients do to change metadata, as Ceph 19.2.1 marks what it still needs for deletion'
-  cure: Upgrade Ceph to 19.2.2 or later at once, and do not let any client change metadata before that. Then look for damaged objects with rgw-gap-list, and restore them from a backup.
+  cure: Upgrade Ceph to 19.2.4 or later at once, and do not let any client change metadata before that. Then look for damaged objects with rgw-gap-list, and restore them from a backup.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.6"}}}''', if: 'at once, to this or another version from 19.2.2 on'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.7"}}}''', if: 'at once, to this or a later version'}
   source: https://ceph.io/en/news/blog/2025/v19-2-2-squid-released/
 - id: bluefs-log-sequence-reef
   releases: 'ceph >=18.2.5, ceph <18.2.7'

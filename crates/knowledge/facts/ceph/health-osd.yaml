@@ -318,13 +318,13 @@ messages:
   says: 'OSD_UNREACHABLE'
   releases: 'ceph >=19.2.0, ceph <19.2.3'
   means: an OSD's address is not in public_network; with IPv6 it is a false alarm of Ceph 19.2.0 to 19.2.2
-  cure: With IPv6, set spec.cephVersion.image to v19.2.3 or newer. With IPv4, compare the addresses in `ceph osd dump` with spec.network.addressRanges.public and with public_network in rook-config-override.
+  cure: With IPv6, set spec.cephVersion.image to v19.2.4 or newer. With IPv4, compare the addresses in `ceph osd dump` with spec.network.addressRanges.public and with public_network in rook-config-override.
   risky:
     interrupts: Rook does not support network changes in a running cluster, and daemons without an address in the new network do not start, so check the addresses on every node first
     advice: If the setting is wrong, correct spec.network.addressRanges.public, or remove public_network from rook-config-override. Then restart the OSDs one node at a time, each when all PGs are active+clean.
   look: ['Setting public_network', 'CephCluster spec.network.addressRanges']
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'with IPv6, to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'with IPv6, to this version or a newer one'}
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'with IPv4, to correct spec.network.addressRanges.public', hazard: stop-io}
   - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has public_network', hazard: stop-io}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
@@ -344,9 +344,9 @@ messages:
   if: ['CephCluster spec.network.ipFamily = IPv6']
   releases: 'ceph >=19.2.0, ceph <19.2.3'
   means: 'Ceph 19.2.0 to 19.2.2 misjudges the IPv6 addresses of OSDs; nothing is wrong with them'
-  cure: 'Set spec.cephVersion.image of the CephCluster to v19.2.3 or newer.'
+  cure: 'Set spec.cephVersion.image of the CephCluster to v19.2.4 or newer.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to this version or a newer one'}
   seen: '[ERR] OSD_UNREACHABLE: 3 osds(s) are not reachable'
   source: 'https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst'
 - id: ceph-osd-unreachable-in-18-2-5

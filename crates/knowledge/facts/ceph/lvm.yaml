@@ -340,9 +340,9 @@ messages:
   releases: 'ceph =17.2.7'
   weak: true
   means: ceph-volume of Ceph 17.2.7 crashes for OSDs on logical volumes and PVCs, so they do not start
-  cure: Set spec.cephVersion.image back to v17.2.6, or on to v18.2.1 or newer. The data on the disks is intact.
+  cure: If ceph-volume crashes after this line, set spec.cephVersion.image back to v17.2.6, or on to v18.2.7 or newer. The data on the disks is intact.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.6"}}}''', if: 'to go back'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.6"}}}''', if: 'if ceph-volume crashes there, to go back'}
   seen: '[ceph_volume.devices.raw.list][DEBUG ] inspecting devices: [''/mnt/set1-data-0bv5xb'']'
   source: https://github.com/rook/rook/issues/13136
 - id: ceph-volume-group-exported

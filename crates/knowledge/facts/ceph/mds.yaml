@@ -14,7 +14,7 @@ messages:
   in: [rook-ceph-mds]
   releases: 'ceph <18.2.4'
   means: an MDS that follows the active one (standby-replay) lost its place in the journal, and this Ceph version then crashes; the filesystem is intact
-  cure: 'Ignore it if it is rare: the pod restarts automatically. Upgrade Ceph to 18.2.4 or newer, or set spec.metadataServer.activeStandby of the CephFilesystem to false.'
+  cure: 'Ignore it if it is rare: the pod restarts automatically. Upgrade Ceph to 18.2.7 or newer, or set spec.metadataServer.activeStandby of the CephFilesystem to false.'
   run:
   - {changes: 'kubectl -n {ns} patch cephfilesystem {filesystem} --type merge -p ''{"spec":{"metadataServer":{"activeStandby":false}}}''', if: 'if it comes often and Ceph cannot be upgraded'}
   seen: 'src/mds/MDLog.cc: 1445: FAILED ceph_assert(journaler->is_readable() || mds->is_daemon_stopping())'
@@ -55,9 +55,9 @@ messages:
   weak: true
   restart_cures: true
   means: the MDS of Ceph 19.2.0 to 19.2.4 can crash when it retries waiting requests
-  cure: 'The standby takes over. Upgrade Ceph to 19.2.5 or later.'
+  cure: 'The standby takes over. Only if the backtrace shows the retry of a waiting request, upgrade Ceph to 19.2.5 or later.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.5"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.5"}}}''', if: 'only if the backtrace is that of this bug'}
   seen: '*** Caught signal (Segmentation fault) ** in thread 7f1c2a7fc640 thread_name:mds-rank-fin'
   source: https://github.com/ceph/ceph/blob/main/doc/releases/squid.rst
 - id: ceph-caught-signal-segmentation-fault-in-mds
@@ -67,9 +67,9 @@ messages:
   weak: true
   restart_cures: true
   means: the MDS of Ceph 20.2.0 and 20.2.1 can crash when it retries waiting requests
-  cure: 'The standby takes over. Only if the backtrace is that of Ceph''s pull request 68905, upgrade Ceph to 20.2.2 or later.'
+  cure: 'The standby takes over. Only if the backtrace shows the retry of a waiting request, upgrade Ceph to 20.2.5 or later.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'only if the backtrace is that of this bug'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'only if the backtrace is that of this bug'}
   seen: '*** Caught signal (Segmentation fault) ** in thread 7f1c2a7fc640 thread_name:mds-rank-fin'
   source: https://github.com/ceph/ceph/pull/68905
 - id: ceph-cluster-respawning-see-monitor-logs-details
@@ -171,7 +171,7 @@ messages:
   in: [rook-ceph-mds]
   releases: 'ceph <20.2.3'
   means: a directory holds an entry with so much metadata that the MDS of this version has nothing left to write beside it, and aborts
-  cure: 'Upgrade Ceph to a version with this fix (20.2.3 or later), one major version at a time and with a Rook that supports it. Keep a standby MDS until then, and look for files with many or large extended attributes. Do not reset the journal: it is intact.'
+  cure: 'Upgrade Ceph to a version with this fix (20.2.5 or later), one major version at a time and with a Rook that supports it. Keep a standby MDS until then, and look for files with many or large extended attributes. Do not reset the journal: it is intact.'
   seen: 'src/mds/CDir.cc: 2448: FAILED ceph_assert(header || !_set.empty() || !_rm.empty())'
   source: https://github.com/ceph/ceph/pull/68793
 - id: ceph-failed-commit-dir-object-errno-22
@@ -224,7 +224,7 @@ messages:
   releases: 'ceph <20.2.2'
   lasts: true
   means: a CephFS alert rule cannot be evaluated, since Ceph before 20.2.2 reports two standby MDS with the same labels; the filesystem is healthy
-  cure: Ignore the message, or remove that one rule from the PrometheusRule. Ceph 20.2.2 and newer have the fix; upgrade one major version at a time, with a Rook that supports it.
+  cure: Ignore the message, or remove that one rule from the PrometheusRule. Ceph 20.2.5 has the fix; upgrade one major version at a time, with a Rook that supports it.
   run:
   - {changes: 'kubectl -n {ns} edit prometheusrule prometheus-ceph-rules', if: 'until the upgrade, to take the rule out'}
   seen: 'found duplicate series for the match group {fs_id="-1"} on the right hand-side of the operation'

@@ -115,12 +115,12 @@ messages:
   if: ['CephCluster spec.csi.readAffinity.enabled = true']
   releases: 'ceph =20.2.0'
   means: with read affinity on, Ceph 20.2.0 can return old data, which damages file systems on RBD volumes
-  cure: Set spec.cephVersion.image to v20.2.4 or newer, and spec.csi.readAffinity.enabled to false until then. Restart the applications, since mounted volumes keep the old setting. Do not repair the file system before that.
+  cure: Set spec.cephVersion.image to v20.2.5 or newer, and spec.csi.readAffinity.enabled to false until then. Restart the applications, since mounted volumes keep the old setting. Do not repair the file system before that.
   risky:
     loses: a repair can discard damaged files, so take a snapshot of the volume first
     advice: If the error stays, repair the file system while it is unmounted.
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"readAffinity":{"enabled":false}}}}'''}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to this version or a newer one'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'to this version or a newer one'}
   seen: 'ls: cannot access ''/data'': Structure needs cleaning'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Upgrade/ceph-upgrade.md

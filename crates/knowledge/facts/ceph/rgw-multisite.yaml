@@ -336,11 +336,11 @@ messages:
   releases: 'ceph >=20.2.0, ceph <20.2.3'
   restart_cures: true
   means: the settings of the realm changed, and the gateway of this version crashes when it reloads them
-  cure: The gateway comes back with the new settings on its own. Upgrade Ceph to 20.2.3 or later, and run two gateways or more until then (gateway.instances of the CephObjectStore).
+  cure: The gateway comes back with the new settings on its own. Upgrade Ceph to 20.2.5 or later, and run two gateways or more until then (gateway.instances of the CephObjectStore).
   look: ['CephObjectStore/{store} spec.gateway.instances']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"instances":2}}}''', if: 'if there is only one gateway'}
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.4"}}}''', if: 'to a version with the fix'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v20.2.5"}}}''', if: 'to a version with the fix'}
   seen: ' 9: (RGWRealmReloader::reload()+0x2ac) [0x55a0b1]'
   source: https://github.com/ceph/ceph/pull/70262
 - id: ceph-zone-does-not-contain-placement-rule

@@ -230,9 +230,9 @@ messages:
   releases: 'ceph =19.2.1'
   lasts: true
   means: 'parts of the object are missing, as Ceph 19.2.1 deletes them after an object was copied onto itself, which clients do to change its metadata'
-  cure: Upgrade Ceph to 19.2.2 or later at once, and do not let any client change metadata before that. Then look for damaged objects with rgw-gap-list, and restore them from a backup.
+  cure: Upgrade Ceph to 19.2.4 or later at once, and do not let any client change metadata before that. Then look for damaged objects with rgw-gap-list, and restore them from a backup.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.6"}}}''', if: 'at once if Ceph 19.2.1 runs, to this or another version from 19.2.2 on'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.7"}}}''', if: 'at once if Ceph 19.2.1 runs, to this or a later version'}
   seen: 'req 1182 0.012s s3:get_obj iterate_obj() failed with -2'
   source: https://github.com/ceph/ceph/pull/62711
 - id: ceph-name-must-made-up-only-uppercase-lowercase
@@ -256,7 +256,7 @@ messages:
   in: ['rook-ceph-rgw']
   releases: 'ceph >=20.2.0, ceph <20.2.2'
   means: the gateway of Ceph 20.2.0 and 20.2.1 starts with a wrong measured latency, and then syncs fewer objects between the zones at once
-  cure: 'Look at the latency of the OSDs; if it is low, the line means nothing. Upgrade Ceph to 20.2.2 or later.'
+  cure: 'Look at the latency of the OSDs; if it is low, the line means nothing. Upgrade Ceph to 20.2.5 or later.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd perf'}
   seen: 'WARNING: The OSD cluster is overloaded and struggling to complete ops. You need more capacity to serve this level of demand.'

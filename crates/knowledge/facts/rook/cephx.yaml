@@ -36,7 +36,7 @@ messages:
 - id: rook-does-not-support-key-type-change-requested
   says: 'does not support key type "{type}"; change the requested keyType or upgrade Ceph'
   means: keyType {type} is set in spec.security.cephx, but the running Ceph version supports only aes keys
-  cure: 'Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph first: Ceph 19 to 19.2.6, Ceph 20 to 20.2.4. Before an upgrade set csi.keyType to aes unless all nodes run Linux 7.0 or later (7.2 with FIPS): older kernels cannot mount with aes256k keys.'
+  cure: 'Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph first: Ceph 19 to 19.2.7, Ceph 20 to 20.2.5. Before an upgrade set csi.keyType to aes unless all nodes run Linux 7.0 or later (7.2 with FIPS): older kernels cannot mount with aes256k keys.'
   look: ['CephCluster spec.security.cephx.*.keyType']
   run:
   - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to remove keyType'}
@@ -240,7 +240,7 @@ messages:
   says: 'operator or cluster ceph version does not support ceph auth rotate'
   lasts: true
   means: the CephCluster requests new cephx keys, and the running Ceph version has no command to rotate them
-  cure: 'Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled; the old keys keep working. Or upgrade Ceph to 19.2.3, 20.2 or later, which starts the rotation: first set csi.keepPriorKeyCountMax to at least 1, so that mounted volumes keep their key, and disable rbdMirrorPeer, whose peers need a new token.'
+  cure: 'Set keyRotationPolicy in spec.security.cephx of the CephCluster to Disabled; the old keys keep working. Or upgrade Ceph to 19.2.4, 20.2.5 or later, which starts the rotation: first set csi.keepPriorKeyCountMax to at least 1, so that mounted volumes keep their key, and disable rbdMirrorPeer, whose peers need a new token.'
   look: ['CephCluster spec.security.cephx.*.keyRotationPolicy']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"security":{"cephx":{"<part>":{"keyRotationPolicy":"Disabled"}}}}}''', if: 'for each of daemon, csi and rbdMirrorPeer that asks for it'}

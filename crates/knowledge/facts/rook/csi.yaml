@@ -492,9 +492,9 @@ messages:
   says: 'read affinity disabled for Ceph version v20.2.0'
   weak: true
   means: Ceph 20.2.0 can return corrupted data when volumes are read from the nearest OSD, so Rook has switched that off
-  cure: Upgrade Ceph to 20.2.1 or later; Rook then switches read affinity on again automatically.
+  cure: Upgrade Ceph to 20.2.5 or later; Rook then switches read affinity on again automatically.
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with 20.2.1 or a later version'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:<release>"}}}''', if: 'with 20.2.5 or a later version'}
   seen: 'W | ceph-csi: read affinity disabled for Ceph version v20.2.0'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/csi/ceph_connection.go
 - id: rook-resource-requirement-will-not-applied

@@ -81,7 +81,7 @@ messages:
   releases: 'rook =1.18.3'
   lasts: true
   means: 'the chart rook-ceph-cluster 1.18.3 leaves the image of the toolbox empty'
-  cure: 'Update to 1.18.4 or newer, or give toolbox.image in your values, for example quay.io/ceph/ceph:v19.2.3.'
+  cure: 'Update to 1.18.4 or newer, or give toolbox.image in your values, for example quay.io/ceph/ceph:v19.2.4.'
   seen: 'UPGRADE FAILED: cannot patch "rook-ceph-tools" with kind Deployment: Deployment.apps "rook-ceph-tools" is invalid: spec.template.spec.containers[0].image: Required value'
   source: https://github.com/rook/rook/blob/v1.18.4/deploy/charts/rook-ceph-cluster/templates/deployment.yaml
 - id: rook-cephfs-provisioner-sa-cannot-resource-nodes

@@ -163,7 +163,7 @@ messages:
   says: 'an OSD was prepared on device "{device}", but ceph-volume does not report it'
   releases: 'rook >=1.20.4'
   means: the new OSD on {device} is written, but ceph-volume cannot list it, so Rook cannot start it yet
-  cure: Let the job try again. If it persists, make sure that udev runs on the node (/run/udev/data is not empty). On Ceph 20.2.0 or 20.2.1 set spec.cephVersion.image to 20.2.2 or later, which lists devices again where udev data is late.
+  cure: Let the job try again. If it persists, make sure that udev runs on the node (/run/udev/data is not empty). On Ceph 20.2.0 or 20.2.1 set spec.cephVersion.image to 20.2.5 or later, which lists devices again where udev data is late.
   seen: 'failed to configure devices: an OSD was prepared on device "/dev/sdb", but ceph-volume does not report it'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-osd-running-different-ceph-cluster

@@ -14,9 +14,9 @@ messages:
   releases: 'ceph >=19.2.0, ceph <19.2.3'
   lasts: true
   means: the disk of this OSD was enlarged past an offset where Ceph keeps a copy of its label, and Ceph before 19.2.3 does not write the new copy
-  cure: 'Upgrade Ceph to 19.2.3 or later, which writes the copies that are missing. The data is intact: do not wipe the disk.'
+  cure: 'Upgrade Ceph to 19.2.4 or later, which writes the copies that are missing. The data is intact: do not wipe the disk.'
   run:
-  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.3"}}}''', if: 'to update Ceph'}
+  - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v19.2.4"}}}''', if: 'to update Ceph'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-0) _check_main_bdev_label not all labels read properly'
   source: https://github.com/ceph/ceph/pull/61671
 - id: rook-could-not-find-node-hostname-label

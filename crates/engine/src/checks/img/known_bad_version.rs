@@ -40,7 +40,7 @@ check! {
     /// the ConfigMap `rook-ceph-csi-config`.
     ///
     /// # Fix
-    /// Upgrade within the same major version: to 20.2.2 or later, or to 19.2.4 or later. Until then, turn the feature
+    /// Upgrade within the same major version: to 20.2.5 or later, or to 19.2.4 or later. Until then, turn the feature
     /// off. An upgrade does not repair existing damage.
     ///
     /// # References
@@ -152,7 +152,7 @@ struct Affinity {
 
 fn lost_writes(of: &Cluster, cluster: &CephCluster, evidence: Evidence) -> Finding {
     let summary = say!("Ceph 20.2.0 with read affinity loses data written by CephFS clients (rook issue 16839)");
-    let remedy = Remedy::advice(say!("disable read affinity now, then upgrade Ceph to 20.2.2 or later and restart the pods that mount CephFS; read affinity can be re-enabled after that"))
+    let remedy = Remedy::advice(say!("disable read affinity now, then upgrade Ceph to 20.2.5 or later and restart the pods that mount CephFS; read affinity can be re-enabled after that"))
         .step(patch_spec(of, json!({"csi": {"readAffinity": {"enabled": false}}})));
     finding(cluster, Severity::Critical, (summary, remedy), "read-affinity").evidence([evidence])
 }
@@ -174,13 +174,13 @@ fn crashing(of: &Cluster, cluster: &CephCluster, pools: &[&Pool]) -> Finding {
     let summary =
         say!("Ceph 20.2.0 crashes OSDs of erasure coded pools with ec_optimizations: {} (tracker 71642)", names(pools));
     let remedy = Remedy::advice(say!(
-        "upgrade Ceph to 20.2.2 or later before writing more to these pools; the flag cannot be unset"
+        "upgrade Ceph to 20.2.5 or later before writing more to these pools; the flag cannot be unset"
     ))
     .step(
         Command::from(Mutation::Upgrade(Upgrade::CephImage {
             ns: of.ns.clone(),
             cluster: of.name.clone(),
-            image: "quay.io/ceph/ceph:v20.2.2".into(),
+            image: "quay.io/ceph/ceph:v20.2.5".into(),
         }))
         .when("while Ceph is healthy, with this version or a later one"),
     );
