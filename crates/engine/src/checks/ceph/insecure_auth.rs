@@ -2,7 +2,7 @@ use serde_json::{Value, json};
 
 use super::of_codes;
 use crate::check;
-use crate::check::{Answered, Finding, Remedy, Severity};
+use crate::check::{Answered, Finding, Remedy, Severity, Text};
 use crate::checks::common::ceph_commands::{mute_until_upgraded, set_option};
 use crate::checks::common::commands::{ceph_call, patch_spec};
 use crate::checks::common::health::raised;
@@ -83,7 +83,8 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
     let remedy = match *next {
         "AUTH_INSECURE_SERVICE_KEY_TYPE" => rotate(facts, cluster, &codes)?,
         "AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE" | "AUTH_INSECURE_SERVICE_TICKETS" => Remedy::proved(say!(
-            "wait for it to clear, up to three hours after the daemon keys were rotated; then rotate the client keys"
+            "wait for it to clear, up to three hours after the daemon keys were rotated. {}",
+            after_daemons(facts)?
         )),
         "AUTH_INSECURE_CLIENT_KEY_TYPE" => renew_clients(facts, cluster, &codes)?,
         _ if codes.iter().any(|(code, _)| code.ends_with("_KEY_TYPE")) => Remedy::proved(say!(
@@ -116,27 +117,44 @@ fn rotate(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) 
         )));
     }
     let next = next_generation(object);
-    let summary = say!(
-        "rotate the daemon keys, which restarts the daemons one at a time. Then wait three hours, rotate the client keys, and disallow the old cipher last"
-    );
+    let summary = say!("rotate the daemon keys, which restarts the daemons one at a time. {}", after_daemons(facts)?);
     let keys = json!({"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": next}});
     Ok(Remedy::proved(summary).step(patch_spec(cluster, json!({"security": {"cephx": keys}}))))
 }
 
-/// Never give CSI anything a kernel cannot read: mounts would fail.
-fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) -> Result<Remedy, Gap> {
+/// The advice for the keys of the clients, while those of the daemons come first.
+fn after_daemons(facts: &Facts<'_>) -> Result<Text, Gap> {
+    Ok(match old_kernel(facts)? {
+        Some((node, kernel)) => say!(
+            "Keep the CSI keys and the old cipher: kernel {} on {} is older than 7.0, and could not mount with new keys",
+            kernel,
+            node
+        ),
+        None => say!(
+            "Once their warnings have cleared, diagnose again for the client keys: a mount needs kernel 7.0 to use a new one (7.2 with FIPS)"
+        ),
+    })
+}
+
+/// A node that is known to be unable to use the new cipher, and its kernel.
+fn old_kernel<'s>(facts: &Facts<'s>) -> Result<Option<(&'s str, &'s str)>, Gap> {
     // The kernels only decide what the remedy says.
     let nodes = facts.nodes().settled()?.unwrap_or_default();
     let old = nodes.iter().find(|node| minor(&node.kernel).is_some_and(|kernel| kernel < KERNEL));
-    let Some(node) = old else {
+    Ok(old.map(|node| (node.name.as_str(), node.kernel.split(' ').next().unwrap_or_default())))
+}
+
+/// Never give CSI anything a kernel cannot read: mounts would fail.
+fn renew_clients(facts: &Facts<'_>, cluster: &Cluster, codes: &[(&str, &HealthCheck)]) -> Result<Remedy, Gap> {
+    let Some((node, kernel)) = old_kernel(facts)? else {
         return Ok(Remedy::proved(say!(
             "issue new keys to the listed clients (kernel clients only on kernel 7.0 or later); disallow the old cipher once none are listed"
         )));
     };
     let summary = say!(
         "issue new keys to the listed clients, but not to CSI (spec.security.cephx.csi.keyType: aes): kernel {} on {} is older than 7.0 and could not mount with them. Mute the rest until that kernel is upgraded",
-        node.kernel.split(' ').next().unwrap_or_default(),
-        node.name
+        kernel,
+        node
     );
     let remedy = Remedy::proved(summary);
     if cluster.external || !rook_version(facts)?.is_some_and(knows_the_cipher) {
