@@ -144,7 +144,7 @@ pub fn passed(write: Mutation) -> Command {
 }
 
 /// The line of one action, or the summary if it is dropped.
-fn checked(tree: Tree, write: Mutation) -> String {
+pub fn checked(tree: Tree, write: Mutation) -> String {
     let cluster =
         Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
     let step = Command::from(write).in_shell(rookdoctor::checks::common::commands::ceph_shell(&cluster));

@@ -55,6 +55,7 @@ mod monitoring;
 mod order;
 mod overviews;
 mod pasted;
+mod preconditions;
 mod preflight;
 mod probe;
 mod properties;

@@ -61,7 +61,9 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
         }
         harm = action::check(steps, &Cluster(facts));
     });
-    for warning in reverted::of(&facts.fresh(), &remedy.steps).unwrap_or_default() {
+    // The short screen has the summary without the steps.
+    let reverted = reverted::of(&facts.fresh(), &remedy.steps).unwrap_or_default();
+    for warning in action::caveats(&remedy.steps).into_iter().chain(reverted) {
         remedy.summary = say!("{}. {}", remedy.summary, warning);
     }
     if let Some(harm) = harm {
@@ -70,9 +72,6 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
             remedy.fix = FixKind::Guided;
         }
         remedy.summary = say!("not now, as {}. After that: {}", harm, remedy.summary);
-    } else if let Some(warning) = remedy.steps.iter().find_map(Command::refusal) {
-        // The short screen has the summary without the steps.
-        remedy.summary = say!("{}. {}", remedy.summary, warning);
     }
 }
 

@@ -9,6 +9,7 @@
 //! ```
 
 mod catalog;
+mod caveats;
 mod check;
 pub(crate) mod command;
 pub mod fields;
@@ -23,6 +24,7 @@ mod role;
 mod tests;
 mod upgrade;
 
+pub use self::caveats::caveats;
 pub use self::check::{State, check};
 use self::check::{Verdict, trusted};
 use self::command::Command;

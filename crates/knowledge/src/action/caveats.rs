@@ -1,0 +1,49 @@
+//! The preconditions of a remedy's steps, for a reader who sees only its summary.
+
+use super::Verdict;
+use super::command::Command;
+use crate::lang::{Text, phrase};
+use crate::say;
+
+/// One sentence for each step that is refused, or has an undecided precondition. No reason is given twice.
+#[doc(hidden)]
+pub fn caveats(steps: &[Command]) -> Vec<Text> {
+    let (mut caveats, mut stated) = (Vec::new(), Vec::new());
+    let mut is_new = |reason: &Text| {
+        let is_new = !stated.contains(reason);
+        stated.push(reason.clone());
+        is_new
+    };
+    let mut changes = with_choices(steps);
+    // A condition of the whole remedy must not read as that of one option.
+    changes.sort_by_key(|(_, choice)| choice.is_some());
+    for (step, choice) in changes {
+        match step.verdict() {
+            Verdict::False(precondition) if is_new(&precondition.harm()) => caveats.extend(step.refusal()),
+            Verdict::Unknown(all) => {
+                let conditions = all.iter().map(|it| it.condition()).filter(&mut is_new);
+                let conditions = conditions.reduce(|one, next| say!("{}, and {}", one, next));
+                caveats.extend(conditions.map(|conditions| match choice {
+                    Some(when) => say!("Take the step \"{}\" only {}", phrase(when), conditions),
+                    None => say!("Do this only {}", conditions),
+                }));
+            }
+            _ => {}
+        }
+    }
+    caveats
+}
+
+/// The changes for this cluster, each with the clause that begins its branch if that is optional.
+fn with_choices(steps: &[Command]) -> Vec<(&Command, Option<&str>)> {
+    let (mut changes, mut choice) = (Vec::new(), None);
+    for step in steps {
+        if !step.follows() {
+            choice = step.precondition.as_deref();
+        }
+        if !step.only_reads() && !step.is_for_another_install() {
+            changes.push((step, choice));
+        }
+    }
+    changes
+}
