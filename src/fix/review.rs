@@ -44,6 +44,16 @@ pub(super) fn review(
             return Ok(Proposal::Guided(say!("it cannot be ruled out that {}", keeps.harm())));
         }
     }
+    // The user may have given the values, or chosen a step that is refused.
+    for precondition in steps.iter().filter_map(|it| action::preconditions(&it.command)).flatten() {
+        if matches!(precondition, Precondition::HasRebooted(_)) {
+            match optional(holds(facts, &precondition))?.flatten() {
+                Some(true) => {}
+                Some(false) => return Ok(Proposal::Guided(precondition.harm())),
+                None => plan.add_harm(Harm::Unfence, say!("it cannot be ruled out that {}", precondition.harm())),
+            }
+        }
+    }
     if let Origin::Rollback(recorded) = origin {
         plan.does = say!("roll back that change");
         plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));

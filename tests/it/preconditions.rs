@@ -2,14 +2,17 @@
 
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::shell::Command;
+use rookdoctor_knowledge::action::Mutation;
+use rookdoctor_knowledge::operation::CephChange;
 use serde_json::json;
 
-use crate::fixes::{Fixture, tree};
+use crate::actions::checked;
+use crate::fixes::{Fixture, after, tree};
 use crate::scenarios::DIAGNOSES;
 
 /// The default screen, as one line.
 fn screen(tree: Tree) -> String {
-    Vec::from_iter(Fixture::serve(tree).run("diagnose").out.split_whitespace()).join(" ")
+    Vec::from_iter(Fixture::serve(tree).run("diagnose").stdout.split_whitespace()).join(" ")
 }
 
 #[test]
@@ -50,4 +53,34 @@ fn reasons(step: &Command) -> Vec<String> {
     let all = rookdoctor_knowledge::action::preconditions(step).unwrap_or_default();
     let texts = all.iter().flat_map(|it| [it.condition().english(), it.harm().english()]);
     texts.filter(|it| doubt.contains(it)).collect()
+}
+
+fn ceph(arguments: &str) -> Mutation {
+    Mutation::Ceph(CephChange::parse(&Vec::from_iter(arguments.split(' '))).unwrap())
+}
+
+#[test]
+fn client_is_unblocked_only_after_its_node_has_rebooted() {
+    for entry in ["rm 10.64.12.13:0/0", "range rm 10.64.12.13/32"] {
+        let unblock = |name| checked(tree(name), ceph(&format!("osd blocklist {entry}")));
+        assert!(unblock("NODE011-out-of-service-without-reboot").starts_with("not now, as 10.64.12.13 still needs"));
+        assert!(unblock("healthy-classic-podnet").contains("# if the node was power-cycled"));
+        let rebooted = unblock("NODE011-out-of-service-after-reboot");
+        assert!(rebooted.contains("ceph osd blocklist") && !rebooted.contains("power"), "{rebooted}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn fix_does_not_unblock_a_node_that_has_not_rebooted() {
+    let fix = |name| {
+        let entry = json!({"/blocklist": {"10.64.12.13:0/0": "2029-07-09T08:00:00.0+0000"}});
+        let fixture = Fixture::serve(after(tree(name), json!([{"answer": {"to": "osd dump", "set": entry}}])));
+        fixture.run("fix CSI013 --set choice=1 --dry-run -o json")
+    };
+    let refused = fix("NODE011-out-of-service-without-reboot");
+    assert!(refused.json()["kind"] != "Plan" && refused.says("power cycle"), "{refused:?}");
+    assert_eq!(fix("NODE011-out-of-service-after-reboot").json()["kind"], "Plan");
+    let unknown = fix("healthy-classic-podnet").json();
+    assert!(unknown["hazards"].to_string().contains("power cycle"), "{unknown}");
 }

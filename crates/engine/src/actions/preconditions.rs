@@ -1,5 +1,6 @@
 //! Decides the preconditions of actions.
 
+use super::fencing::has_rebooted;
 use super::mounts::{self, Mounts};
 use super::reconcile::{clusters, mons_are_known, operator_can_start};
 use crate::action::{Object, Precondition, Scope};
@@ -105,6 +106,7 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             let gateways = facts.object::<Deployment>(&store.ns, &deployment)?;
             Ok(gateways.is_none_or(|it| it.status.ready_replicas == 0).then_some(true))
         }
+        Precondition::HasRebooted(host) => has_rebooted(facts, host),
         _ => Ok(None),
     }
 }

@@ -70,6 +70,8 @@ pub enum Precondition {
     NoGatewayServes(Object),
     /// No CRD is missing that a working operator would need at its next start.
     OperatorHasCrds,
+    /// The node with this name or address has booted since it was fenced, so that none of its old mounts is left.
+    HasRebooted(String),
 }
 
 /// Some pods of a DaemonSet.
@@ -134,6 +136,7 @@ impl Precondition {
             Self::IsOnlyOperator => say!("if there is no other Rook operator"),
             Self::NoGatewayServes(_) => say!("if all S3 clients get the new port, as the Service changes too"),
             Self::OperatorHasCrds => say!("if the operator's CRDs are installed"),
+            Self::HasRebooted(_) => say!("if the node was power-cycled after it was fenced"),
         }
     }
 
@@ -179,6 +182,9 @@ impl Precondition {
             Self::OperatorHasCrds => {
                 say!("the operator may not start again without its CRDs, so apply them first (OPR012)")
             }
+            Self::HasRebooted(host) => {
+                say!("{} still needs a power cycle, without which its old mounts can corrupt volumes", host)
+            }
         }
     }
 
@@ -196,6 +202,7 @@ impl Precondition {
                 | IsNotBeingRepaired(_)
                 | IsNotInMaintenance(_)
                 | IsUnbound(_)
+                | HasRebooted(_)
         )
     }
 }

@@ -172,7 +172,7 @@ fn by_blocklist(cluster: &Cluster, name: &str, events: &[&Event], entries: &[&En
 }
 
 /// Whether `10.0.0.0/24` (or a bare address) holds the address.
-fn contains(range: &str, address: &str) -> bool {
+pub(crate) fn contains(range: &str, address: &str) -> bool {
     let (base, bits) = range.split_once('/').map_or((range, None), |(base, bits)| (base, bits.parse::<u32>().ok()));
     let bits = |width: u32| width - bits.unwrap_or(width).min(width);
     match (base.trim_matches(['[', ']']).parse(), address.parse()) {

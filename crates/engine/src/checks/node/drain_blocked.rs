@@ -43,7 +43,8 @@ check! {
     /// console shows `libceph: connect … error -101`. Drain first, uncordon afterwards.
     ///
     /// # Fix
-    /// Ask whoever cordoned the node; if no maintenance is going on, `kubectl uncordon <node>`.
+    /// Ask whoever cordoned the node; if no maintenance is going on, `kubectl uncordon <node>`. Remove
+    /// `out-of-service` only after a power cycle: old mounts can corrupt volumes.
     ///
     /// # References
     /// Kubernetes: "Safely Drain a Node", "Non-graceful node shutdown"; Rook:
@@ -53,7 +54,7 @@ check! {
     breaks: Schedulable,
 }
 
-const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
+pub(crate) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 /// Scheduler message fragments for a cordoned node.
 const CORDON: &[&str] = &["were unschedulable", "node.kubernetes.io/unschedulable"];
 
@@ -297,8 +298,9 @@ fn out_of_service(node: &Node, held: &[Pending<'_>]) -> Finding {
     let name = &node.metadata.name;
     let summary = say!("node {} still has the out-of-service taint: nothing can run there", name);
     let untaint = Edit::Untaint { key: OUT_OF_SERVICE.into(), effect: String::new() };
-    let remedy = Remedy::proved(say!("remove the taint once {} is healthy again and its volumes are detached", name))
-        .step(Mutation::Edit(Object::node(name), untaint).into());
+    let remedy =
+        Remedy::proved(say!("remove the taint, which keeps old mounts on {} from writing until it has rebooted", name))
+            .step(Mutation::Edit(Object::node(name), untaint).into());
     let taint = Evidence::field(&object, "spec.taints", OUT_OF_SERVICE);
     Finding::warning(object, summary, remedy)
         .at([Place::node(name.as_str())])

@@ -1,0 +1,14 @@
+about: A node rebooted, was fenced later, and has run since.
+base: healthy-classic-podnet
+happens:
+- unschedulable: {pod: rook-ceph-osd-4-*, since: 30m,
+    message: "0/4 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/out-of-service: nodeshutdown}, 3 node(s) did not match node affinity/selector."}
+- event: {about: Node/birch-w2, reason: Rebooted, since: 50m, message: "Node birch-w2 has been rebooted, boot id: 584eb204-aa8d-4b43-a21a-02deed574cbb"}
+patch:
+- path: cluster-scoped-resources/core/nodes/birch-w2.yaml
+  name: birch-w2
+  merge: {spec: {taints: [{key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute, timeAdded: "2024-07-09T07:20:00Z"}]}}
+- {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-osd-4-*, merge: {spec: {nodeSelector: {kubernetes.io/hostname: birch-w2}}}}
+expect:
+  finds:
+  - {code: NODE011, says: [not now, power cycle], never: [kubectl taint node birch-w2]}
