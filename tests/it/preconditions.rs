@@ -2,7 +2,7 @@
 
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::shell::Command;
-use rookdoctor_knowledge::action::Mutation;
+use rookdoctor_knowledge::action::{CephTask, Mutation};
 use rookdoctor_knowledge::operation::CephChange;
 use serde_json::json;
 
@@ -83,4 +83,24 @@ fn fix_does_not_unblock_a_node_that_has_not_rebooted() {
     assert_eq!(fix("NODE011-out-of-service-after-reboot").json()["kind"], "Plan");
     let unknown = fix("healthy-classic-podnet").json();
     assert!(unknown["hazards"].to_string().contains("power cycle"), "{unknown}");
+}
+
+#[test]
+fn osd_is_marked_in_only_if_its_disk_has_no_errors() {
+    let mark_in = |verb| checked(after(tree("healthy-classic-podnet"), json!([verb])), ceph("osd in 1"));
+    let warning = |code: &str, detail: &str| json!({"health": {"warn": {code: ["1 OSD", detail]}}});
+    for (code, detail) in [
+        ("OSD_TOO_MANY_REPAIRS", "osd.1 had 140 reads repaired"),
+        ("BLUESTORE_SPURIOUS_READ_ERRORS", "osd.1 reads with retries: 3"),
+        ("DEVICE_HEALTH", "ST4000_Z1 (birch-w2:sdb); daemons osd.1; life expectancy between 2024-07-10 and 2024-07-20"),
+    ] {
+        assert!(
+            mark_in(warning(code, detail)).starts_with("not now, as data would move to the failing disk"),
+            "{code}"
+        );
+        assert!(mark_in(warning(code, &detail.replace("osd.1", "osd.12"))).starts_with("kubectl "), "{code}");
+    }
+    assert!(mark_in(json!({"no_quorum": ["a"]})).starts_with("# if the disk of osd.1 has no errors"));
+    let reset = checked(tree("OSD013-out-for-read-errors"), Mutation::CephTask(CephTask::ResetWeight(1)));
+    assert!(reset.starts_with("not now, as data would move"), "{reset}");
 }

@@ -5,6 +5,7 @@ use super::mounts::{self, Mounts};
 use super::reconcile::{clusters, mons_are_known, operator_can_start};
 use crate::action::{Object, Precondition, Scope};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::checks::common::health::failing_disks;
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::operator::{chart_version, operator};
 use crate::checks::opr::support::missing_crds;
@@ -107,6 +108,10 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             Ok(gateways.is_none_or(|it| it.status.ready_replicas == 0).then_some(true))
         }
         Precondition::HasRebooted(host) => has_rebooted(facts, host),
+        Precondition::HasNoDiskErrors(osd) => {
+            let failing = failing_disks(facts.ceph_health()?);
+            Ok(osd.parse().ok().map(|id| !failing.contains(&id)))
+        }
         _ => Ok(None),
     }
 }

@@ -72,6 +72,8 @@ pub enum Precondition {
     OperatorHasCrds,
     /// The node with this name or address has booted since it was fenced, so that none of its old mounts is left.
     HasRebooted(String),
+    /// Ceph reports neither read errors nor a predicted failure for the disk of the OSD with this id.
+    HasNoDiskErrors(String),
 }
 
 /// Some pods of a DaemonSet.
@@ -137,6 +139,7 @@ impl Precondition {
             Self::NoGatewayServes(_) => say!("if all S3 clients get the new port, as the Service changes too"),
             Self::OperatorHasCrds => say!("if the operator's CRDs are installed"),
             Self::HasRebooted(_) => say!("if the node was power-cycled after it was fenced"),
+            Self::HasNoDiskErrors(osd) => say!("if the disk of osd.{} has no errors", osd),
         }
     }
 
@@ -185,6 +188,7 @@ impl Precondition {
             Self::HasRebooted(host) => {
                 say!("{} still needs a power cycle, without which its old mounts can corrupt volumes", host)
             }
+            Self::HasNoDiskErrors(osd) => say!("data would move to the failing disk of osd.{}", osd),
         }
     }
 

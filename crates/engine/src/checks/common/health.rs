@@ -42,7 +42,7 @@ pub(crate) fn acting(detail: &str) -> impl Iterator<Item = i64> {
 
 /// The daemons that a text of a health code names: `osd.3`, `mon.a`.
 pub(crate) fn daemons(text: &str) -> impl Iterator<Item = (&str, &str)> {
-    let words = text.split(|c: char| c.is_whitespace() || ",[]()'".contains(c));
+    let words = text.split(|c: char| c.is_whitespace() || ",;[]()'".contains(c));
     words.filter_map(|word| {
         let (kind, id) = word.split_once('.')?;
         (["osd", "mon", "mgr", "mds"].contains(&kind) && !id.is_empty()).then_some((kind, id))
@@ -53,6 +53,13 @@ pub(crate) fn daemons(text: &str) -> impl Iterator<Item = (&str, &str)> {
 pub(crate) fn osds_of(check: &HealthCheck) -> BTreeSet<i64> {
     let texts = check.details().chain([check.summary.message.as_str()]);
     texts.flat_map(daemons).filter(|(kind, _)| *kind == "osd").filter_map(|(_, id)| id.parse().ok()).collect()
+}
+
+/// The OSDs whose disk has read errors, or is predicted to fail. A muted code counts too.
+pub(crate) fn failing_disks(health: &Health) -> BTreeSet<i64> {
+    const CODES: &[&str] =
+        &["OSD_TOO_MANY_REPAIRS", "BLUESTORE_SPURIOUS_READ_ERRORS", "DEVICE_HEALTH", "DEVICE_HEALTH_IN_USE"];
+    raised(health, CODES).into_iter().flat_map(|(_, check)| osds_of(check)).collect()
 }
 
 /// Whether the monitors answer, and do not take the key.

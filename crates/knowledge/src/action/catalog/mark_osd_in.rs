@@ -11,6 +11,6 @@ action! {
 }
 
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
-    let Mutation::Ceph(change @ CephChange::MarkIn(_)) = write else { return None };
-    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+    let Mutation::Ceph(change @ CephChange::MarkIn(osd)) = write else { return None };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true).requiring([Precondition::HasNoDiskErrors(osd.clone())]))
 }

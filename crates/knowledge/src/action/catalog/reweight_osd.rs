@@ -7,10 +7,16 @@ action! {
     ///
     /// **Undo.** Set the old weight.
     cured: None,
-    examples: [Mutation::CephTask(CephTask::CrushWeight { osd: 1, weight: "1.81940".into() })],
+    examples: [Mutation::CephTask(CephTask::CrushWeight { osd: 1, weight: "1.81940".into() }), Mutation::CephTask(CephTask::ResetWeight(1))],
 }
 
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
-    matches!(write, Mutation::CephTask(CephTask::CrushWeight { .. } | CephTask::ResetWeight(_)))
-        .then(|| Terms::applied(false))
+    match write {
+        Mutation::CephTask(CephTask::CrushWeight { .. }) => Some(Terms::applied(false)),
+        // That also marks it in.
+        Mutation::CephTask(CephTask::ResetWeight(osd)) => {
+            Some(Terms::applied(false).requiring([Precondition::HasNoDiskErrors(osd.to_string())]))
+        }
+        _ => None,
+    }
 }

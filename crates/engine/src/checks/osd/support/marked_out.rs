@@ -2,9 +2,10 @@
 
 use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::checks::common::commands::ceph;
+use crate::checks::common::health::failing_disks;
 use crate::checks::common::osds::names;
 use crate::checks::osd::of_osds;
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, optional};
 use crate::objects::ceph::Status;
 use crate::operation::CephChange;
 use crate::say;
@@ -24,8 +25,18 @@ pub(crate) fn finding(facts: &Facts<'_>, status: &Status) -> Result<Option<Findi
     };
     let (cluster, who) = (facts.cluster()?, names(out.iter().copied()));
     let summary = say!("{} is up but marked out, and CRUSH finds no other place for its data", who);
-    let remedy = Remedy::proved(say!("mark it in again; to remove it, first add another OSD in its failure domain"))
-        .steps(out.iter().map(|id| ceph(cluster, CephChange::MarkIn(id.to_string()))));
+    let failing = optional(facts.fresh().ceph_health())?.map(failing_disks).unwrap_or_default();
+    let (failing, sound): (Vec<i64>, Vec<i64>) = out.iter().partition(|id| failing.contains(id));
+    let replace = say!(
+        "leave {} out, as Ceph reports that its disk is failing, and add an OSD in its failure domain. Keep it running until its data has moved",
+        names(failing.iter().copied())
+    );
+    let remedy = Remedy::proved(match (&failing[..], &sound[..]) {
+        ([], _) => say!("mark it in again; to remove it, first add another OSD in its failure domain"),
+        (_, []) => replace,
+        _ => say!("mark {} in again, but {}", names(sound.iter().copied()), replace),
+    })
+    .steps(sound.iter().map(|id| ceph(cluster, CephChange::MarkIn(id.to_string()))));
     let evidence = [
         Evidence::ceph("osd tree", format!("{who} up, out")),
         Evidence::ceph("status", format!("{} pgs {}", stuck.count, stuck.state_name)),
