@@ -46,12 +46,15 @@ pub(super) fn review(
     }
     // The user may have given the values, or chosen a step that is refused.
     for precondition in steps.iter().filter_map(|it| action::preconditions(&it.command)).flatten() {
-        if matches!(precondition, Precondition::HasRebooted(_)) {
-            match optional(holds(facts, &precondition))?.flatten() {
-                Some(true) => {}
-                Some(false) => return Ok(Proposal::Guided(precondition.harm())),
-                None => plan.add_harm(Harm::Unfence, say!("it cannot be ruled out that {}", precondition.harm())),
-            }
+        let harm = match precondition {
+            Precondition::HasRebooted(_) => Harm::Unfence,
+            Precondition::IsAbovePoolUse { .. } => Harm::StopIo,
+            _ => continue,
+        };
+        match optional(holds(facts, &precondition))?.flatten() {
+            Some(true) => {}
+            Some(false) => return Ok(Proposal::Guided(precondition.harm())),
+            None => plan.add_harm(harm, say!("it cannot be ruled out that {}", precondition.harm())),
         }
     }
     if let Origin::Rollback(recorded) = origin {
@@ -162,6 +165,10 @@ fn can_complete(plan: &Plan) -> Result<(), Text> {
             }
         }
     }
+    let ratios = Vec::from_iter(plan.steps.iter().filter_map(|step| ratio_set_by(&step.act)));
+    if ratios.iter().enumerate().any(|(at, name)| ratios[..at].contains(name)) {
+        return Err(say!("a later step would set the ratio back at once: take it when there is room again"));
+    }
     let is_caps = |step: &Step| matches!(&step.act, Act::Ceph { words, .. } if matches!(CephChange::parse(words), Some(CephChange::Caps { .. })));
     let restarts = |step: &Step| matches!(step.act, Act::Delete { saved: None, .. } | Act::Evict { .. });
     if plan.steps.iter().rposition(is_caps) > plan.steps.iter().rposition(restarts) {
@@ -173,6 +180,11 @@ fn can_complete(plan: &Plan) -> Result<(), Text> {
         Some((start, _)) => Err(say!("no later step would revert \"{}\"", plan.steps[*start].does)),
         None => Ok(()),
     }
+}
+
+fn ratio_set_by(act: &Act) -> Option<String> {
+    let Act::Ceph { words, .. } = act else { return None };
+    if let CephChange::Ratio { name, .. } = CephChange::parse(words)? { Some(name) } else { None }
 }
 
 /// Whether Rook reconciles the whole cluster because of it, and so looks for new disks.
@@ -220,5 +232,16 @@ mod tests {
         assert!(completes(&[scale(1, 0), scale(0, 1)]));
         assert!(!completes(&[scale(1, 0)]));
         assert!(!completes(&[scale(1, 0), scale(0, 1).guard(Condition::OperatorRuns)]));
+    }
+
+    #[test]
+    fn plan_that_sets_one_ratio_twice_is_refused() {
+        let set = |it: &str| {
+            Step::new(say!("x"), Act::Ceph { words: it.split(' ').map(Into::into).collect(), inverse: None })
+        };
+        let completes =
+            |steps: [&str; 2]| can_complete(&Plan::new(say!("x"), Risk::Safe).steps(steps.map(set))).is_ok();
+        assert!(!completes(["osd set-full-ratio 0.96", "osd set-full-ratio 0.95"]));
+        assert!(completes(["osd set-full-ratio 0.95", "osd set-nearfull-ratio 0.85"]));
     }
 }

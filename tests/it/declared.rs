@@ -17,7 +17,7 @@ const READS: &[&str] = &[
     r"kubectl rookdoctor (diagnose|explain|preflight|trace|fix history|probe$)",
     r"kubectl ko ([ns]b status|([ns]bctl|vsctl \S+) (\S*list\S*|show|find))",
     r"helm (get|history|list|search|show|template)",
-    r"ceph (status|df|features|fsid|log last|auth get(-key)?|config help|crash (info|ls\S*)|device ls|balancer status)",
+    r"ceph (status|df|osd df|features|fsid|log last|auth get(-key)?|config help|crash (info|ls\S*)|device ls|balancer status)",
     r"ceph (mgr module ls|mon dump|nfs \S+ (ls|info)|orch ps|rbd task list|telemetry preview|dump_blocked_ops)",
     r"ceph fs (ls|status|(clone|snap-schedule) status|quiesce \S+ --query|snapshot mirror peer_list)",
     r"ceph fs (subvolume (getpath|ls|metadata get|snapshot ls)|subvolumegroup info)",

@@ -104,3 +104,43 @@ fn osd_is_marked_in_only_if_its_disk_has_no_errors() {
     let reset = checked(tree("OSD013-out-for-read-errors"), Mutation::CephTask(CephTask::ResetWeight(1)));
     assert!(reset.starts_with("not now, as data would move"), "{reset}");
 }
+
+#[test]
+fn ratio_is_set_only_above_the_use_of_the_osds() {
+    let set = |ratio: &str| checked(tree("OSD008-full-above-96-percent"), ceph(&format!("osd {ratio}")));
+    assert!(set("set-full-ratio 0.96").starts_with("not now, as an OSD is fuller than 0.96"));
+    assert!(set("set-backfillfull-ratio 0.85").starts_with("not now, as an OSD is fuller than 0.85"));
+    for helps in ["set-full-ratio 0.965", "set-backfillfull-ratio 0.92", "set-nearfull-ratio 0.85"] {
+        assert!(set(helps).contains(helps) && !set(helps).contains("full than"), "{}", set(helps));
+    }
+    let unread = after(tree("healthy-classic-podnet"), json!([{"no_quorum": ["a"]}]));
+    assert!(checked(unread, ceph("osd set-full-ratio 0.95")).contains("if every OSD is less full than 0.95"));
+}
+
+#[test]
+fn quota_is_set_only_above_the_use_of_the_pool() {
+    let set = |quota: &str| {
+        let stats = json!({"stored": 2048, "objects": 10, "bytes_used": 6144, "max_avail": 1e9});
+        let pools = json!({"/pools": [{"name": "data", "id": 2, "stats": stats}]});
+        let tree = after(tree("healthy-classic-podnet"), json!([{"answer": {"to": "df", "set": pools}}]));
+        checked(tree, ceph(&format!("osd pool set-quota data {quota}")))
+    };
+    for too_low in ["max_bytes 2048", "max_bytes 1K", "max_objects 9"] {
+        assert!(set(too_low).starts_with("not now, as data has reached"), "{}", set(too_low));
+    }
+    for enough in ["max_bytes 4K", "max_objects 11", "max_bytes 0"] {
+        assert!(set(enough).starts_with("kubectl "), "{}", set(enough));
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn plan_raises_the_full_ratio_and_does_not_lower_it() {
+    let fixture = Fixture::serve(tree("OSD008-full-above-96-percent"));
+    let steps = |choice: &str| {
+        let document = fixture.run(&format!("fix OSD008 --set choice={choice} --dry-run -o json")).json();
+        if document["kind"] == "Plan" { document["steps"].to_string() } else { String::new() }
+    };
+    assert!(steps("1").contains("set-full-ratio 0.965"), "{}", steps("1"));
+    assert!(!steps("1,2").contains("run ceph osd set-full-ratio 0.95"), "{}", steps("1,2"));
+}

@@ -1,5 +1,6 @@
 //! Checks the actions of a remedy against the facts, and chooses where Ceph's tools run.
 
+mod capacity;
 mod fencing;
 mod install;
 pub mod mounts;

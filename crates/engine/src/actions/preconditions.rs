@@ -1,5 +1,6 @@
 //! Decides the preconditions of actions.
 
+use super::capacity::{is_above_osd_use, is_above_pool_use, keeps_backfill};
 use super::fencing::has_rebooted;
 use super::mounts::{self, Mounts};
 use super::reconcile::{clusters, mons_are_known, operator_can_start};
@@ -108,6 +109,9 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             Ok(gateways.is_none_or(|it| it.status.ready_replicas == 0).then_some(true))
         }
         Precondition::HasRebooted(host) => has_rebooted(facts, host),
+        Precondition::IsAboveOsdUse(ratio) => is_above_osd_use(facts, ratio),
+        Precondition::KeepsBackfill(ratio) => keeps_backfill(facts, ratio),
+        Precondition::IsAbovePoolUse { pool, field, quota } => is_above_pool_use(facts, pool, field, quota),
         Precondition::HasNoDiskErrors(osd) => {
             let failing = failing_disks(facts.ceph_health()?);
             Ok(osd.parse().ok().map(|id| !failing.contains(&id)))

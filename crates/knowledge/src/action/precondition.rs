@@ -74,6 +74,16 @@ pub enum Precondition {
     HasRebooted(String),
     /// Ceph reports neither read errors nor a predicted failure for the disk of the OSD with this id.
     HasNoDiskErrors(String),
+    /// Every OSD is less full than this full ratio.
+    IsAboveOsdUse(String),
+    /// The same for a backfillfull ratio, unless it is raised.
+    KeepsBackfill(String),
+    /// The pool holds less than this quota of `max_bytes` or `max_objects`.
+    IsAbovePoolUse {
+        pool: String,
+        field: String,
+        quota: String,
+    },
 }
 
 /// Some pods of a DaemonSet.
@@ -140,6 +150,8 @@ impl Precondition {
             Self::OperatorHasCrds => say!("if the operator's CRDs are installed"),
             Self::HasRebooted(_) => say!("if the node was power-cycled after it was fenced"),
             Self::HasNoDiskErrors(osd) => say!("if the disk of osd.{} has no errors", osd),
+            Self::IsAboveOsdUse(ratio) | Self::KeepsBackfill(ratio) => say!("if every OSD is less full than {}", ratio),
+            Self::IsAbovePoolUse { pool, .. } => say!("if the new quota is above what {} holds", pool),
         }
     }
 
@@ -189,6 +201,11 @@ impl Precondition {
                 say!("{} still needs a power cycle, without which its old mounts can corrupt volumes", host)
             }
             Self::HasNoDiskErrors(osd) => say!("data would move to the failing disk of osd.{}", osd),
+            Self::IsAboveOsdUse(ratio) => say!("an OSD is fuller than {}, and would refuse writes", ratio),
+            Self::KeepsBackfill(ratio) => say!("an OSD is fuller than {}, and would refuse backfill", ratio),
+            Self::IsAbovePoolUse { pool, quota, .. } => {
+                say!("{} has reached {} already, and would refuse writes", pool, quota)
+            }
         }
     }
 
@@ -207,6 +224,7 @@ impl Precondition {
                 | IsNotInMaintenance(_)
                 | IsUnbound(_)
                 | HasRebooted(_)
+                | IsAbovePoolUse { .. }
         )
     }
 }

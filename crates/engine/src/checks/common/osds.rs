@@ -7,9 +7,16 @@ use crate::subject::Subject;
 
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
+use crate::objects::ceph::OsdDf;
 
 /// The worst first.
 pub(crate) const CAPACITY_CODES: &[&str] = &["OSD_FULL", "OSD_BACKFILLFULL", "OSD_NEARFULL"];
+
+/// The use of the fullest OSD that is in, from 0 to 1.
+pub(crate) fn fullest(usage: &OsdDf) -> Option<f64> {
+    let serving = usage.nodes.iter().filter(|osd| osd.id >= 0 && osd.reweight > 0.0 && osd.kb > 0.0);
+    serving.map(|osd| osd.utilization / 100.0).reduce(f64::max)
+}
 
 /// The OSD that a pod runs.
 pub(crate) fn id_of(row: &PodRow) -> Option<i64> {

@@ -1,12 +1,11 @@
-use crate::checks::common::commands::{ceph, ceph_call};
-use crate::checks::common::osds::CAPACITY_CODES;
-use crate::operation::CephChange;
+use crate::checks::common::commands::ceph_call;
+use crate::checks::common::osds::{self, CAPACITY_CODES};
 use crate::shell::Effect;
 use crate::time;
 use std::collections::BTreeSet;
 
 use super::osd_not_enlarged;
-use super::support::{coarse_pool, low_ratio, wrong_weight};
+use super::support::{coarse_pool, full_ratio, low_ratio, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
@@ -40,7 +39,7 @@ check! {
     ///
     /// # Fix
     /// Add OSDs, or delete data (deleting needs writes too). If one OSD is far above the average, let the balancer
-    /// spread the data. The full ratio may be raised by a few percent for as long as deleting takes, never just to keep
+    /// spread the data. The full ratio may be raised, to below 0.97, for as long as deleting takes, never just to keep
     /// going: an OSD that runs completely out of space stops and does not start again.
     ///
     /// # References
@@ -61,7 +60,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // Per-OSD usage clarifies the finding, which holds without it.
     let (cluster, usage) = (facts.cluster()?, optional(facts.osd_df())?);
     let uneven = usage.filter(|usage| is_uneven(fullest, usage));
-    let found = finding(cluster, health, &codes, usage, uneven.is_some());
+    let ratio = optional(facts.osd_dump())?.and_then(|it| it.full_ratio);
+    let found = finding(cluster, health, &codes, usage, ratio, uneven.is_some());
     let misfits = usage.map(wrong_weight::find).unwrap_or_default();
     let low = low_ratio::explain(facts, code, &found)?;
     let mut gaps = Vec::new();
@@ -85,7 +85,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     )?;
     if low.is_none() && is_held(facts)? {
         found.remedy.summary = say!(
-            "free up space first: delete data, or temporarily raise the full ratio by a few percent. Until then the operator creates no OSDs on new disks: it waits until OSDs are ok to stop, and full ones never are. Once there is space, restart the operator so that it detects new nodes and disks"
+            "free up space first: delete data, or temporarily raise the full ratio above the use of the fullest OSD, and below 0.97. Until then the operator creates no OSDs on new disks: it waits until OSDs are ok to stop, and full ones never are. Once there is space, restart the operator so that it detects new nodes and disks"
         );
     }
     Ok(Answered::judged(vec![found]).blind(gaps))
@@ -124,6 +124,7 @@ fn finding(
     health: &Health,
     codes: &[(&str, &HealthCheck)],
     usage: Option<&OsdDf>,
+    ratio: Option<f64>,
     is_uneven: bool,
 ) -> Finding {
     let level = |code: &str| code.trim_start_matches("OSD_").to_lowercase();
@@ -134,13 +135,8 @@ fn finding(
         Some(("OSD_BACKFILLFULL", _)) => say!("OSDs are too full to accept data from other OSDs: {}", told),
         _ => say!("OSDs are nearly full: {}", told),
     };
-    let full_ratio = |value: &str| ceph(cluster, CephChange::Ratio { name: "full".into(), value: value.into() });
     let mut remedy = if full.is_some() {
-        Remedy::guided(say!(
-            "expand the disks or PVCs of the full OSDs and restart their pods, add OSDs, or delete data; to do so you can raise the full ratio by a few percent (ceph osd set-full-ratio), but set it back afterwards. Restart one OSD at a time, and wait until it is up and all PGs are active"
-        ))
-        .step(full_ratio("0.96").when("only for as long as deleting takes"))
-        .step(full_ratio("0.95").when("when there is room again"))
+        full_ratio::remedy(cluster, ratio, usage.and_then(osds::fullest))
     } else if is_uneven {
         Remedy::guided(say!(
             "let the balancer spread the data, as the fullest OSD is far above average; otherwise add OSDs"

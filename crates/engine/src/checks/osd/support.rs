@@ -5,6 +5,7 @@ pub(crate) mod claimed_device;
 pub(crate) mod coarse_pool;
 pub(crate) mod crash_reasons;
 pub(crate) mod drains_held;
+pub(crate) mod full_ratio;
 pub(crate) mod ghost_space;
 pub(crate) mod heartbeats;
 pub(crate) mod interrupted_prepare;

@@ -76,6 +76,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
             .requiring(restores_size.then_some(Precondition::PgsAreWhole))
             .requiring(write.starts_reconcile().then_some(can_reconcile))
             .requiring(write.starts_operator().then_some(Precondition::OperatorHasCrds))
+            .requiring(fields.iter().filter_map(|(path, after)| of_capacity_limit(object, path, after)))
             .requiring(
                 fields
                     .iter()
@@ -83,6 +84,20 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
                     .filter_map(|(path, after)| of_shared_setting(object, path, after)),
             ),
     )
+}
+
+/// A limit below what is in use stops writes or backfill.
+fn of_capacity_limit(object: &Object, path: &[String], after: &Value) -> Option<Precondition> {
+    let limit = after.as_str().map(str::to_owned).or_else(|| after.as_number().map(ToString::to_string))?;
+    match Vec::from_iter(path.iter().map(String::as_str))[..] {
+        ["spec", "storage", "fullRatio"] => Some(Precondition::IsAboveOsdUse(limit)),
+        ["spec", "storage", "backfillFullRatio"] => Some(Precondition::KeepsBackfill(limit)),
+        ["spec", "quotas", key] if object.is(Resource::CephBlockPool) && limit != "0" => {
+            let field = if key == "maxObjects" { "max_objects" } else { "max_bytes" };
+            Some(Precondition::IsAbovePoolUse { pool: object.name.clone(), field: field.into(), quota: limit })
+        }
+        _ => None,
+    }
 }
 
 /// A setting that several nodes, gateways or clusters share may be right for the others.

@@ -12,6 +12,11 @@ action! {
 }
 
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
-    let Mutation::Ceph(change @ CephChange::Ratio { .. }) = write else { return None };
-    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+    let Mutation::Ceph(change @ CephChange::Ratio { name, value }) = write else { return None };
+    let fits = match name.as_str() {
+        "full" => Some(Precondition::IsAboveOsdUse(value.clone())),
+        "backfillfull" => Some(Precondition::KeepsBackfill(value.clone())),
+        _ => None,
+    };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true).requiring(fits))
 }

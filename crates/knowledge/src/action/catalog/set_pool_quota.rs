@@ -7,10 +7,11 @@ action! {
     ///
     /// **Undo.** Set the old value.
     cured: Some("pool-quota-full"),
-    examples: [ceph("osd pool set-quota replicapool max_bytes 0")],
+    examples: [ceph("osd pool set-quota replicapool max_bytes 0"), ceph("osd pool set-quota replicapool max_objects 5000")],
 }
 
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
-    let Mutation::Ceph(change @ CephChange::Quota { .. }) = write else { return None };
-    is_allowed_in_ceph(change).then(|| Terms::applied(true))
+    let Mutation::Ceph(change @ CephChange::Quota { pool, field, value }) = write else { return None };
+    let fits = Precondition::IsAbovePoolUse { pool: pool.clone(), field: field.clone(), quota: value.clone() };
+    is_allowed_in_ceph(change).then(|| Terms::applied(true).requiring((value != "0").then_some(fits)))
 }

@@ -4,6 +4,7 @@ use serde_json::json;
 
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::common::commands::{ceph, patch_spec};
+use crate::checks::common::osds::fullest;
 use crate::facts::{Facts, Gap, optional};
 use crate::operation::CephChange;
 use crate::say;
@@ -47,10 +48,17 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
     };
     let summary =
         say!("{}, because {} is {} (default {})", finding.summary, raised.name, raised.shown(), raised.default);
-    let remedy = Remedy::proved(if low.iter().all(|it| value(it) == it.default) {
-        say!("reset the thresholds to their defaults; the disks do not need more space")
+    let cure = if low.iter().all(|it| value(it) == it.default) {
+        say!("reset the thresholds to their defaults")
     } else {
-        say!("raise the thresholds, keeping their order; the disks do not need more space")
+        say!("raise the thresholds, keeping their order")
+    };
+    let remedy = Remedy::proved(match optional(facts.osd_df())?.and_then(fullest) {
+        Some(used) if values.iter().all(|it| used < *it) => say!("{}; the disks do not need more space", cure),
+        Some(used) => {
+            say!("{}, and add OSDs or delete data: an OSD is {} % full", cure, format!("{:.0}", used * 100.0))
+        }
+        None => cure,
     });
     let remedy = remedy.steps(low.iter().map(reset));
     let values: Vec<String> = low.iter().map(|it| format!("{} {}", it.name, it.shown())).collect();
