@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use rookdoctor_engine::actions::reverted;
-
 use super::condition::ceph::holds_nothing;
 use super::plans::restart_operator;
 use super::{Act, Case, Condition, Object, Step};
@@ -309,6 +307,5 @@ pub fn reconcile_warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
         vec![say!("Rook then reconciles the whole cluster: it also applies earlier changes that are still pending")];
     warnings.extend(waits(cluster));
     warnings.extend(disks);
-    warnings.extend(reverted::warnings(facts)?);
     Ok(warnings)
 }

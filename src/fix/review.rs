@@ -9,7 +9,7 @@ use super::hazard::{self, Accept};
 use super::pause::{Pause, in_effect};
 use super::propose::Origin;
 use super::restart::reconcile_warnings;
-use super::{Act, Condition, Plan, Proposal, Step};
+use super::{Act, Condition, Object, Plan, Proposal, Step};
 use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};
 use crate::checks::common::operator::OPERATOR;
 use crate::facts::{Cluster, Facts, Gap, kinds, optional};
@@ -72,9 +72,9 @@ pub(super) fn review(
         Act::Patch { object, .. } | Act::Delete { object, .. } | Act::Evict { object } => Some(object.clone()),
         _ => None,
     }));
-    let owners = written.iter().filter(|it| reverted::POOL_OWNERS.iter().any(|kind| it.kind == kind.kind));
-    let pools = reverted::of_pools(facts, &Vec::from_iter(owners.map(|it| it.name.as_str())))?;
-    plan.warnings.extend(pools);
+    for effect in reverted_by(facts, &plan, &written)? {
+        plan.add_hazard(Accept::Unattended, effect);
+    }
     let can_start = Precondition::CsiOperatorCanStart;
     if written.iter().any(|it| it.name.starts_with(MANAGER)) && optional(holds(facts, &can_start))? != Some(Some(true))
     {
@@ -112,6 +112,18 @@ pub(super) fn review(
         }
     }
     Ok(Proposal::Plan(plan))
+}
+
+/// The settings outside Kubernetes that Rook would overwrite, and that no undo restores.
+fn reverted_by(facts: &Facts<'_>, plan: &Plan, written: &[Object]) -> Result<Vec<Text>, Gap> {
+    if starts_reconcile(plan) {
+        return reverted::warnings(facts);
+    }
+    let edits_obc = written.iter().any(|it| it.kind == kinds::BUCKET_CLAIM.kind);
+    let buckets = if edits_obc { reverted::bucket_policies(facts)? } else { None };
+    let owners = written.iter().filter(|it| reverted::POOL_OWNERS.iter().any(|kind| it.kind == kind.kind));
+    let pools = reverted::of_pools(facts, &Vec::from_iter(owners.map(|it| it.name.as_str())))?;
+    Ok(buckets.into_iter().chain(pools).collect())
 }
 
 /// Whether the cause is confirmed, or the check has its own fix for a state that it has read, such as a crashing CNI pod.
@@ -219,7 +231,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::fix::{Object, Risk};
+    use crate::fix::Risk;
 
     fn scale(from: u32, to: u32) -> Step {
         let [before, after] = [from, to].map(|replicas| json!({"spec": {"replicas": replicas}}));

@@ -4,11 +4,13 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor::shell::Command;
 use rookdoctor_knowledge::action::{CephTask, Mutation};
 use rookdoctor_knowledge::operation::CephChange;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::actions::checked;
-use crate::fixes::{Fixture, after, tree};
+use crate::fixes::{Fixture, after, capture, tree};
+use crate::rollback::edited;
 use crate::scenarios::DIAGNOSES;
+use crate::support;
 
 /// The default screen, as one line.
 fn screen(tree: Tree) -> String {
@@ -143,4 +145,51 @@ fn plan_raises_the_full_ratio_and_does_not_lower_it() {
     };
     assert!(steps("1").contains("set-full-ratio 0.965"), "{}", steps("1"));
     assert!(!steps("1,2").contains("run ceph osd set-full-ratio 0.95"), "{}", steps("1,2"));
+}
+
+/// A cluster with one OBC, under a Rook that manages the policies of buckets.
+fn with_bucket(name: &str, phase: &str, config: Value) -> Tree {
+    let mut tree = edited(tree(name), "namespaces/rook-ceph/apps/deployments.yaml", "rook-ceph-operator", |it| {
+        it["spec"]["template"]["spec"]["containers"][0]["image"] = "rook/ceph:v1.16.9".into();
+    });
+    let obc = json!({
+        "apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucketClaim", "metadata": {"name": "photos", "namespace": "apps"},
+        "spec": {"additionalConfig": config}, "status": {"phase": phase},
+    });
+    tree.write("namespaces/apps/objectbucket.io/objectbucketclaims/photos.yaml", obc.to_string().into_bytes());
+    tree
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn plan_that_may_remove_bucket_policies_needs_consent() {
+    let needs_consent = |phase: &str, config: Value| {
+        let tree = with_bucket("OPR001-operator-down", phase, config);
+        let ran = Fixture::serve(tree).run("fix OPR001 --set maintenance=no --dry-run -o json");
+        let is_hazard = ran.json()["hazards"].to_string().contains("policies and lifecycle rules");
+        assert!(ran.json()["kind"] == "Plan" && is_hazard == ran.says("policies and lifecycle rules"), "{ran:?}");
+        is_hazard
+    };
+    assert!(needs_consent("Bound", json!({})));
+    assert!(needs_consent("Bound", json!({"bucketPolicy": "{}"})));
+    assert!(!needs_consent("Bound", json!({"bucketPolicy": "{}", "bucketLifecycle": "{}"})));
+    assert!(!needs_consent("Pending", json!({})));
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn yes_alone_does_not_restart_the_operator_over_buckets() {
+    let fixture = Fixture::serve(capture("client-profile-removed"));
+    let ran = fixture.run("fix CSI009 --yes");
+    assert!(ran.code == Some(5) && ran.says("accept=unattended") && fixture.changes_made().is_empty(), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn later_option_warns_of_bucket_policies_on_its_own_line() {
+    let diagnosis = support::run(&support::bundle(with_bucket("OSD008-full-at-95-percent", "Bound", json!({}))));
+    let remedy = &diagnosis.findings.iter().find(|it| it.check.code == "OSD008").unwrap().finding.remedy;
+    let warned = Vec::from_iter(remedy.commands.iter().filter(|it| it.contains("lifecycle rules")));
+    assert!(matches!(warned[..], [line] if line.contains("rollout restart")), "{:#?}", remedy.commands);
+    assert!(!remedy.summary.english().contains("lifecycle rules"));
 }

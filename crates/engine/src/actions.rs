@@ -61,6 +61,9 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
         for step in steps.iter_mut().filter(|it| it.restores().is_none() && lowers_memory_limit(facts, it)) {
             *step = step.clone().with_hazard(Hazard::StopIo);
         }
+        for step in steps.iter_mut().filter(|it| !it.acts_now() && it.note.is_none()) {
+            step.note = reverted::of_buckets(&facts.fresh(), step).ok().flatten().map(|it| it.english());
+        }
         harm = action::check(steps, &Cluster(facts));
     });
     // The short screen has the summary without the steps.
@@ -96,6 +99,7 @@ pub fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
         read => read,
     };
     let reverted = facts.each([()], |facts, ()| reverted::of(facts, &remedy.steps));
+    let reverted = both(reverted, facts.each(&remedy.steps, |facts, step| reverted::of_buckets(facts, step)));
     let others = both(hazards::read_disks(facts, remedy), install::read(facts, remedy));
     both(both(facts.each(&all, wanted), reverted), others).map(drop)
 }

@@ -14,18 +14,31 @@ use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 use crate::shell::Command;
 
-/// What the steps of a remedy would make Rook overwrite.
+/// What the steps of a remedy would make Rook overwrite. The buckets count only for its first or a required change.
 pub(super) fn of(facts: &Facts<'_>, steps: &[Command]) -> Result<Vec<Text>, Gap> {
-    let writes = steps.iter().filter(|it| !it.is_for_another_install()).flat_map(Command::writes);
-    if writes.clone().any(Mutation::starts_reconcile) {
-        return warnings(facts);
-    }
-    let edited = Vec::from_iter(writes.filter_map(|it| if let Mutation::Edit(it, _) = it { Some(it) } else { None }));
-    let edits_obc = edited.iter().any(|it| it.kind == Kind::ObjectBucketClaim);
-    let owners = edited.iter().filter(|it| POOL_OWNERS.iter().any(|kind| it.kind == Kind::named(&kind.resource())));
-    let owners = Vec::from_iter(owners.map(|it| it.name.as_str()));
-    let (buckets, pools) = both(if edits_obc { bucket_policies(facts) } else { Ok(None) }, of_pools(facts, &owners))?;
-    Ok(buckets.into_iter().chain(pools).collect())
+    let changes = steps.iter().filter(|it| !it.only_reads() && !it.is_for_another_install());
+    let mut advised = changes.clone().enumerate().filter(|(at, step)| *at == 0 || step.acts_now());
+    let buckets = if advised.any(|(_, step)| provisions_buckets(step)) { bucket_policies(facts) } else { Ok(None) };
+    let writes = changes.flat_map(Command::writes);
+    let (ratio, pools) = if writes.clone().any(Mutation::starts_reconcile) {
+        (full_ratio(facts), pool_limits(facts, |_| true))
+    } else {
+        let edited = writes.filter_map(|it| if let Mutation::Edit(it, _) = it { Some(it) } else { None });
+        let owners = edited.filter(|it| POOL_OWNERS.iter().any(|kind| it.kind == Kind::named(&kind.resource())));
+        (Ok(None), of_pools(facts, &Vec::from_iter(owners.map(|it| it.name.as_str()))))
+    };
+    let (buckets, (ratio, pools)) = both(buckets, both(ratio, pools))?;
+    Ok([buckets, ratio, pools].into_iter().flatten().collect())
+}
+
+/// What this step would make Rook remove from buckets.
+pub(super) fn of_buckets(facts: &Facts<'_>, step: &Command) -> Result<Option<Text>, Gap> {
+    if provisions_buckets(step) { bucket_policies(facts) } else { Ok(None) }
+}
+
+fn provisions_buckets(step: &Command) -> bool {
+    let edits_obc = |it: &Mutation| matches!(it, Mutation::Edit(object, _) if object.kind == Kind::ObjectBucketClaim);
+    step.writes().iter().any(|it| it.starts_reconcile() || edits_obc(it))
 }
 
 /// The kinds from which Rook writes the settings of pools.
@@ -36,11 +49,10 @@ pub fn of_pools(facts: &Facts<'_>, owners: &[&str]) -> Result<Option<Text>, Gap>
     if owners.is_empty() { Ok(None) } else { pool_limits(facts, |owner| owners.contains(&owner)) }
 }
 
-/// From 1.16 on, Rook removes what an OBC does not specify.
-fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
-    let has_obcs =
-        || Ok(facts.installed(kinds::BUCKET_CLAIM)? && !facts.list::<BucketClaim>(None, Select::all())?.is_empty());
-    let (version, has_obcs) = both(rook_version(facts), optional(has_obcs()))?;
+/// From 1.16 on, Rook removes what an OBC does not specify. It does so when it starts, and when a CephCluster changes.
+#[doc(hidden)]
+pub fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
+    let (version, has_obcs) = both(rook_version(facts), optional(may_lose_policies(facts)))?;
     let may_have_obcs = match has_obcs {
         Some(has_obcs) => has_obcs,
         None => optional(facts.daemon_deployments())?
@@ -48,6 +60,21 @@ fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
     };
     Ok((may_have_obcs && version.is_none_or(|it| it >= (1, 16, 0))).then(|| {
         say!("Rook then removes the policies and lifecycle rules that were set through S3 on the buckets of OBCs")
+    }))
+}
+
+/// Whether an OBC may have a bucket of Rook whose policy or lifecycle rules it does not specify.
+fn may_lose_policies(facts: &Facts<'_>) -> Result<bool, Gap> {
+    if !facts.installed(kinds::BUCKET_CLAIM)? {
+        return Ok(false);
+    }
+    let (obcs, classes) = both(facts.list::<BucketClaim>(None, Select::all()), optional(facts.storage_classes()))?;
+    Ok(obcs.iter().any(|obc| {
+        let class = classes.into_iter().flatten().find(|it| it.metadata.name == obc.spec.storage_class_name);
+        let specifies = |key: &&str| obc.spec.additional_config.contains_key(*key);
+        class.is_none_or(|it| it.provisioner.ends_with("ceph.rook.io/bucket"))
+            && !["Pending", "Failed"].contains(&obc.status.phase.as_str())
+            && !["bucketPolicy", "bucketLifecycle"].iter().all(specifies)
     }))
 }
 
