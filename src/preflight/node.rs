@@ -13,7 +13,7 @@ use crate::checks::common::budgets;
 use crate::checks::common::commands::ceph;
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::node::{drain_blocked, node_not_ready};
-use crate::checks::osd::{crush_name, osd_down};
+use crate::checks::osd::{is_crush_host, osd_down};
 use crate::checks::ovn::{central, namespace, ovn_central_down};
 use crate::diagnosis::{Also, Diagnosis, Scope, Status, ask, diagnose};
 use crate::facts::overlay::Kept;
@@ -165,8 +165,8 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
     let mut osds: BTreeSet<i64> = here().filter_map(id).collect();
     // An OSD whose pod is evicted already is still below its host in the CRUSH map.
     if let Ok(tree) = asking.ask(facts.osd_tree()) {
-        let host = crush_name(node);
-        osds.extend(tree.nodes.iter().map(|it| it.id).filter(|id| *id >= 0 && tree.host_of(*id) == Some(&host)));
+        let is_here = |id: &i64| *id >= 0 && tree.host_of(*id).is_some_and(|host| is_crush_host(node, host));
+        osds.extend(tree.nodes.iter().map(|it| it.id).filter(is_here));
     }
     let asked = if running.is_empty() { Ok(None) } else { facts.ok_to_stop(&running).map(Some) };
     let asked = match asked {

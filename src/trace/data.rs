@@ -7,7 +7,7 @@ use super::sight::{Asking, Known, Sight};
 use super::{Link, Part, State, groups};
 use crate::check::{Place, Text};
 use crate::checks::ceph::pool_unplaceable::room;
-use crate::checks::osd::crush_name;
+use crate::checks::osd::is_crush_host;
 use crate::facts::Facts;
 use crate::facts::tables::PodRow;
 use crate::objects::ceph::{FsDump, FsEntry, OsdTree, Pool, TreeNode};
@@ -208,7 +208,7 @@ fn hosts(sight: &Sight<'_>, tree: &OsdTree, osds: &BTreeSet<i64>, broken: State)
         Ok(rows) => rows,
         Err(why) => return Link::new(Part::OsdNodes, some(names), State::Unknown, why.clone()),
     };
-    let bad = rows.iter().filter(|row| !row.is_ready() && names.contains(crush_name(&row.name).as_str()));
+    let bad = rows.iter().filter(|row| !row.is_ready() && names.iter().any(|host| is_crush_host(&row.name, host)));
     let bad: Vec<&str> = bad.map(|row| row.name.as_str()).collect();
     if bad.is_empty() {
         return ready_hosts(sight, tree, osds, names);
@@ -219,11 +219,11 @@ fn hosts(sight: &Sight<'_>, tree: &OsdTree, osds: &BTreeSet<i64>, broken: State)
 
 /// A Ready node may have a late Lease, or keep its OSD off.
 fn ready_hosts(sight: &Sight<'_>, tree: &OsdTree, osds: &BTreeSet<i64>, names: BTreeSet<&str>) -> Link {
-    let late = sight.late.iter().filter(|node| names.contains(crush_name(node).as_str()));
+    let late = sight.late.iter().filter(|node| names.iter().any(|host| is_crush_host(node, host)));
     let late = late.map(|node| (node, say!("{}, but its kubelet does not renew its Lease", "Ready")));
     let down = tree.osds().filter(|it| it.is_down() && osds.contains(&it.id));
     let down: BTreeSet<&str> = down.filter_map(|it| tree.host_of(it.id)).collect();
-    let barring = sight.obstacles.iter().filter(|(node, _)| down.contains(crush_name(node).as_str()));
+    let barring = sight.obstacles.iter().filter(|(node, _)| down.iter().any(|host| is_crush_host(node, host)));
     match late.chain(barring.map(|(node, text)| (node, text.clone()))).next() {
         Some((node, text)) => Link::new(Part::OsdNodes, node, WEAK, text).at(Place::node(*node)),
         None => Link::new(Part::OsdNodes, some(names), State::Well, say!("Ready")),

@@ -12,7 +12,7 @@ use super::{NAME, State, data};
 use crate::check::Text;
 use crate::checks::ceph::pool_unplaceable::room;
 use crate::checks::csi::is_ceph_driver;
-use crate::checks::osd::crush_name;
+use crate::checks::osd::is_crush_host;
 use crate::clean::clean;
 use crate::facts::{Facts, Select};
 use crate::objects::ceph::{FsDump, OsdTree, Pool};
@@ -162,7 +162,7 @@ impl Goes {
     fn takes(&self, tree: &OsdTree, osd: i64) -> bool {
         match self {
             Self::Osd(id) => *id == osd,
-            Self::Node(node) => tree.host_of(osd) == Some(&crush_name(node)),
+            Self::Node(node) => tree.host_of(osd).is_some_and(|host| is_crush_host(node, host)),
             Self::Pool(_) => false,
         }
     }

@@ -5,6 +5,7 @@ pub(crate) mod csi_plugins;
 pub(crate) mod daemons;
 pub(crate) mod failures;
 pub(crate) mod gateway_logs;
+pub(crate) mod hostnames;
 pub(crate) mod leases;
 pub(crate) mod maintenance;
 pub mod operator;

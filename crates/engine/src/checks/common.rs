@@ -44,4 +44,4 @@ pub(crate) mod taints;
 pub(crate) mod webhooks;
 
 pub use crate::components::operator;
-pub(crate) use crate::components::{csi_plugins, failures, gateway_logs, maintenance, pods, standalone_csi};
+pub(crate) use crate::components::{csi_plugins, failures, gateway_logs, hostnames, maintenance, pods, standalone_csi};

@@ -23,9 +23,9 @@ pub mod support;
 use crate::action::{Mutation, Object};
 use crate::checks::common::ceph_commands::mark_out;
 use crate::checks::common::commands::ceph;
-#[doc(hidden)]
-pub use crate::checks::common::osds::crush_name;
 use crate::checks::common::osds::id_of;
+#[doc(hidden)]
+pub use crate::checks::common::osds::{crush_name, is_crush_host};
 use crate::operation::CephChange;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,8 +6,9 @@ use serde_json::json;
 
 use crate::components::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::components::daemons::{daemon_of, deployment_name, pods_of_daemon, pods_of_type};
+use crate::components::hostnames::bound_node;
 use crate::components::operator::OPERATOR;
-use crate::components::pods::{bound_to, is_lost};
+use crate::components::pods::is_lost;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, Deployment, PersistentVolume, Pod};
@@ -130,7 +131,8 @@ pub(super) fn pool_name(pool: &BlockPool) -> &str {
 
 fn of_pod(facts: &Facts<'_>, pod: &Pod, reads: &mut Reads) -> Vec<Subject> {
     let (ns, node) = (&pod.metadata.namespace, pod.spec.node_name.as_str());
-    let mut all = vec![Subject::node(if node.is_empty() { bound_to(pod).unwrap_or_default() } else { node })];
+    let bound = if node.is_empty() { reads.take(bound_node(facts, pod)).flatten() } else { None };
+    let mut all = vec![Subject::node(bound.as_ref().map_or(node, |it| it.name.as_str()))];
     for name in pod.claims() {
         all.push(Subject::object(kinds::CLAIM, ns, &name));
         all.extend(reads.take(node_plugin(facts, ns, &name, node)).unwrap_or_default());

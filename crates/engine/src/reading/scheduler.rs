@@ -1,7 +1,7 @@
 //! The scheduler counts a reason for every node. Only some of them are about a node that the pod was meant for.
 
 use super::observations::Observation;
-use crate::checks::common::pods::bound_to;
+use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::taints;
 use crate::facts::{Facts, Gap, optional};
 
@@ -16,7 +16,7 @@ pub(super) fn applied(facts: &Facts<'_>, observation: Observation) -> Result<Obs
         return Ok(observation);
     };
     let Some(nodes) = optional(facts.nodes())? else { return Ok(observation) };
-    let is_bound = bound_to(pod).is_some_and(|host| nodes.iter().any(|node| node.name == host));
+    let is_bound = bound_node(facts, pod)?.is_some_and(|bound| nodes.iter().any(|node| node.name == bound.name));
     let applied = taints::named(facts, pod, &decisive(observation.text(), is_bound))?.into_owned();
     Ok(Observation { applied: Some(applied), ..observation })
 }

@@ -11,7 +11,7 @@ use crate::checks::common::commands::ceph_command;
 pub use crate::checks::common::crush::Room;
 use crate::checks::common::crush::room_on;
 use crate::checks::common::health::raised;
-use crate::checks::common::osds::crush_name;
+use crate::checks::common::osds::is_crush_host;
 use crate::facts::tables::NodeRow;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known};
 use crate::hazard::Hazard;
@@ -175,7 +175,7 @@ fn places_left<'n>(nodes: &'n [NodeRow], tree: &OsdTree, room: &Room<'_>) -> imp
     } else {
         room.osds.iter().filter_map(|osd| tree.host_of(*osd)).map(str::to_owned).collect()
     };
-    let left = nodes.iter().filter(move |node| !hosts.contains(&crush_name(&node.name)));
+    let left = nodes.iter().filter(move |node| !hosts.iter().any(|host| is_crush_host(&node.name, host)));
     left.map(|node| Place::node(&node.name))
 }
 

@@ -1,5 +1,6 @@
 //! The names of OSDs and their hosts, and the health codes for their capacity.
 
+use super::hostnames::short;
 use super::limit_range::too_small;
 use crate::components::daemons::pods_of_daemon;
 use crate::status;
@@ -26,6 +27,12 @@ pub(crate) fn id_of(row: &PodRow) -> Option<i64> {
 /// The name that Rook gives a node's bucket in the CRUSH map, where dots are not allowed.
 pub fn crush_name(node: &str) -> String {
     node.replace('.', "-")
+}
+
+/// Whether a bucket of the CRUSH map is that of a node. Rook names it after the hostname label, which often lacks the domain.
+#[doc(hidden)]
+pub fn is_crush_host(node: &str, bucket: &str) -> bool {
+    crush_name(node) == bucket || short(node) == bucket
 }
 
 /// `osd.1, osd.4`

@@ -8,6 +8,7 @@ use serde_json::json;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::commands::{edit_cluster, patch_spec};
+use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::bound_to;
 use crate::facts::{Facts, Gap, Select, Why, optional};
 use crate::knowledge::{self, Versions};
@@ -54,10 +55,12 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     let (is_tainted, is_unmatched) =
         (message.contains("untolerated taint"), message.contains("node affinity/selector"));
     let Some(host) = bound_to(pod).filter(|_| is_tainted || is_unmatched) else { return Ok(None) };
-    let Some(node) = optional(facts.object::<Node>("", host))?.flatten() else { return Ok(None) };
+    let Some(bound) = bound_node(facts, pod)? else { return Ok(None) };
+    let Some(node) = optional(facts.object::<Node>("", &bound.name))?.flatten() else { return Ok(None) };
     if let Some(relabelled) = relabelled(facts, node, host)? {
         return Ok(Some(relabelled));
     }
+    let host = bound.name.as_str();
     let is_custom = |taint: &&Taint| {
         let known = knowledge::all().meanings(&format!("taint {{{}: }}", taint.key), &[], &Versions::new());
         !taint.key.contains("kubernetes.io/") && known.is_empty()
@@ -95,7 +98,10 @@ fn tolerate(facts: &Facts<'_>, daemon: &str, taint: &Taint) -> Result<Command, G
 
 /// The node that has the name which a pod selects, but no longer the label, while no other node has it.
 fn relabelled(facts: &Facts<'_>, node: &Node, host: &str) -> Result<Option<Tainted>, Gap> {
-    let Some(label) = node.metadata.labels.get(HOSTNAME).filter(|label| *label != host) else { return Ok(None) };
+    let Some(label) = node.metadata.labels.get(HOSTNAME).filter(|label| *label != host && node.metadata.name == host)
+    else {
+        return Ok(None);
+    };
     let labelled = optional(facts.list::<Node>(None, Select::label(format!("{HOSTNAME}={host}"))))?;
     Ok(labelled.filter(|nodes| nodes.is_empty()).map(|_| Tainted {
         cause: say!("it selects the hostname label {}, which was changed to {} on that node", host, label),

@@ -90,7 +90,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for held in alive {
         let Some((pod, event)) = held.waits else { continue };
         if held.users.as_ref().is_none_or(|users| !users.is_empty()) {
-            findings.push(used_twice::finding(held, pod, event, held.users.as_ref().and_then(|users| users.first())));
+            findings.push(used_twice::finding(
+                facts,
+                held,
+                pod,
+                event,
+                held.users.as_ref().and_then(|users| users.first()),
+            )?);
             continue;
         }
         let found = not_let_go(held, event);

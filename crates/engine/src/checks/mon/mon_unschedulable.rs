@@ -8,8 +8,9 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::checks::common::age::older;
+use crate::checks::common::hostnames::{BoundNode, bound_node};
 use crate::checks::common::maintenance::in_maintenance;
-use crate::checks::common::pods::{bound_to, unschedulable};
+use crate::checks::common::pods::unschedulable;
 use crate::checks::common::taints;
 use crate::checks::common::taints::Tainted;
 use crate::facts::tables::{NodeRow, PodRow};
@@ -45,7 +46,7 @@ check! {
     /// # References
     /// Rook: Storage-Configuration/Advanced/ceph-mon-health, "Failing over a Monitor"; mon/health.go.
     "MON006" "mon-unschedulable" Mon,
-    needs: [MonPods, Nodes, Objects],
+    needs: [Discovery, CephClusters, MonPods, Nodes, Objects],
     breaks: MonRuns,
 }
 
@@ -66,14 +67,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let planned = if opened.seen.is_empty() { BTreeSet::new() } else { in_maintenance(facts)? };
     let refused = opened.seen.iter().filter_map(|(row, pod)| Some((*row, *pod, unschedulable(pod)?.message.as_str())));
     let refused = facts.each(refused, |facts, (_, pod, words)| {
-        both(taints::named(facts, pod, words), taints::on_bound_node(facts, pod, words))
+        both(both(taints::named(facts, pod, words), taints::on_bound_node(facts, pod, words)), bound_node(facts, pod))
     })?;
-    let findings = refused.seen.iter().filter_map(|((row, pod, words), (named, tainted))| {
+    let findings = refused.seen.iter().filter_map(|((row, pod, words), ((named, tainted), bound))| {
         // Waiting does not remove a taint.
         let id = row
             .daemon_id(PREFIX)
             .filter(|_| tainted.is_some() || older(facts, pod.metadata.creation_timestamp, WAITING))?;
-        let found = finding(ns, id, pod, [*words, &**named], nodes, tainted.as_ref());
+        let found = finding(ns, id, pod, [*words, &**named], nodes, bound.as_ref(), tainted.as_ref());
         let found = found.evidence([Evidence::pod_row(row, ns)]);
         let mut blocking = found.at.iter().filter_map(Place::as_node);
         let waits =
@@ -90,12 +91,13 @@ fn finding(
     pod: &Pod,
     [words, named]: [&str; 2],
     nodes: &[NodeRow],
+    bound: Option<&BoundNode>,
     tainted: Option<&Tainted>,
 ) -> Finding {
     let (mon, is_canary) = id.split_once('-').map_or((id, false), |(mon, _)| (mon, true));
-    let bound = bound_to(pod);
+    let gone = bound.filter(|it| it.is_gone).map(|it| it.name.as_str());
+    let bound = bound.map(|it| it.name.as_str());
     let blocked = blocked(named, bound, nodes);
-    let gone = bound.filter(|bound| !nodes.is_empty() && nodes.iter().all(|node| node.name != **bound));
     let (why, remedy) = match (gone, tainted) {
         (Some(node), _) => (
             say!("its node {} no longer exists in Kubernetes, and it is pinned to that name", node),

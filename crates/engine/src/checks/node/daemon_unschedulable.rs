@@ -6,9 +6,10 @@ use super::{daemon_of, unplaced};
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::common::hostnames::{BoundNode, bound_node};
 use crate::checks::common::known::where_set;
 use crate::checks::common::maintenance::in_maintenance;
-use crate::checks::common::pods::{bound_to, unschedulable};
+use crate::checks::common::pods::unschedulable;
 use crate::checks::common::taints;
 use crate::checks::common::taints::Tainted;
 use crate::facts::tables::{NodeRow, PodRow};
@@ -65,15 +66,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings = Vec::new();
     for (row, pod) in &pods.seen {
         let Some(words) = unschedulable(pod).filter(|words| !is_owned(row, &words.message)) else { continue };
-        let host = bound_to(pod).and_then(|host| node_of(host, nodes));
-        let waits = host.is_some_and(|node| planned.contains(node.name.as_str()));
+        let bound = bound_node(facts, pod)?;
+        let waits = bound.as_ref().is_some_and(|node| planned.contains(node.name.as_str()));
         // Waiting does not remove a taint.
         let tainted = taints::on_bound_node(facts, pod, &words.message)?;
         if tainted.is_some() || waits || !status::is_in_progress(facts, &Subject::pod(row))? {
             let named = taints::named(facts, pod, &words.message)?;
-            let reason = reason(pod, &named, nodes);
+            let reason = reason(bound.as_ref(), &named, nodes);
             let asks_for_labels = reason.field == "affinity" && named.contains("node affinity/selector");
-            let unmet = if asks_for_labels && bound_to(pod).is_none() { labels::unmet(facts, pod)? } else { None };
+            let unmet = if asks_for_labels && bound.is_none() { labels::unmet(facts, pod)? } else { None };
             let too_large = if reason.field == "resources" { requests::unmet(facts, pod)? } else { None };
             let held = held(facts, row, pod, &words.message)?;
             let (reason, commands, more) = match (held, tainted) {
@@ -129,7 +130,7 @@ fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[No
         let edit = source::of_placement(facts, pod)?;
         return Ok(edit.map(|edit| edit.when(format!("to change its {}", reason.field))).into_iter().collect());
     }
-    let wanted = wanted_nodes(pod, words, nodes);
+    let wanted = wanted_nodes(bound_node(facts, pod)?.as_ref(), words, nodes);
     let cordoned = nodes.iter().filter(|node| node.is_ready() && node.is_cordoned());
     let cordoned = cordoned.filter(|node| wanted.contains(&Place::node(&node.name)));
     Ok(cordoned
@@ -150,22 +151,23 @@ fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRo
     let is_known = reason.field != "hostNetwork";
     let remedy = if is_known { Remedy::proved(fix) } else { Remedy::guided(fix) };
     let remedy = remedy.steps(commands);
-    let gone = bound_to(pod).filter(|host| node_of(host, nodes).is_none());
-    let gone = gone.map(|host| osd_without_node(facts, row, pod, host)).transpose()?.flatten();
+    let bound = bound_node(facts, pod)?;
+    let gone = bound.as_ref().filter(|it| it.is_gone);
+    let gone = gone.map(|it| osd_without_node(facts, row, pod, &it.name)).transpose()?.flatten();
     let (summary, remedy) = gone.unwrap_or((summary, remedy));
     let evidence = Evidence::field(&object, "status.conditions[PodScheduled]", &words.message);
     Ok(Finding::warning(object, summary, remedy)
-        .at(wanted_nodes(pod, named, nodes).into_iter().chain(daemon_of(row)))
+        .at(wanted_nodes(bound.as_ref(), named, nodes).into_iter().chain(daemon_of(row)))
         .since(words.last_transition_time)
         .evidence([evidence.at(words.last_transition_time)]))
 }
 
 /// A pod that is bound to a node waits for that one, whatever the others lack.
-fn reason(pod: &Pod, words: &str, nodes: &[NodeRow]) -> Reason {
-    let Some(host) = bound_to(pod) else { return decode(words, true) };
-    let (why, fix) = match node_of(host, nodes) {
-        None => (
-            say!("it is pinned to {}, but no node has that name", host),
+fn reason(bound: Option<&BoundNode>, words: &str, nodes: &[NodeRow]) -> Reason {
+    let Some(bound) = bound else { return decode(words, true) };
+    let (why, fix) = match nodes.iter().find(|node| node.name == bound.name) {
+        None if bound.is_gone => (
+            say!("it is pinned to {}, but no node has that name", bound.name),
             say!(
                 "bring that node back under the same name; only if it is gone for good, replace the daemon following Rook's procedure"
             ),
@@ -174,22 +176,15 @@ fn reason(pod: &Pod, words: &str, nodes: &[NodeRow]) -> Reason {
         Some(node) if node.is_cordoned() => {
             (say!("its node {} is cordoned", node.name), say!("uncordon the node if no maintenance is in progress"))
         }
-        Some(_) => return decode(words, false),
+        _ => return decode(words, false),
     };
     Reason { why, fix, field: "" }
 }
 
-/// The hostname that a pod is bound by may be the short form of the node's name.
-fn node_of<'n>(host: &str, nodes: &'n [NodeRow]) -> Option<&'n NodeRow> {
-    let short = |name: &'n str| name.split('.').next().unwrap_or(name);
-    let exact = nodes.iter().find(|node| node.name == host);
-    exact.or_else(|| nodes.iter().find(|node| short(&node.name) == host))
-}
-
 /// Where the pod would be: the node that it is bound to, else those that would have to come back to take it.
-fn wanted_nodes(pod: &Pod, words: &str, nodes: &[NodeRow]) -> Vec<Place> {
-    if let Some(node) = bound_to(pod) {
-        return vec![Place::node(node_of(node, nodes).map_or(node, |node| node.name.as_str()))];
+fn wanted_nodes(bound: Option<&BoundNode>, words: &str, nodes: &[NodeRow]) -> Vec<Place> {
+    if let Some(node) = bound {
+        return vec![Place::node(&node.name)];
     }
     let lost =
         ["node.kubernetes.io/unreachable", "node.kubernetes.io/not-ready"].iter().any(|taint| words.contains(taint));

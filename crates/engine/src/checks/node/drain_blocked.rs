@@ -7,6 +7,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::budgets::{closed_on, held_up, pods_on, tight};
 use crate::checks::common::commands::patch_spec;
+use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::maintenance::{cordoned_at, in_maintenance};
 use crate::checks::common::pods::{bound_to, unschedulable};
 use crate::checks::common::taints;
@@ -88,7 +89,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         if row.is_cordoned() {
             let carried: Vec<&PodRow> = rook.rows.iter().copied().filter(|pod| pod.node == row.name).collect();
             let there = there.seen.iter().find(|(seen, _)| seen.name == row.name).map_or(&[][..], |(_, pods)| *pods);
-            let held = held(row, &by_cordon);
+            let held = held(facts, row, &by_cordon)?;
             if let Some(finding) = in_a_circle(row, object(row), &held, closed_on(facts, there, &tight)) {
                 findings.push(finding);
                 continue;
@@ -110,7 +111,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let severity = if is_planned { Severity::Info } else { found.severity };
             findings.push(Finding { severity, ..found });
         } else if let Some(node) = object(row).filter(|node| row.is_ready() && is_out_of_service(node)) {
-            findings.push(out_of_service(node, &held(row, &by_taint)));
+            findings.push(out_of_service(node, &held(facts, row, &by_taint)?));
         }
     }
     let gaps = [pods.blind, told.blind, opened.blind, unread, there.blind, rook.blind];
@@ -205,9 +206,12 @@ fn trimming(
 }
 
 /// Pods that this node could take: bound to it, or to none.
-fn held<'s>(row: &NodeRow, pending: &[Pending<'s>]) -> Vec<Pending<'s>> {
-    let fits = |pod: &Pod| bound_to(pod).is_none_or(|host| host == row.name);
-    pending.iter().filter(|(_, pod)| fits(pod)).copied().collect()
+fn held<'s>(facts: &Facts<'_>, row: &NodeRow, pending: &[Pending<'s>]) -> Result<Vec<Pending<'s>>, Gap> {
+    let mut held = Vec::new();
+    for waiting @ (_, pod) in pending {
+        held.extend(bound_node(facts, pod)?.is_none_or(|it| it.name == row.name).then_some(*waiting));
+    }
+    Ok(held)
 }
 
 pub(crate) fn is_out_of_service(node: &Node) -> bool {

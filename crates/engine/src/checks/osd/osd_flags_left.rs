@@ -2,7 +2,7 @@ use super::unset_flag;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::health::is_muted;
-use crate::checks::common::osds::crush_name;
+use crate::checks::common::osds::is_crush_host;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{Health, OsdDump, OsdTree};
@@ -178,7 +178,7 @@ fn is_rooks_own(facts: &Facts<'_>, bucket: &str) -> Result<bool, Gap> {
 }
 
 fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow], tree: Option<&OsdTree>) -> Finding {
-    let node = nodes.iter().find(|node| crush_name(&node.name) == bucket);
+    let node = nodes.iter().find(|node| is_crush_host(&node.name, bucket));
     let list = flags.join(", ");
     let unset = unset_flag(cluster, &flags.join(","), Some(bucket));
     let line = Evidence::ceph("osd dump", format!("crush_node_flags: {bucket} {list}"));

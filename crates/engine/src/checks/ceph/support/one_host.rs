@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::action::Mutation;
 use crate::check::{Evidence, Finding, Remedy};
-use crate::checks::common::osds::crush_name;
+use crate::checks::common::osds::is_crush_host;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Pool};
@@ -52,9 +52,8 @@ pub(crate) fn explain(
         "Bring {} back first: uncordon it if drained, and check that its OSDs start; the data is then available. When all PGs are clean, set failureDomain: host and enableCrushUpdates: true for these pools (without it Rook does not change an existing pool's rule), and let Ceph move the replicas before the next node goes down. Leave min_size as it is, and do not give up on any OSD",
         *host
     ));
-    // CRUSH writes dashes for the dots of a node's name.
     let nodes = facts.nodes().settled()?.unwrap_or_default();
-    let cordoned = nodes.iter().find(|node| crush_name(&node.name) == *host && node.is_cordoned());
+    let cordoned = nodes.iter().find(|node| is_crush_host(&node.name, host) && node.is_cordoned());
     let remedy = remedy.steps(cordoned.map(|node| Mutation::uncordon(&node.name).into()));
     let proof = Evidence::ceph("osd crush rule dump", format!("{first}: its rule chooses by osd"));
     let finding = Finding { summary, remedy, ..finding }.evidence([proof]);

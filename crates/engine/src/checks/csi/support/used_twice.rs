@@ -4,6 +4,7 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::hostnames::hostname;
 use crate::checks::csi::edit;
 use crate::checks::csi::volume_files_slow::patch_template;
 use crate::checks::csi::volume_stuck_attached::Held;
@@ -15,7 +16,13 @@ use crate::say;
 use crate::shell::Command;
 
 /// `user` holds the volume, if it can be seen who does.
-pub(crate) fn finding(held: &Held<'_>, pod: &Pod, event: &Event, user: Option<&&Pod>) -> Finding {
+pub(crate) fn finding(
+    facts: &Facts<'_>,
+    held: &Held<'_>,
+    pod: &Pod,
+    event: &Event,
+    user: Option<&&Pod>,
+) -> Result<Finding, Gap> {
     let (node, pvc) = (&held.attachment.node, held.name());
     let name = &pod.metadata.name;
     let summary = match user {
@@ -28,7 +35,7 @@ pub(crate) fn finding(held: &Held<'_>, pod: &Pod, event: &Event, user: Option<&&
         ),
         None => say!("pod {} is waiting for {}, which another pod on {} is using", name, pvc, node),
     };
-    held.finding(event, summary, remedy(&pvc, node, pod, user.copied()))
+    Ok(held.finding(event, summary, remedy(&pvc, [node, &hostname(facts, node)?], pod, user.copied())))
 }
 
 /// A driver that attaches nothing lets the node find out that the image is open elsewhere.
@@ -47,12 +54,13 @@ pub(crate) fn explain(facts: &Facts<'_>, pod: &Pod, rows: &[&VolumeRow], finding
     let summary =
         say!("pod {} is waiting for {}, which is ReadWriteOnce and in use on {} by pod {}", name, pvc, node, other);
     let evidence = Evidence::field(&ObjectRef::pod(user), "spec.volumes", format!("{pvc} on {node}"));
-    Ok(Finding { summary, remedy: remedy(&pvc, node, pod, Some(user)), ..finding }
+    Ok(Finding { summary, remedy: remedy(&pvc, [node, &hostname(facts, node)?], pod, Some(user)), ..finding }
         .evidence([evidence])
         .lacks(Some(&[])))
 }
 
-fn remedy(pvc: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
+/// `host` is the hostname label of `node`.
+fn remedy(pvc: &str, [node, host]: [&str; 2], pod: &Pod, user: Option<&Pod>) -> Remedy {
     let Some((user, (kind, owner))) = user.and_then(|user| Some((user, user.workload()?))) else {
         return Remedy::proved(say!(
             "stop the pod that uses {} on {}; if one Deployment creates both, set its strategy to Recreate, as the access mode allows one node at a time",
@@ -66,7 +74,7 @@ fn remedy(pvc: &str, node: &str, pod: &Pod, user: Option<&Pod>) -> Remedy {
             "Run {} and the waiting pod, which belongs to another workload, on the same node (podAffinity in the waiting one), or move the data to a ReadWriteMany PVC from a CephFS StorageClass. Until then, the waiting pod gets the volume once the other one exits",
             format!("{kind} {owner}")
         ));
-        let there = json!({"nodeSelector": {"kubernetes.io/hostname": node}});
+        let there = json!({"nodeSelector": {"kubernetes.io/hostname": host}});
         let can_move = pod.workload().is_some_and(|(kind, _)| kind != "DaemonSet");
         let Some(patch) = patch_template(pod, &there, &[]).filter(|_| can_move) else {
             return match kind {

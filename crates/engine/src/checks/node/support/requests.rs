@@ -1,14 +1,16 @@
 //! A request of a pending pod that exceeds every node that it may run on, even an empty one.
 
 use super::scheduler::Reason;
-use crate::checks::common::pods::bound_to;
+use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::quantity::{bytes, text};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST};
 use crate::objects::kube::{Node, Pod};
 use crate::say;
 
 pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Reason>, Gap> {
-    let rows: Vec<_> = facts.nodes()?.iter().filter(|it| bound_to(pod).is_none_or(|host| host == it.name)).collect();
+    let bound = bound_node(facts, pod)?;
+    let rows: Vec<_> =
+        facts.nodes()?.iter().filter(|it| bound.as_ref().is_none_or(|bound| bound.name == it.name)).collect();
     if rows.len() > OPEN_AT_MOST {
         return Ok(None);
     }

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::common::osds::{crush_name, is_osd_starting};
+use crate::checks::common::hostnames::bound_node;
+use crate::checks::common::osds::{is_crush_host, is_osd_starting};
 use crate::checks::osd::{OsdPods, by_osd};
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
@@ -86,9 +87,9 @@ impl<'s> Sight<'s> {
         let unplaced = self.lost.iter_mut().filter(|osd| osd.host.is_empty());
         let unplaced: Vec<_> =
             unplaced.filter_map(|osd| Some((osd.pods.as_ref()?.rows.first()?.name.clone(), osd))).collect();
-        let each = facts.each(unplaced, |facts, (pod, _)| facts.pod(ns, pod))?;
-        for ((_, osd), pod) in each.seen {
-            osd.host = pod.spec.node_selector.get("kubernetes.io/hostname").cloned().unwrap_or_default();
+        let each = facts.each(unplaced, |facts, (pod, _)| bound_node(facts, facts.pod(ns, pod)?))?;
+        for ((_, osd), bound) in each.seen {
+            osd.host = bound.map(|it| it.name).unwrap_or_default();
         }
         self.blind.extend(each.blind);
         Ok(())
@@ -98,7 +99,7 @@ impl<'s> Sight<'s> {
     pub fn count_on(&self, host: &str) -> usize {
         let pods = self.pods.values().filter(|pods| pods.node() == Some(host)).count();
         let bucket =
-            self.tree.and_then(|tree| tree.nodes.iter().find(|it| it.kind == "host" && it.name == crush_name(host)));
+            self.tree.and_then(|tree| tree.nodes.iter().find(|it| it.kind == "host" && is_crush_host(host, &it.name)));
         pods.max(bucket.map_or(0, |bucket| bucket.children.len()))
     }
 }

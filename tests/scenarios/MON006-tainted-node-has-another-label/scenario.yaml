@@ -1,0 +1,15 @@
+about: The node of mon.b was tainted. Its hostname label, which the mon selects, is not its name.
+base: healthy-classic-podnet
+happens:
+- unschedulable: {pod: rook-ceph-mon-b-*, since: 45m,
+    message: "0/4 nodes are available: 1 node(s) had untolerated taint {dedicated: gpu}, 3 node(s) didn't match Pod's node affinity/selector."}
+patch:
+- path: cluster-scoped-resources/core/nodes/birch-w2.yaml
+  name: birch-w2
+  merge:
+    metadata: {labels: {kubernetes.io/hostname: storage-2}}
+    spec: {taints: [{key: dedicated, value: gpu, effect: NoSchedule}]}
+- {path: namespaces/rook-ceph/core/pods.yaml, name: rook-ceph-mon-b-*, merge: {spec: {nodeSelector: {kubernetes.io/hostname: storage-2}}}}
+expect:
+  finds:
+  - {code: MON006, says: [birch-w2 has the taint dedicated=gpu, kubectl taint node birch-w2], never: [no longer exists, restore the label]}
