@@ -85,7 +85,7 @@ fn rollback_on_the_lab_changes_only_the_tag() {
     let release = |tag| include_str!("../../lab/manifests/helm/rook-ceph-cluster.yaml").replace("CEPH_TAG", tag);
     let (ran, after) = fix(
         &Fixture::serve(capture("helm-rollback")),
-        "IMG010 --yes --set accept=override-setting",
+        "IMG010 --yes --set accept=override-setting,unattended",
         &[&release("v20.2.3")],
     );
     assert_eq!(after, [release("v20.2.4")], "{ran:?}");
@@ -124,7 +124,7 @@ fn added_affinity_is_removed_whole() {
     let file = format!(
         "cephClusterSpec:\n  placement:\n    mgr:\n      nodeAffinity:\n        requiredDuringSchedulingIgnoredDuringExecution: {terms}\n"
     );
-    let arguments = "NODE008 --yes --set accept=unconfirmed-cause,override-setting,logged-value";
+    let arguments = "NODE008 --yes --set accept=unconfirmed-cause,override-setting,logged-value,unattended";
     let (ran, after) = fix(&Fixture::serve(capture("helm-mgr-affinity")), arguments, &[&file]);
     assert_eq!(after, ["cephClusterSpec:\n  placement:\n    mgr: {}\n"], "{ran:?}");
 }

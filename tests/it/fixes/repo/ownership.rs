@@ -62,7 +62,7 @@ fn values_from(kind: &str) -> String {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn release_with_the_default_image_is_a_candidate() {
-    let fix = Fix(Fixture::serve(capture("helm-rollback")), "IMG010 --set accept=override-setting");
+    let fix = Fix(Fixture::serve(capture("helm-rollback")), "IMG010 --set accept=override-setting,unattended");
     let [live, wanted] = ["{cephImage: {tag: v20.2.3}}", "{cephImage: {tag: v20.2.4}}"];
     let plain = release(PLAIN);
     fix.refuses(&[("b/hr.yaml", &release(live)), ("a/hr.yaml", &plain)], "a/hr.yaml:1");
