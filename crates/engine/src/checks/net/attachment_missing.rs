@@ -8,7 +8,7 @@ use crate::checks::common::commands::ceph_shell;
 use crate::checks::common::findings::list;
 use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, both};
+use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, both};
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NETWORK_STATUS, NETWORKS, Selection, interfaces, wanted_networks};
 use crate::say;
@@ -51,7 +51,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_lost = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && !node.is_ready());
     let shared: Vec<Selection> =
         networks.iter().filter(|it| is_shared(it, &rows)).map(|it| it.selection.clone()).collect();
-    let suspects = rows.into_iter().filter(|row| is_suspect(row) && !is_lost(row));
+    let (mut suspects, others): (Vec<_>, Vec<_>) =
+        rows.into_iter().filter(|row| !is_lost(row)).partition(|row| is_suspect(row));
+    // A new OSD may not have looked for its address yet.
+    let new = others.into_iter().filter(|row| row.is_new() && !row.ip.is_empty());
+    suspects.extend(new.take(OPEN_AT_MOST.saturating_sub(suspects.len())));
     let opened = facts.each(suspects, |facts, row| facts.pod(&row.ns, &row.name))?;
     let cluster = facts.cluster()?;
     let pods: Vec<&Pod> = opened.seen.iter().map(|(_, pod)| *pod).collect();
