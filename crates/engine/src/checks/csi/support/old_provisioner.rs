@@ -46,10 +46,13 @@ fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usi
     );
     let driver = format!("{operator_ns}.rbd.csi.ceph.com");
     let remedy = Remedy::proved(say!(
-        "delete the StorageClass and recreate it for CSI driver {}, with clusterID, pool and secrets as in csi/rbd/storageclass.yaml of the installed Rook version; the pending PVCs are then provisioned. Existing volumes are not affected",
+        "recreate the StorageClass for CSI driver {}, with clusterID, pool and secrets as in csi/rbd/storageclass.yaml of the installed Rook version; the pending PVCs are then provisioned. Existing volumes are not affected",
         driver
     ))
-    .step(Command::changes(format!("kubectl get storageclass {0} -o yaml > {0}.yaml && kubectl delete storageclass {0}", quoted(name))));
+    .step(Command::changes(format!(
+        "kubectl get storageclass {0} -o yaml > {0}.yaml && ${{EDITOR:-vi}} {0}.yaml && kubectl replace --force -f {0}.yaml",
+        quoted(name)
+    )));
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
     let evidence = Evidence::field(&object, "provisioner", &class.provisioner);
     Finding::warning(object, summary, remedy).detail("flex").evidence([evidence])
