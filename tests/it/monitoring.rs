@@ -4,6 +4,7 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor_scenarios::happens::edit::{add, edit, merge_patch, put_list};
 use serde_json::{Value, json};
 
+use crate::double::{Act, Double, Fault, Faults};
 use crate::fixes::{Fixture, capture};
 use crate::support;
 
@@ -118,7 +119,7 @@ fn older_bundle_new_cluster_and_disabled_monitoring_have_no_finding() {
 }
 
 #[test]
-fn service_monitor_is_read_live_and_captured_and_a_denied_read_is_unknown() {
+fn service_monitor_is_read_live_and_captured_and_a_failed_read_is_unknown() {
     let fixture = Fixture::serve(granted(quiet(missing()), operator()));
     let status = |arguments: &str| {
         let report = fixture.run(&format!("{arguments} --only OPR012 -o json")).json();
@@ -127,6 +128,15 @@ fn service_monitor_is_read_live_and_captured_and_a_denied_read_is_unknown() {
     let bundle = fixture.state().join("bundle.tar.gz").display().to_string();
     let captured = fixture.run(&format!("capture -f {bundle}"));
     assert_eq!([status("diagnose"), status(&format!("--bundle {bundle}"))], ["found", "found"], "{captured:?}");
+
+    // The roles of earlier versions lack this permission.
     fixture.double.deny("list", "servicemonitors");
-    assert_eq!(status("diagnose"), "unknown");
+    let report = fixture.run("-o json").json();
+    let note = report["findings"].as_array().unwrap().iter().find(|it| it["code"] == "ACC002").unwrap();
+    assert!(note["severity"] == "info" && note.to_string().contains("servicemonitors"), "{note:#}");
+    assert_ne!(status("diagnose"), "unknown");
+
+    let fails = Faults::some([Fault::at("/apis/monitoring.coreos.com/v1/namespaces", Act::Refuse(500))]);
+    let failing = Fixture::with(Double::serve(granted(quiet(missing()), operator()), fails));
+    assert_eq!(failing.run("--only OPR012").code, Some(3));
 }

@@ -235,6 +235,7 @@ pub const OPTIONAL: &[Kind] = &[
     OPERATOR_CONFIG,
     CLIENT_PROFILE_MAPPING,
     OBJECT_BUCKET,
+    SERVICE_MONITOR,
 ];
 
 /// The kind of the object that an operation names.

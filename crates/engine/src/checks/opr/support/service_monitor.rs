@@ -10,6 +10,7 @@ use crate::objects::prometheus::ServiceMonitor;
 use crate::reads::is_unrecorded;
 use crate::state::State;
 use crate::status::{Phase, reconcile};
+use crate::subject::metadata::is_optional;
 use crate::{say, time};
 
 const NAME: &str = "rook-ceph-mgr";
@@ -62,7 +63,7 @@ pub(crate) fn finding(
         Monitor::Unread(unknown) => Some(unknown),
     };
     let (denied, is_early) = both(denied(facts).settled(), is_early(facts))?;
-    gaps.extend(unread.or(denied.as_ref().err()).filter(|it| !is_unrecorded(it)).cloned());
+    gaps.extend(unread.or(denied.as_ref().err()).filter(|it| !is_unrecorded(it) && !is_optional(it)).cloned());
     if is_early && logged.is_none() {
         return Ok(None);
     }
