@@ -41,6 +41,7 @@ use crate::fix::propose::{comes_first, propose, roots};
 use crate::fix::runbook::{self, runbook};
 use crate::fix::script::commented;
 use crate::fix::{Plan, Proposal};
+use crate::goal::Goal;
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
 use crate::operation::{Answers, can_apply};
@@ -190,6 +191,13 @@ impl Session<'_> {
         assigned
     }
 
+    /// Read before the first step, which may delete the pods. `None` if nothing will be changed, or it cannot be read now.
+    async fn goal(&self, flags: &Fix, diagnosis: &Diagnosis, placed: &Placed) -> Option<Goal> {
+        let applies = flags.dry_run.is_none() && !flags.script && flags.repo.is_none();
+        let live = self.opened.live().filter(|_| applies && (flags.yes || is_interactive(self, flags)))?;
+        Goal::read(&live.fresh(), diagnosis, placed).await.ok()
+    }
+
     async fn diagnose_again(&mut self) -> Result<(), Failed> {
         self.diagnoses = Self::open_since(self.cli, self.baseline.clone(), self.screen, true).await?.diagnoses;
         Ok(())
@@ -308,7 +316,7 @@ async fn each(session: &Session<'_>, flags: &Fix, wanted: Vec<(&Diagnosis, &Plac
             Went::Fixed => {}
             Went::ByHand if flags.dry_run.is_some() => {}
             Went::ByHand => ended = Exit::FixNotApplied,
-            Went::Stopped(exit) => return Ok(exit),
+            stopped => return Ok(stopped.exit()),
         }
     }
     Ok(ended)
@@ -320,7 +328,20 @@ enum Went {
     Fixed,
     /// A person must act, and the runbook is shown.
     ByHand,
+    /// Its goal was seen, and the cluster has a root cause that it did not have before.
+    NewRootCause,
     Stopped(Exit),
+}
+
+impl Went {
+    fn exit(self) -> Exit {
+        match self {
+            Self::Fixed => Exit::Healthy,
+            Self::ByHand => Exit::FixNotApplied,
+            Self::NewRootCause => Exit::FixFailed,
+            Self::Stopped(exit) => exit,
+        }
+    }
 }
 
 impl From<Exit> for Went {
@@ -383,6 +404,8 @@ async fn one(
     mut answers: Answers,
 ) -> Result<Went, Failed> {
     let mut accepted = accepted(&answers)?;
+    let goal = or_interrupt(async { Ok(session.goal(flags, diagnosis, placed).await) }).await?;
+    let fault = (diagnosis, placed, goal.as_ref());
     let rollback =
         or_interrupt(async { Ok(rollback::plan(session, flags, diagnosis, placed, &answers).await) }).await?;
     let mut needs = None;
@@ -392,14 +415,14 @@ async fn one(
     };
     let mut has_reason = plans::fix(placed.check).is_some();
     if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
-        let mut guided = or_interrupt(guide(session, flags, diagnosis, placed, &mut answers, &mut accepted)).await?;
+        let mut guided = or_interrupt(guide(session, flags, fault, &mut answers, &mut accepted)).await?;
         while let Guided::Part(plan, last) = guided {
             match offer(session, flags, (diagnosis, placed), (plan, Extent::Part), (&answers, accepted.clone())).await?
             {
                 Went::Fixed => answers.insert("done".to_owned(), last.to_string()),
                 stopped => return Ok(stopped),
             };
-            guided = or_interrupt(guide(session, flags, diagnosis, placed, &mut answers, &mut accepted)).await?;
+            guided = or_interrupt(guide(session, flags, fault, &mut answers, &mut accepted)).await?;
         }
         match guided {
             Guided::Proposed(mut proposed) => {
@@ -420,8 +443,12 @@ async fn one(
             Guided::Needs(needed) => needs = Some(needed),
             Guided::Runbook | Guided::Part(..) => {}
             Guided::Fixed => {
-                session.say(&say!("{} is no longer found", placed.id))?;
+                session.say(&say!("fixed and verified: {}", placed.id))?;
                 return Ok(Went::Fixed);
+            }
+            Guided::NewRootCause(root) => {
+                session.say(&say!("the cluster has a {}", clean(&root, clean::SENTENCE)))?;
+                return Ok(Went::NewRootCause);
             }
         }
     }
@@ -446,7 +473,7 @@ async fn one(
         })?;
         return Ok(Went::ByHand);
     };
-    offer(session, flags, (diagnosis, placed), (plan, Extent::Whole), (&answers, accepted)).await
+    offer(session, flags, (diagnosis, placed), (plan, Extent::Whole(goal.as_ref())), (&answers, accepted)).await
 }
 
 fn is_attended(plan: &Plan) -> bool {

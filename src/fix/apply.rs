@@ -1,7 +1,7 @@
 //! Carries a plan out: the only place that changes anything.
 //!
 //! Before each step, its guards are rechecked with fresh facts; then the step is journaled and executed, and its outcome is
-//! journaled. Finally, the check that found the fault runs again, and what worked before must still work. Interrupts take effect between steps. However a plan stops,
+//! journaled. Finally, the goal must be seen, and what worked before must still work. Interrupts take effect between steps. However a plan stops,
 //! it ends its pauses.
 
 mod change;
@@ -10,12 +10,9 @@ mod lease;
 mod restore;
 mod working;
 
-use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use rookdoctor_engine::status::{Phase, status};
-use rookdoctor_engine::subject::Subject;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
@@ -25,14 +22,11 @@ use self::working::Working;
 use super::journal::{Begun, Ended, Journal, Outcome, Trail, What};
 use super::object::Object;
 use super::{Act, Condition, Step, pause};
-use crate::activity;
-use crate::check::{Activity, Answered, Check, Finding, FixKind};
-use crate::diagnosis::{ask, id};
+use crate::diagnosis::ask;
 use crate::facts::live::{Live, Permission, Write};
 use crate::facts::{Cluster, Facts, Gap, Source, Why, kinds};
+use crate::goal::{Goal, Progress};
 use crate::lang::Text;
-use crate::lookup;
-use crate::objects::kube::Pod;
 use crate::products::kubernetes::exec_verbs;
 
 pub use guards::{refusals, unseen};
@@ -50,7 +44,7 @@ const SILENT_AT_MOST: Duration = Duration::from_secs(60);
 pub struct Pace {
     /// Between two questions of a wait.
     pub poll: Duration,
-    /// For the check to pass after the last step.
+    /// For the goal to be seen after the last step.
     pub verify: Duration,
 }
 
@@ -153,9 +147,29 @@ pub(crate) fn part_applied() -> Ended {
     Ended::NotVerified { left: vec![LATER_STEPS.to_owned()] }
 }
 
+/// Begins an entry of `Ended::NotVerified` about a root cause that the cluster did not have before. Journals store it.
+const NEW_ROOT_CAUSE: &str = "new root cause ";
+
+/// Whether the goal was seen, and only new root causes are left.
+pub(crate) fn has_new_root_cause(left: &[String]) -> bool {
+    !left.is_empty() && left.iter().all(|it| it.starts_with(NEW_ROOT_CAUSE))
+}
+
+pub(crate) fn left_of(progress: Progress) -> Vec<String> {
+    match progress {
+        Progress::Reached => Vec::new(),
+        Progress::Unmet(left) => left,
+        Progress::NewRootCauses(roots) => roots.iter().map(|it| format!("{NEW_ROOT_CAUSE}{it}")).collect(),
+    }
+}
+
 impl Applying<'_> {
     /// Keeps other processes of this user away, and other fixes of this cluster, and carries the plan out.
     pub async fn run(&self, journal: &Journal) -> std::io::Result<Ended> {
+        self.run_towards(None, journal).await
+    }
+
+    pub(crate) async fn run_towards(&self, goal: Option<&Goal>, journal: &Journal) -> std::io::Result<Ended> {
         let Some(_running) = journal.run(self.id)? else {
             // The journal is the other's to write.
             return Ok(Ended::Refused { step: self.from, why: format!("another process applies {} now", self.id) });
@@ -165,7 +179,7 @@ impl Applying<'_> {
             Ok(lease) => lease,
             Err(why) => return self.end(Ended::Refused { step: self.from, why }).await,
         };
-        let ended = self.carry_out(&mut lease).await?;
+        let ended = self.carry_out_towards(goal, &mut lease).await?;
         if let Err(why) = lease.give_back(self.live).await {
             (self.tell)(News::Note(&format!("the Lease that keeps other fixes away could not be removed: {why}")));
         }
@@ -174,6 +188,17 @@ impl Applying<'_> {
 
     /// Takes the steps, one after the other, and verifies.
     pub async fn carry_out(&self, lease: &mut Lease) -> std::io::Result<Ended> {
+        self.carry_out_towards(None, lease).await
+    }
+
+    /// A goal that is not given is read from the cluster. An undo has none, and a part of a fix does not reach it.
+    pub(crate) async fn carry_out_towards(&self, goal: Option<&Goal>, lease: &mut Lease) -> std::io::Result<Ended> {
+        let has_goal = self.begun.undoes.is_none() && self.begun.consequences.iter().all(|it| it != LATER_STEPS);
+        let goal = match goal {
+            _ if !has_goal => None,
+            Some(goal) => Some(Ok(goal.clone())),
+            None => Some(self.recovered_goal().await),
+        };
         let steps = &self.begun.plan.steps;
         // An earlier attempt has ended its pauses when it stopped.
         let paused_again =
@@ -199,7 +224,10 @@ impl Applying<'_> {
             Some(how) => how,
             // A rollback also brings the finding back.
             None if self.begun.undoes.is_some() => Ended::Verified,
-            None => self.verify(&before, lease).await,
+            None => match goal.transpose() {
+                Ok(goal) => self.verify(goal.as_ref(), &before, lease).await,
+                Err(gap) => Ended::NotVerified { left: vec![unseen(&gap)] },
+            },
         };
         self.end(ended).await
     }
@@ -363,23 +391,26 @@ impl Applying<'_> {
         self.asked(|facts| before.lost(facts, &self.begun.plan)).await.unwrap_or_else(|gap| vec![unseen(&gap)])
     }
 
-    /// Asks the check and those of the consequences until none of the findings is left, and nothing else has failed.
-    async fn verify(&self, before: &Working, lease: &mut Lease) -> Ended {
+    /// Waits until the goal is seen, and nothing else has failed.
+    async fn verify(&self, goal: Option<&Goal>, before: &Working, lease: &mut Lease) -> Ended {
         /// A pod may crash once while what it needs restarts.
         const FAILS_AT_MOST: Duration = Duration::from_secs(30);
-        let is_whole = self.begun.consequences.iter().all(|it| it != LATER_STEPS);
-        if is_whole {
+        if goal.is_some() {
             (self.tell)(News::Verifying);
         }
         let (end, mut worse_since) = (Instant::now() + self.pace.verify, None);
         loop {
-            let (lost, found) =
-                futures::join!(self.lost(before), async { if is_whole { self.left().await } else { Vec::new() } });
-            let left = [lost, found].concat();
+            let found = match goal {
+                Some(goal) => left_of(goal.progress(&self.live.reopened(), self.cluster).await),
+                None => Vec::new(),
+            };
+            let mut left = self.lost(before).await;
+            left.extend(Vec::from_iter(found.into_iter().filter(|it| !left.contains(it))));
             if left.is_empty() {
-                return if is_whole { Ended::Verified } else { part_applied() };
+                return if goal.is_some() { Ended::Verified } else { part_applied() };
             }
-            worse_since = is_worse(&left).then(|| worse_since.unwrap_or_else(Instant::now));
+            worse_since =
+                (is_worse(&left) || has_new_root_cause(&left)).then(|| worse_since.unwrap_or_else(Instant::now));
             if worse_since.is_some_and(|it| it.elapsed() >= FAILS_AT_MOST) {
                 return Ended::NotVerified { left };
             }
@@ -394,22 +425,16 @@ impl Applying<'_> {
         }
     }
 
-    /// Findings that are still there, and checks that cannot look.
+    async fn recovered_goal(&self) -> Result<Goal, Gap> {
+        Goal::recover(&self.live.reopened(), self.cluster, self.begun).await
+    }
+
+    /// The parts of the goal that are not seen now.
     pub async fn left(&self) -> Vec<String> {
-        let ids: Vec<&str> =
-            std::iter::once(&self.begun.finding).chain(&self.begun.consequences).map(String::as_str).collect();
-        let mut checks: Vec<&'static Check> = Vec::new();
-        for code in ids.iter().filter_map(|id| id.split('/').next()) {
-            match lookup::check(code) {
-                Ok(check) if checks.contains(&check) => {}
-                Ok(check) => checks.push(check),
-                // The journal may be of another version.
-                Err(_) => return vec![format!("{code} (this version has no such check)")],
-            }
+        match self.recovered_goal().await {
+            Ok(goal) => left_of(goal.progress(&self.live.reopened(), self.cluster).await),
+            Err(gap) => vec![unseen(&gap)],
         }
-        let fresh = self.live.fresh();
-        let asked = ask(&fresh, self.cluster, QUESTION, |facts| still_found(facts, &checks, &ids)).await;
-        asked.unwrap_or_else(|gap| vec![unseen(&gap)])
     }
 
     /// An Event on the changed object, for those who look there first. A fix does not fail for want of one.
@@ -441,46 +466,4 @@ impl Applying<'_> {
 /// As the journal keeps it.
 fn in_one(refusals: impl IntoIterator<Item = Text>) -> String {
     refusals.into_iter().map(|refusal| refusal.english()).collect::<Vec<_>>().join("; ")
-}
-
-/// Which of these findings are there; a check without an answer leaves its own open. The first id is that of the
-/// finding which is repaired: where its question does not even arise any more, more than that has changed.
-fn still_found(facts: &Facts<'_>, checks: &[&'static Check], ids: &[&str]) -> Result<Vec<String>, Gap> {
-    let mut left = Vec::new();
-    let mut wanted = BTreeSet::new();
-    for check in checks {
-        match activity::run(check, facts) {
-            Err(Gap::Wanted(more)) => wanted.extend(more),
-            Err(Gap::Unknown(unknown)) => left.push(format!("{} (cannot look: {})", check.code, unknown.why)),
-            Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) | Ok(Answered::NotApplicable(_)) => {
-                let repaired = ids.first().and_then(|id| id.split('/').next());
-                left.extend((repaired == Some(check.code)).then(|| format!("{} (cannot look any more)", check.code)));
-            }
-            Ok(Answered::Judged { findings, blind: gaps }) => {
-                // A past fault may still be the fix's target, such as a crash report to archive.
-                let counts = |it: &&Finding| it.activity == Activity::Current || it.remedy.fix == FixKind::Auto;
-                let found: Vec<String> = findings.iter().filter(counts).map(|finding| id(check, finding)).collect();
-                let still = found.iter().filter(|id| ids.contains(&id.as_str()));
-                let before = left.len();
-                left.extend(still.cloned());
-                if let Some(unknown) = gaps.first().filter(|_| left.len() == before) {
-                    left.push(format!("{} (cannot look: {})", check.code, unknown.why));
-                }
-            }
-        }
-    }
-    if !wanted.is_empty() {
-        return Err(Gap::Wanted(wanted));
-    }
-    // A check is silent about a pod that is in progress, which may fail again.
-    let is_named = |name: &str| ids.iter().any(|id| id.split(['/', '@', '#']).skip(3).any(|it| it == name));
-    let pods = facts.at_hand::<Pod>().into_iter().filter(|it| it.metadata.deletion_timestamp.is_none());
-    let pods = pods.filter(|it| is_named(&it.metadata.name) || it.workload().is_some_and(|(_, name)| is_named(name)));
-    let statuses = facts.each(pods.map(|it| Subject::of::<Pod>(&it.metadata)), status)?.seen.into_iter();
-    left.extend(
-        statuses
-            .filter(|(_, it)| it.phase == Phase::InProgress)
-            .map(|(pod, it)| format!("{pod} ({})", it.state.english())),
-    );
-    Ok(left)
 }

@@ -12,8 +12,9 @@ use crate::checks::csi::support::pending_pvcs::unprovisioned;
 use crate::checks::opr::do_not_reconcile_left::{self, image_of};
 use crate::checks::osd::osds_not_deployed;
 use crate::diagnosis::Placed;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, Deployment, Pod, StorageClass};
+use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 use crate::state::State;
 use crate::status::{Phase, status};
@@ -77,8 +78,13 @@ impl Consumer {
         }
     }
 
+    /// Whether it is expected only of one particular fix, as a new OSD is of wiping a disk.
+    pub(crate) fn is_result_of_fix(&self) -> bool {
+        matches!(self, Self::NewOsd { .. } | Self::Image { .. } | Self::Finished { .. })
+    }
+
     /// Its name and status if it does not work. One that its user has deleted waits for nothing.
-    fn failure(&self, facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
+    pub(crate) fn failure(&self, facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
         let failure = |kind, ns: &str, name: &str| {
             let own = status(facts, &Subject::object(kind, ns, name))?;
             Ok((own.phase != Phase::Current).then(|| say!("{}/{}: {}", ns, name, own.state)))
@@ -148,6 +154,8 @@ pub(crate) fn of(facts: &Facts<'_>, findings: &[&Placed]) -> Result<Vec<Consumer
     let pvc = |ns: &str, name: &str| Consumer::Pvc { ns: ns.to_owned(), name: name.to_owned() };
     let mut all: BTreeSet<Consumer> =
         objects.clone().filter(|it| it.kind == kinds::CLAIM.kind).map(|it| pvc(&it.namespace, &it.name)).collect();
+    let classes = findings.iter().flat_map(|it| &it.finding.objects).filter(|it| it.kind == kinds::STORAGE_CLASS.kind);
+    all.extend(waiting_for(facts, &classes.map(|it| it.name.as_str()).collect())?);
     for placed in findings.iter().filter(|it| it.check.area == Area::Csi) {
         all.extend(
             pending_pvcs(facts, &placed.finding)?.iter().map(|(it, _)| pvc(&it.metadata.namespace, &it.metadata.name)),
@@ -186,6 +194,35 @@ pub(crate) fn of(facts: &Facts<'_>, findings: &[&Placed]) -> Result<Vec<Consumer
         ),
     );
     Ok(all.into_iter().take(OPEN_AT_MOST).collect())
+}
+
+/// The PVCs and OBCs that wait for one of these StorageClasses, whichever provisioner it names, and even if it is missing.
+fn waiting_for(facts: &Facts<'_>, classes: &BTreeSet<&str>) -> Result<Vec<Consumer>, Gap> {
+    if classes.is_empty() {
+        return Ok(Vec::new());
+    }
+    let obcs = match facts.list::<BucketClaim>(None, Select::all()) {
+        Err(Gap::NotInstalled(_)) => Ok(None),
+        read => optional(read),
+    };
+    let (rows, obcs) = both(optional(facts.claims()), obcs)?;
+    let pending =
+        rows.into_iter().flatten().filter(|it| it.status == "Pending" && classes.contains(&*it.storage_class));
+    let names = BTreeSet::from_iter(pending.map(|it| it.name.as_str()));
+    let named = |name| facts.list::<Claim>(None, Select::field(format!("metadata.name={name}")));
+    let pvcs = all(names.into_iter().take(OPEN_AT_MOST).map(named))?;
+    let pvcs = pvcs.into_iter().flatten().filter(|it| classes.contains(&*it.spec.storage_class_name));
+    // One that waits for its first pod is current.
+    let pvcs = all(pvcs.map(|it| Ok((&it.metadata, status(facts, &Subject::of::<Claim>(&it.metadata))?.phase))))?;
+    let pvcs = pvcs.into_iter().filter(|(it, phase)| *phase != Phase::Current && it.deletion_timestamp.is_none());
+    let pvcs = pvcs.map(|(it, _)| Consumer::Pvc { ns: it.namespace.clone(), name: it.name.clone() });
+    let obcs = obcs.into_iter().flatten().filter(|it| classes.contains(&*it.spec.storage_class_name));
+    let obcs = obcs.filter(|it| it.status.phase != "Bound").map(|it| Consumer::Object {
+        of_kind: kinds::BUCKET_CLAIM.kind.to_owned(),
+        ns: it.metadata.namespace.clone(),
+        name: it.metadata.name.clone(),
+    });
+    Ok(pvcs.chain(obcs).collect())
 }
 
 /// The PVCs that wait for the provisioner of a StorageClass that the finding names, or whose clusterID it is about.

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::running::{self, Running};
 use super::{Plan, pause};
+use crate::goal::Goal;
 use crate::lang::Text;
 use crate::say;
 
@@ -54,7 +55,19 @@ impl Entry {
 
     /// As it is kept.
     pub fn line(&self) -> io::Result<String> {
-        Ok(serde_json::to_string(self)? + "\n")
+        self.line_with(None)
+    }
+
+    /// The first line of a fix also has its goal, in a field that earlier versions ignore.
+    pub(crate) fn line_with(&self, goal: Option<&Goal>) -> io::Result<String> {
+        #[derive(Serialize)]
+        struct Line<'l> {
+            #[serde(flatten)]
+            entry: &'l Entry,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            goal: Option<&'l Goal>,
+        }
+        Ok(serde_json::to_string(&Line { entry: self, goal })? + "\n")
     }
 }
 
@@ -121,7 +134,7 @@ pub enum Outcome {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "ended", rename_all = "camelCase")]
 pub enum Ended {
-    /// The check that found the fault, and those of its consequences, find nothing any more.
+    /// The goal was seen, and the cluster has no new root cause.
     Verified,
     /// All steps are done, but these findings remain or could not be checked.
     NotVerified {
@@ -210,6 +223,8 @@ pub struct History {
     pub runs: Vec<Run>,
     /// Observations, with their cluster and time.
     sightings: Vec<(ClusterId, Timestamp, Vec<String>)>,
+    /// By the id of the fix.
+    goals: BTreeMap<String, Goal>,
     pub unreadable: usize,
 }
 
@@ -251,7 +266,14 @@ impl Journal {
 
     /// Writes a line, and returns when it is on the disk.
     pub fn write(&self, id: &str, at: Timestamp, what: What) -> io::Result<()> {
-        let line = Entry::new(id, at, what).line()?;
+        self.append(Entry::new(id, at, what).line()?)
+    }
+
+    pub(crate) fn begin(&self, id: &str, at: Timestamp, begun: &Begun, goal: Option<&Goal>) -> io::Result<()> {
+        self.append(Entry::new(id, at, What::Begun(Box::new(begun.clone()))).line_with(goal)?)
+    }
+
+    fn append(&self, line: String) -> io::Result<()> {
         if let Some(directory) = self.path.parent() {
             fs::create_dir_all(directory)?;
         }
@@ -311,9 +333,23 @@ impl History {
             return;
         }
         match serde_json::from_slice::<Entry>(line) {
-            Ok(entry) if entry.schema <= SCHEMA => self.add(entry),
+            Ok(entry) if entry.schema <= SCHEMA => {
+                #[derive(Deserialize)]
+                struct Line {
+                    goal: Goal,
+                }
+                if let (What::Begun(_), Ok(Line { goal })) = (&entry.what, serde_json::from_slice(line)) {
+                    self.goals.insert(entry.id.clone(), goal);
+                }
+                self.add(entry);
+            }
             _ => self.unreadable += 1,
         }
+    }
+
+    /// `None` for an undo, and for a fix of an earlier version.
+    pub(crate) fn goal(&self, run: &Run) -> Option<&Goal> {
+        self.goals.get(&run.id)
     }
 
     /// One line more.

@@ -159,11 +159,7 @@ async fn reviewed(
 }
 
 /// The condition that the pods and PVCs which a finding affects work again; `None` if it affects none.
-pub(crate) fn consumers_work(
-    facts: &Facts<'_>,
-    diagnosis: &Diagnosis,
-    placed: &Placed,
-) -> Result<Option<Condition>, Gap> {
+fn consumers_work(facts: &Facts<'_>, diagnosis: &Diagnosis, placed: &Placed) -> Result<Option<Condition>, Gap> {
     let consumers = consumers::of(facts, &[vec![placed], consequences(diagnosis, placed)].concat())?;
     Ok((!consumers.is_empty()).then_some(Condition::ConsumersWork { consumers }))
 }
@@ -186,7 +182,7 @@ pub fn comes_first(root: &str) -> Text {
 }
 
 /// The findings that go when this one is fixed.
-fn consequences<'d>(diagnosis: &'d Diagnosis, placed: &Placed) -> Vec<&'d Placed> {
+pub(crate) fn consequences<'d>(diagnosis: &'d Diagnosis, placed: &Placed) -> Vec<&'d Placed> {
     let below = diagnosis.findings.iter().position(|it| it.id == placed.id).map(|at| diagnosis.below(at));
     // A consequence of two root causes remains until both are fixed.
     let own = roots(diagnosis, placed);

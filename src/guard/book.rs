@@ -14,7 +14,8 @@ use tokio::time::Instant;
 use super::past::{Fate, fate};
 use crate::facts::live::{Live, Write, Written};
 use crate::facts::{Answer, Fact, Source, Why, kinds};
-use crate::fix::journal::{Entry, History, Trail, What};
+use crate::fix::journal::{Begun, Entry, History, Trail, What};
+use crate::goal::Goal;
 
 /// The ConfigMap, and the key of the lines.
 pub const NAME: &str = "rookdoctor-guard";
@@ -78,11 +79,16 @@ impl<'l> Book<'l> {
         History::of(text(&*self.whole.lock().await))
     }
 
+    pub(super) async fn begin(&self, id: &str, at: Timestamp, begun: &Begun, goal: &Goal) -> io::Result<()> {
+        self.write(&Entry::new(id, at, What::Begun(Box::new(begun.clone()))), Some(goal)).await.map_err(not_written)
+    }
+
     /// Only who has the Lease writes here. Another text than the one that was read is that of a guard which took the
     /// Lease over: then this one has no say any more.
-    async fn write(&self, entry: &Entry) -> Result<(), String> {
+    async fn write(&self, entry: &Entry, goal: Option<&Goal>) -> Result<(), String> {
         let mut whole = self.whole.lock().await;
-        let longer = with(text(&whole), entry).ok_or("it has no room for this fix: it changes too large an object")?;
+        let longer =
+            with(text(&whole), entry, goal).ok_or("it has no room for this fix: it changes too large an object")?;
         let end = Instant::now() + SILENT_AT_MOST;
         loop {
             let mut next = whole.clone();
@@ -116,12 +122,12 @@ impl<'l> Book<'l> {
 
 impl Trail for Book<'_> {
     fn add<'a>(&'a self, id: &'a str, at: Timestamp, what: What) -> BoxFuture<'a, io::Result<()>> {
-        async move {
-            let written = self.write(&Entry::new(id, at, what)).await;
-            written.map_err(|why| io::Error::other(format!("the journal in the cluster was not written: {why}")))
-        }
-        .boxed()
+        async move { self.write(&Entry::new(id, at, what), None).await.map_err(not_written) }.boxed()
     }
+}
+
+fn not_written(why: String) -> io::Error {
+    io::Error::other(format!("the journal in the cluster was not written: {why}"))
 }
 
 fn is_silence(why: &Why) -> bool {
@@ -130,9 +136,9 @@ fn is_silence(why: &Why) -> bool {
 
 /// The text with one entry more. Where it gets too long, the oldest fixes go that need not be known any more; none if
 /// that is not enough.
-fn with(text: &str, entry: &Entry) -> Option<String> {
+fn with(text: &str, entry: &Entry, goal: Option<&Goal>) -> Option<String> {
     const A_DAY: SignedDuration = SignedDuration::from_hours(24);
-    let line = entry.line().ok()?;
+    let line = entry.line_with(goal).ok()?;
     let mut text = text.to_owned();
     if !text.is_empty() && !text.ends_with('\n') {
         text.push('\n');
@@ -159,7 +165,7 @@ fn with(text: &str, entry: &Entry) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fix::journal::{Begun, ClusterId, Ended, Outcome};
+    use crate::fix::journal::{ClusterId, Ended, Outcome};
     use crate::fix::{Plan, Risk, Step};
     use crate::say;
 
@@ -186,14 +192,14 @@ mod tests {
             fix("old", "2026-01-02T00:00:00Z", 300_000, Ended::Verified),
             fix("older", "2026-01-03T00:00:00Z", 300_000, Ended::Verified),
         ];
-        let text = all.concat().iter().fold(String::new(), |text, entry| with(&text, entry).unwrap());
+        let text = all.concat().iter().fold(String::new(), |text, entry| with(&text, entry, None).unwrap());
         assert_eq!(ids(&text), ["failed", "old", "older"]);
         let next = fix("new", "2026-01-09T00:00:00Z", 300_000, Ended::Verified);
-        let text = next.iter().fold(text, |text, entry| with(&text, entry).unwrap());
+        let text = next.iter().fold(text, |text, entry| with(&text, entry, None).unwrap());
         assert_eq!(ids(&text), ["failed", "older", "new"]);
         assert_eq!(History::of(&text).unreadable, 0);
         // Today's fixes count towards the policy.
         let large = fix("large", "2026-01-09T01:00:00Z", 600_000, Ended::Verified);
-        assert!(with(&text, &large[0]).is_none());
+        assert!(with(&text, &large[0], None).is_none());
     }
 }

@@ -10,12 +10,13 @@ use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose};
 use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
 use crate::fix::Proposal;
-use crate::fix::apply::{permissions, refusals};
-use crate::fix::journal::{Begun, ClusterId, History};
+use crate::fix::apply::{permissions, refusals, unseen};
+use crate::fix::journal::{Begun, ClusterId, History, Run};
 use crate::fix::plans::unattended_fix;
 use crate::fix::propose::{begin, propose_fix};
 use crate::fix::reach::needs_a_person;
 use crate::fix::review::{is_established, starts_reconcile};
+use crate::goal::Goal;
 use crate::suppress;
 
 /// The outcome.
@@ -37,6 +38,7 @@ pub(super) enum Answer {
     Mend {
         cluster: Cluster,
         begun: Box<Begun>,
+        goal: Box<Goal>,
     },
 }
 
@@ -60,7 +62,7 @@ impl Context<'_> {
         let Some(diagnosis) = diagnoses.iter().find(|it| ClusterId::of(it) == *self.of) else {
             return Answer::Waits("the cluster was not seen by a second look".into());
         };
-        if let Some(why) = self.stopped(diagnosis) {
+        if let Some(why) = self.stopped(diagnosis, &fresh).await {
             return Answer::Stopped(why);
         }
         let Some(placed) = diagnosis.findings.iter().find(|placed| placed.id == self.finding) else {
@@ -82,13 +84,19 @@ impl Context<'_> {
     }
 
     /// A failed fix of which it is not known that its fault is over.
-    fn stopped(&self, diagnosis: &Diagnosis) -> Option<String> {
-        let stands = |finding: &str| {
-            let is_found = diagnosis.findings.iter().any(|placed| placed.id == finding);
-            is_found || blind(diagnosis, finding).is_some()
+    async fn stopped(&self, diagnosis: &Diagnosis, source: &dyn Source) -> Option<String> {
+        let stands = async |run: &Run| {
+            let finding = &run.begun.finding;
+            let is_found = diagnosis.findings.iter().any(|placed| placed.id == *finding);
+            match self.history.goal(run).zip(diagnosis.cluster.as_ref()) {
+                _ if is_found || blind(diagnosis, finding).is_some() => true,
+                Some((goal, cluster)) => !goal.unmet_states(source, cluster).await.is_empty(),
+                None => false,
+            }
         };
         let failed = failed(self.history, self.of);
-        let run = failed.iter().find(|run| stands(&run.begun.finding))?;
+        let standing = futures::future::join_all(failed.iter().map(|run| stands(run))).await;
+        let (run, _) = failed.iter().zip(standing).find(|(_, stands)| *stands)?;
         let why = format!(
             "fix {} of {} did not help: no other fix is applied until that fault is resolved",
             run.id, run.begun.finding
@@ -125,8 +133,12 @@ impl Context<'_> {
         if !refused.is_empty() {
             return Answer::Waits(refused.join("; "));
         }
+        let goal = match Goal::read(fresh, diagnosis, placed).await {
+            Ok(goal) => goal.with_plan(&plan),
+            Err(gap) => return Answer::Waits(unseen(&gap)),
+        };
         let begun = begin(diagnosis, placed, plan, self.live.context(), self.user.to_owned());
-        Answer::Mend { cluster: cluster.clone(), begun: Box::new(begun) }
+        Answer::Mend { cluster: cluster.clone(), begun: Box::new(begun), goal: Box::new(goal) }
     }
 
     async fn forbidden(&self, plan: &crate::fix::Plan, cluster: &Cluster) -> Vec<String> {

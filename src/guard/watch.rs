@@ -24,6 +24,7 @@ use crate::fix::apply::{Lease, News, Pace, Unrenewed};
 use crate::fix::journal::{Begun, ClusterId, Ended, Entry, History, What};
 use crate::fix::object::Object;
 use crate::fix::undo;
+use crate::goal::Goal;
 use crate::publish::event;
 
 /// Changes that occur together are handled together.
@@ -274,7 +275,7 @@ impl Guard<'_> {
                 }
             }
             Answer::Mend { begun, .. } if self.dry_run => self.imagine(memory, &begun),
-            Answer::Mend { cluster, begun } => self.mend(&cluster, memory, &begun, written).await,
+            Answer::Mend { cluster, begun, goal } => self.mend(&cluster, memory, (&begun, &goal), written).await,
         })
     }
 
@@ -298,13 +299,13 @@ impl Guard<'_> {
         self.with_lease(cluster, memory, note).await
     }
 
-    async fn mend(&self, cluster: &Cluster, memory: &Memory, begun: &Begun, written: usize) -> Went {
+    async fn mend(&self, cluster: &Cluster, memory: &Memory, (begun, goal): (&Begun, &Goal), written: usize) -> Went {
         let mend = async |work: &mut Work<'_>, history: History, id: &str| {
             if history.runs.len() != written {
                 return Ok((Word::Waits, "another guard was at work meanwhile".to_owned()));
             }
             self.tell(Some(&begun.finding), (Word::Fixing, format!("{} ({id})", begun.plan.does.english())));
-            work.mend(id, begun).await
+            work.mend(id, begun, goal).await
         };
         self.with_lease(cluster, memory, mend).await
     }

@@ -8,9 +8,10 @@ use super::past::{Fate, fate, undoing};
 use super::watch::{Guard, new_id};
 use crate::facts::live::Live;
 use crate::facts::{Answer, Cluster, Fact, Source};
-use crate::fix::apply::{Applying, Lease, is_worse, refusals};
+use crate::fix::apply::{Applying, Lease, has_new_root_cause, is_worse, refusals};
 use crate::fix::journal::{Begun, Ended, Outcome, Run, Stand, Trail, What};
 use crate::fix::{Act, Condition, Plan, undo};
+use crate::goal::Goal;
 
 pub(super) struct Work<'w> {
     pub guard: &'w Guard<'w>,
@@ -40,15 +41,22 @@ impl<'w> Work<'w> {
         Applying { live, cluster: self.cluster, journal: self.book, id, begun, from, pace: *pace, stop, tell: progress }
     }
 
-    async fn carry_out(&mut self, id: &str, begun: &Begun, from: usize) -> io::Result<Ended> {
+    async fn carry_out(&mut self, id: &str, begun: &Begun, from: usize, goal: Option<&Goal>) -> io::Result<Ended> {
         let applying = self.applying(id, begun, from);
-        applying.carry_out(&mut self.lease).await
+        applying.carry_out_towards(goal, &mut self.lease).await
     }
 
-    /// Whether the fault itself is not there any more; what is not known is no proof.
-    async fn is_over(&self, begun: &Begun) -> bool {
-        let alone = Begun { consequences: Vec::new(), ..begun.clone() };
-        self.applying("", &alone, 0).left().await.is_empty()
+    async fn goal(&self, run: &Run) -> Option<Goal> {
+        match self.book.history().await.goal(run) {
+            Some(goal) => Some(goal.clone()),
+            None => Goal::recover(&self.guard.live.reopened(), self.cluster, &run.begun).await.ok(),
+        }
+    }
+
+    /// Whether the fault itself is seen to be over; what is not known is no proof.
+    async fn is_over(&self, goal: Option<&Goal>) -> bool {
+        let Some(goal) = goal else { return false };
+        goal.is_fault_over(&self.guard.live.fresh(), self.cluster).await
     }
 
     pub async fn note(&self, id: &str, what: What) -> io::Result<()> {
@@ -56,28 +64,28 @@ impl<'w> Work<'w> {
     }
 
     /// Makes a fix that is new.
-    pub async fn mend(&mut self, id: &str, begun: &Begun) -> io::Result<Went> {
-        if self.is_over(begun).await {
+    pub async fn mend(&mut self, id: &str, begun: &Begun, goal: &Goal) -> io::Result<Went> {
+        if self.is_over(Some(goal)).await {
             return Ok((Word::Gone, "it went away before anything was changed".into()));
         }
-        self.note(id, What::Begun(Box::new(begun.clone()))).await?;
-        let ended = self.carry_out(id, begun, 0).await?;
-        self.conclude(id, &ended).await
+        self.book.begin(id, self.guard.live.now(), begun, goal).await?;
+        let ended = self.carry_out(id, begun, 0, Some(goal)).await?;
+        self.conclude(id, &ended, Some(goal)).await
     }
 
     /// Goes on with what was broken off, from what really is: a pod that is still to be restarted is only restarted if
     /// its fault is still there.
     pub async fn resume(&mut self, run: &Run) -> io::Result<Went> {
         if run.begun.undoes.is_some() {
-            let ended = self.carry_out(&run.id, &run.begun, run.next()).await?;
+            let ended = self.carry_out(&run.id, &run.begun, run.next(), None).await?;
             return self.taken_back(run, &ended).await;
         }
-        let next = run.next();
-        if self.has_old_pod(run).await && self.is_over(&run.begun).await {
+        let (next, goal) = (run.next(), self.goal(run).await);
+        if self.has_old_pod(run).await && self.is_over(goal.as_ref()).await {
             return self.let_be(run, next).await;
         }
-        let ended = self.carry_out(&run.id, &run.begun, next).await?;
-        self.conclude(&run.id, &ended).await
+        let ended = self.carry_out(&run.id, &run.begun, next, goal.as_ref()).await?;
+        self.conclude(&run.id, &ended, goal.as_ref()).await
     }
 
     /// The fault cleared by itself: rolls back the changes so far.
@@ -97,7 +105,7 @@ impl<'w> Work<'w> {
         Ok((Word::Gone, format!("it went away while fix {} was broken off; {back}", run.id)))
     }
 
-    async fn conclude(&mut self, id: &str, ended: &Ended) -> io::Result<Went> {
+    async fn conclude(&mut self, id: &str, ended: &Ended, goal: Option<&Goal>) -> io::Result<Went> {
         let history = self.book.history().await;
         let untouched = history.find(id).is_ok_and(|run| fate(run) == Fate::Untouched);
         let why = match ended {
@@ -106,12 +114,10 @@ impl<'w> Work<'w> {
                 return Ok((Word::Waits, format!("fix {id} was interrupted; the next start goes on with it")));
             }
             Ended::Refused { why, .. } if untouched => return Ok((Word::Waits, why.clone())),
-            Ended::NotVerified { left } if is_worse(left) => left.join(", "),
+            Ended::NotVerified { left } if is_worse(left) || has_new_root_cause(left) => left.join(", "),
             Ended::NotVerified { left } => {
                 // To roll back would bring the fault back, and help none of what is left.
-                if let Ok(run) = history.find(id)
-                    && self.is_over(&run.begun).await
-                {
+                if self.is_over(goal).await {
                     self.note(id, What::Ended { how: Ended::Verified }).await?;
                     return Ok((Word::Fixed, format!("fixed and verified ({id}); still found: {}", left.join(", "))));
                 }
@@ -141,7 +147,7 @@ impl<'w> Work<'w> {
         let (new, user) = (new_id(self.guard.live.now())?, self.user.to_owned());
         let begun = Begun { consequences: Vec::new(), user, plan, undoes: Some(id.to_owned()), ..run.begun.clone() };
         self.note(&new, What::Begun(Box::new(begun.clone()))).await?;
-        let ended = self.carry_out(&new, &begun, 0).await?;
+        let ended = self.carry_out(&new, &begun, 0, None).await?;
         let history = self.book.history().await;
         let run = history.find(&new).map_err(io::Error::other)?;
         self.taken_back(run, &ended).await.map(|(_, text)| text)

@@ -7,6 +7,7 @@ mod audit;
 mod core;
 mod csi;
 mod cures;
+mod goals;
 pub mod heal;
 mod interrupted;
 pub mod net;

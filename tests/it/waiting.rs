@@ -107,6 +107,23 @@ fn it_ends_with_the_last_look_when_the_time_is_over() {
     assert_eq!(String::from_utf8_lossy(&quiet.stdout).lines().count(), 1);
 }
 
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn finding_that_goes_while_its_pvc_is_pending_does_not_end_the_wait() {
+    let double = Double::serve(crate::fixes::tree("CSI010-flex-volumes"), Faults::none());
+    let mut waiter = Waiter::start(&double.kubeconfig(), &["--timeout", "5m", "-o", "json"]);
+    assert!(waiter.line().contains("CSI010"));
+    // Another provisioner's PVCs are no concern of the checks.
+    double.change(|cluster| {
+        cluster.edit("", "storageclasses", "old-block", |it| it["provisioner"] = "example.org/nfs".into());
+    });
+    let line = waiter.line();
+    assert!(line.contains("not recovered") && line.contains("apps/ledger"), "{line}");
+    double.change(crate::fixes::heal::pvc);
+    let (report, said, status) = waiter.end();
+    assert_eq!((status, &report["verdict"]), (0, &"healthy".into()), "{said}");
+}
+
 /// Hands connections at this address on to a server.
 fn proxy(at: SocketAddr, to: &Double) {
     let to = to.url().trim_start_matches("http://").to_owned();

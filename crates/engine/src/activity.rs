@@ -1,13 +1,14 @@
 //! Whether a finding is current, recovering or over.
 //!
 //! Logs, Events, statuses and crash reports outlive the faults that they describe. A check reports what it sees; this
-//! module decides whether that is still happening. Only a positive sign ends a fault: a later success, a healthy or
-//! replaced object, or retries that have stopped. What cannot be read ends nothing.
+//! module decides whether that is still happening. Only a positive sign ends a fault: a later success, or a healthy or
+//! replaced object. It is over once its [goal](crate::goal) is reached, too. What cannot be read ends nothing.
 
 mod daemons;
 mod events;
 mod onset;
 mod operator_log;
+mod repaired;
 mod retries;
 mod starting;
 
@@ -15,12 +16,12 @@ use std::collections::BTreeSet;
 
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
 use crate::facts::{Facts, Gap, optional};
-use crate::say;
 use crate::status::message;
+use crate::{goal, say};
 
 pub(crate) use crate::components::rollout::{Replaced, is_rolling, progressing};
 pub(crate) use daemons::of_crashes;
-pub(crate) use events::{is_mount_error_over, last_edit_or_success, of_event};
+pub(crate) use events::{is_mount_error_over, is_reconciled_since, last_edit_or_success, of_event};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
 pub(crate) use retries::still_retried;
@@ -66,7 +67,8 @@ fn of_finding(facts: &Facts<'_>, check: &Check, finding: &Finding) -> Result<Act
             break;
         }
     }
-    Ok(most_current)
+    let is_waiting = most_current == Activity::Over && !goal::is_reached(facts, &goal::subjects(state, finding))?;
+    Ok(if is_waiting { Activity::Recovering } else { most_current })
 }
 
 fn of_evidence(facts: &Facts<'_>, evidence: &Evidence) -> Result<Activity, Gap> {

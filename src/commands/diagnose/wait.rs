@@ -1,5 +1,7 @@
-//! `--wait`: looks again until the cluster is healthy, or the time is over. One report is the result: the last whole one.
+//! `--wait`: looks again until the cluster is healthy and the goals of its faults are seen, or the time is over. One report is the
+//! result: the last whole one that can be trusted.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep, timeout_at};
@@ -7,10 +9,12 @@ use tokio::time::{Instant, sleep, timeout_at};
 use crate::clean::clean;
 use crate::commands::opening::{Opened, Target, open};
 use crate::commands::progress::Progress;
-use crate::commands::question::Question;
+use crate::commands::question::{Diagnosed, Question};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Options;
-use crate::report::{CheckStatus, Document, Report};
+use crate::facts::{Cluster, OPEN_AT_MOST};
+use crate::goal::Goal;
+use crate::report::{CheckStatus, Document, Report, Verdict};
 use crate::screen::Screen;
 
 /// The time of one look: that of a run without `--wait`.
@@ -32,7 +36,15 @@ pub(super) struct Waiting {
 }
 
 /// One diagnosis and the connection it used.
-type Looked = (Opened, Result<Document, Failed>);
+struct Looked {
+    opened: Opened,
+    answer: Result<Document, Failed>,
+    /// If it has no finding: the subjects and consumers of earlier root causes that are not current.
+    unmet: Vec<String>,
+}
+
+/// The goals of the root causes that were seen, by their ids.
+type Goals = BTreeMap<String, (Cluster, Goal)>;
 
 impl Waiting {
     /// `--timeout` is the time to wait here, and one look has the time of a run.
@@ -43,17 +55,23 @@ impl Waiting {
         Self { options, question, time, progress, tell }
     }
 
-    /// Ends as a single run would that saw what the last look saw.
+    /// Ends as a single run would that saw what the last look saw. A fault that has only fallen silent keeps its last report.
     pub async fn until_healthy(self) -> Result<Document, Failed> {
         let deadline = Instant::now() + self.time;
-        let (mut opened, mut answer) = self.look(None).await?;
+        let mut goals = Goals::new();
+        let Looked { mut opened, mut answer, mut unmet } = self.look(None, &mut goals).await?;
         let mut wrong = String::new();
         let mut pause = FIRST_PAUSE;
         loop {
             if ended(&opened, &answer) {
                 return answer;
             }
-            let (still, line) = still_wrong(&answer);
+            let (still, line) = match unmet.is_empty() {
+                true => still_wrong(&answer),
+                false => {
+                    (unmet.join("\n"), clean(&format!("no finding, but not recovered: {}", unmet.join(", ")), LINE))
+                }
+            };
             if still != wrong {
                 self.complain(&format!("waiting: {line}"));
                 (wrong, pause) = (still, FIRST_PAUSE);
@@ -62,25 +80,31 @@ impl Waiting {
             sleep(pause.min(left)).await;
             pause = (pause * 3 / 2).min(LONGEST_PAUSE);
             // A run cut off by the deadline shows less than the previous complete one.
-            match timeout_at(deadline, self.look(Some(&opened))).await {
-                Ok(looked) => (opened, answer) = looked?,
-                Err(_) => {
-                    self.complain("the time to wait is over (--timeout)");
-                    return answer;
-                }
+            let Ok(looked) = timeout_at(deadline, self.look(Some(&opened), &mut goals)).await else {
+                self.complain("the time to wait is over (--timeout)");
+                return answer;
+            };
+            let looked = looked?;
+            (opened, unmet) = (looked.opened, looked.unmet);
+            if unmet.is_empty() {
+                answer = looked.answer;
             }
         }
     }
 
     /// Looks once, over the connection of before if there is one.
-    async fn look(&self, before: Option<&Opened>) -> Result<Looked, Failed> {
+    async fn look(&self, before: Option<&Opened>, goals: &mut Goals) -> Result<Looked, Failed> {
         let started = std::time::Instant::now();
         let opened = match before.and_then(Opened::reopened) {
             Some(opened) => opened,
             None => open(Target::Live(Box::new(self.options.clone())), self.question.scope.timeout).await?,
         };
         let asked = self.question.ask(&opened, started, &self.progress).await;
-        Ok((opened, asked.map(|asked| Document::new(asked.reports))))
+        let unmet = match &asked {
+            Ok(asked) => follow(&opened, asked, goals).await,
+            Err(_) => Vec::new(),
+        };
+        Ok(Looked { opened, answer: asked.map(|asked| Document::new(asked.reports)), unmet })
     }
 
     fn complain(&self, line: &str) {
@@ -88,6 +112,29 @@ impl Waiting {
             self.progress.complain(screen, line);
         }
     }
+}
+
+/// Keeps the goals of the root causes that count. Once every report is healthy, returns what they still lack.
+async fn follow(opened: &Opened, asked: &Diagnosed, goals: &mut Goals) -> Vec<String> {
+    let source = opened.source();
+    for (diagnosis, report) in asked.diagnoses.iter().zip(&asked.reports).filter(|(_, it)| it.exit() != Exit::Healthy) {
+        let roots = diagnosis.findings.iter().filter(|it| report.root_causes.contains(&it.id));
+        for (root, cluster) in roots.filter_map(|it| Some((it, diagnosis.cluster.as_ref()?))) {
+            if goals.len() < OPEN_AT_MOST
+                && !goals.contains_key(&root.id)
+                && let Ok(goal) = Goal::read(source, diagnosis, root).await
+            {
+                goals.insert(root.id.clone(), (cluster.clone(), goal));
+            }
+        }
+    }
+    // A finding that was suppressed meanwhile is accepted.
+    goals.retain(|id, _| asked.reports.iter().filter_map(|it| it.finding(id)).all(|it| it.suppressed.is_none()));
+    if asked.reports.iter().any(|it| it.verdict != Verdict::Healthy) {
+        return Vec::new();
+    }
+    let unmet = goals.values().map(|(cluster, goal)| goal.unmet_states(source, cluster));
+    futures::future::join_all(unmet).await.concat()
 }
 
 /// Whether another look is of no use: all is healthy, or nothing can change without the user.

@@ -13,6 +13,7 @@ use crate::suppress::{self, Entry};
 /// Ends when the cluster is healthy, when a fix fails, or when each root cause that is left needs a person.
 pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Exit, Failed> {
     let (mut tried, mut answers) = (BTreeSet::new(), None);
+    let mut unfinished = Exit::FixNotApplied;
     loop {
         let [diagnosis] = &session.diagnoses[..] else {
             return Err(Failed::usage(anyhow::anyhow!("there are several CephClusters: choose one with -n")));
@@ -31,7 +32,7 @@ pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Ex
                 });
             }
             return Ok(if !roots.is_empty() {
-                Exit::FixNotApplied
+                unfinished
             } else if is_known {
                 Exit::Healthy
             } else {
@@ -41,6 +42,10 @@ pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Ex
         let answers = answers.get_or_insert_with(|| session.assign(flags, &roots)).of(root);
         match one(session, flags, diagnosis, root, answers).await? {
             Went::Fixed => session.diagnose_again().await?,
+            Went::NewRootCause => {
+                unfinished = Exit::FixFailed;
+                session.diagnose_again().await?;
+            }
             Went::ByHand | Went::Stopped(Exit::FixNotApplied) => {}
             Went::Stopped(exit) => return Ok(exit),
         }

@@ -14,6 +14,7 @@ use crate::fix::hazard::Accept;
 use crate::fix::propose::{Origin, propose_operations};
 use crate::fix::runbook::Needed;
 use crate::fix::{Act, Condition, Plan, Proposal, trust};
+use crate::goal::Goal;
 use crate::lang::{Text, phrase};
 use crate::operation::{
     Answers, Procedure, Question, RemedyStep, Resolved, next_part, procedure, repo_procedure, resolve,
@@ -25,8 +26,10 @@ pub(super) enum Guided {
     Proposed(Proposal),
     /// The steps up to this number, after which a person goes on.
     Part(Plan, usize),
-    /// A person's steps have removed the finding.
+    /// The goal was seen after a person's steps.
     Fixed,
+    /// The same, but the cluster has this root cause now.
+    NewRootCause(String),
     /// An answer is missing, and nobody can be asked.
     Needs(Needed),
     /// Only the runbook can be shown.
@@ -36,8 +39,7 @@ pub(super) enum Guided {
 pub(super) async fn guide(
     session: &Session<'_>,
     flags: &Fix,
-    diagnosis: &Diagnosis,
-    placed: &Placed,
+    (diagnosis, placed, goal): (&Diagnosis, &Placed, Option<&Goal>),
     answers: &mut Answers,
     accepted: &mut BTreeSet<Accept>,
 ) -> Result<Guided, Failed> {
@@ -59,7 +61,7 @@ pub(super) async fn guide(
                 accepted.extend(is_chosen.then_some(Accept::OverrideSetting));
                 let backups = Path::new(answers.get("backups").map_or(".", String::as_str));
                 let done = answers.get("done").and_then(|number| number.parse().ok()).unwrap_or(0);
-                let walk = Walk { session, diagnosis, cluster, placed, backups, done };
+                let walk = Walk { session, diagnosis, cluster, placed, goal, backups, done };
                 return take(&walk, &procedure, (&manual, &typed), flags).await;
             }
             Some(Resolved::Invalid(question)) if !asks => {

@@ -21,15 +21,16 @@ use crate::fix::preview::{self, PlanKind, Shown, ShownPermission, ShownStep};
 use crate::fix::propose::begin;
 use crate::fix::script::script;
 use crate::fix::{Condition, Plan};
+use crate::goal::Goal;
 use crate::lang::Text;
 use crate::operation::Answers;
 use crate::report::ApiVersion;
 use crate::say;
 
 /// How much of a fix a plan is.
-#[derive(PartialEq, Eq)]
-pub(super) enum Extent {
-    Whole,
+pub(super) enum Extent<'g> {
+    /// It has a goal, unless it is only shown.
+    Whole(Option<&'g Goal>),
     /// A person's steps follow, so the finding stays.
     Part,
 }
@@ -38,7 +39,7 @@ pub(super) async fn offer(
     session: &Session<'_>,
     flags: &Fix,
     (diagnosis, placed): (&Diagnosis, &Placed),
-    (plan, extent): (Plan, Extent),
+    (plan, extent): (Plan, Extent<'_>),
     (answers, mut accepted): (&Answers, BTreeSet<Accept>),
 ) -> Result<Went, Failed> {
     let Some(cluster) = &diagnosis.cluster else { return Ok(Went::ByHand) };
@@ -102,9 +103,14 @@ pub(super) async fn offer(
     let user = live.user().await.unwrap_or_else(|| "an unknown user".to_owned());
     let context = session.opened.context.as_deref().unwrap_or_default();
     let mut begun = begin(diagnosis, placed, plan, context, user);
-    begun.consequences.extend((extent == Extent::Part).then(|| LATER_STEPS.to_owned()));
-    let exit = apply(session, live, cluster, Going { begun: &begun, id: None, from: 0 }).await?;
-    Ok(exit.into())
+    let goal = match extent {
+        Extent::Whole(goal) => goal.cloned().map(|it| it.with_plan(&begun.plan)),
+        Extent::Part => {
+            begun.consequences.push(LATER_STEPS.to_owned());
+            None
+        }
+    };
+    apply(session, live, cluster, Going { begun: &begun, goal: goal.as_ref(), id: None, from: 0 }).await
 }
 
 /// The plan with what is seen of it now.

@@ -7,8 +7,8 @@ use serde::Serialize;
 use textwrap::core::display_width;
 use tokio::time::timeout;
 
-use super::Session;
 use super::running::{Going, answer, apply};
+use super::{Session, Went};
 use crate::clean::{self, clean};
 use crate::cli::{Cli, Fix, Format};
 use crate::commands::opening::scope;
@@ -320,7 +320,9 @@ async fn resume(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Resu
     let (Some(live), Some(cluster)) = (session.opened.live(), &diagnosis.cluster) else {
         return Err(Failed::usage(anyhow::anyhow!("a bundle cannot be changed")));
     };
-    apply(session, live, cluster, Going { begun: &run.begun, id: Some(&run.id), from: run.next() }).await
+    let history = session.journal.history()?;
+    let going = Going { begun: &run.begun, goal: history.goal(run), id: Some(&run.id), from: run.next() };
+    apply(session, live, cluster, going).await.map(Went::exit)
 }
 
 async fn take_back(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Result<Exit, Failed> {
@@ -335,5 +337,5 @@ async fn take_back(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> R
         undoes: Some(run.id.clone()),
         ..run.begun.clone()
     };
-    apply(session, live, cluster, Going { begun: &begun, id: None, from: 0 }).await
+    apply(session, live, cluster, Going { begun: &begun, goal: None, id: None, from: 0 }).await.map(Went::exit)
 }

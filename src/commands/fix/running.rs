@@ -9,16 +9,17 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use tokio::task::JoinHandle;
 
-use super::Session;
+use super::{Session, Went};
 use crate::clean::{self, clean};
 use crate::commands::opening::interruption;
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
-use crate::fix::apply::{Applying, News, Pace, is_worse, part_applied};
+use crate::fix::apply::{Applying, News, Pace, has_new_root_cause, is_worse, part_applied};
 use crate::fix::journal::{Begun, Ended, Trail, What};
 use crate::fix::preview::owners;
 use crate::fix::undo;
+use crate::goal::Goal;
 use crate::guard::book::Book;
 use crate::lang::{Lang, Text};
 use crate::report::ApiVersion;
@@ -28,6 +29,7 @@ use crate::screen::Screen;
 /// The steps to apply: a whole plan, or the rest of an interrupted one.
 pub(super) struct Going<'g> {
     pub begun: &'g Begun,
+    pub goal: Option<&'g Goal>,
     /// The id under which it began; none for a new one.
     pub id: Option<&'g str>,
     pub from: usize,
@@ -56,11 +58,11 @@ pub(super) async fn apply(
     live: &Live,
     cluster: &Cluster,
     going: Going<'_>,
-) -> Result<Exit, Failed> {
-    let Going { begun, id, from } = going;
+) -> Result<Went, Failed> {
+    let Going { begun, goal, id, from } = going;
     let new = format!("{}-{:x}", live.now().strftime("%Y%m%dT%H%M%SZ"), std::process::id());
     if id.is_none() {
-        session.journal.write(&new, live.now(), What::Begun(Box::new(begun.clone())))?;
+        session.journal.begin(&new, live.now(), begun, goal)?;
     }
     let id = id.unwrap_or(&new);
     let stop = Arc::new(AtomicBool::new(false));
@@ -85,7 +87,7 @@ pub(super) async fn apply(
         stop: &stop,
         tell: &tell,
     };
-    let ended = applying.run(&session.journal).await;
+    let ended = applying.run_towards(goal, &session.journal).await;
     listening.abort();
     let mut ended = ended?;
     if let (Ended::Interrupted { step }, true) = (&ended, timer.as_ref().is_some_and(JoinHandle::is_finished)) {
@@ -111,9 +113,14 @@ pub(super) async fn apply(
     if ended == part_applied() && id == new {
         session.say(&say!("applied; the fix is not complete yet ({})", id))?;
         begun.plan.next.iter().try_for_each(|it| session.say(&say!("next: {}", it)))?;
-        return Ok(Exit::Healthy);
+        return Ok(Went::Fixed);
     }
-    show(session, begun, id, from, &ended)
+    let exit = show(session, begun, id, from, &ended)?;
+    Ok(if matches!(&ended, Ended::NotVerified { left } if has_new_root_cause(left)) {
+        Went::NewRootCause
+    } else {
+        exit.into()
+    })
 }
 
 async fn stop_after(time: Duration, stop: Arc<AtomicBool>) {
@@ -149,7 +156,7 @@ fn line(news: &News<'_>, quiet: bool, lang: Lang, seen: &Mutex<String>) -> Optio
         }
         News::Done { already: true } => format!("      {}", say!("no change needed").told(lang)),
         News::Done { already: false } => format!("      {}", say!("done").told(lang)),
-        News::Verifying => say!("[verify] rerunning the check and its consequences").told(lang),
+        News::Verifying => say!("[verify] waiting for the cluster to recover").told(lang),
     })
 }
 
@@ -157,7 +164,7 @@ fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &End
     let (exit, word, why) = match ended {
         Ended::Verified if begun.undoes.is_some() => (Exit::Healthy, "undone", None),
         Ended::Verified => (Exit::Healthy, "verified", None),
-        Ended::NotVerified { left } if is_worse(left) => {
+        Ended::NotVerified { left } if is_worse(left) || has_new_root_cause(left) => {
             (Exit::FixFailed, "notVerified", Some(say!("{}", left.join(", "))))
         }
         Ended::NotVerified { left } => {
@@ -209,6 +216,10 @@ fn human(document: &Document<'_>, begun: &Begun, (exit, ended): (Exit, &Ended), 
         ("undone", _) => lines.push(say!("undone ({})", id)),
         _ if matches!(ended, Ended::NotVerified { left } if is_worse(left)) => {
             lines.push(say!("applied, and the cluster is worse than before: {} ({})", why, id));
+            lines.extend(undo);
+        }
+        _ if matches!(ended, Ended::NotVerified { left } if has_new_root_cause(left)) => {
+            lines.push(say!("applied, but the cluster has a {} ({})", why, id));
             lines.extend(undo);
         }
         ("notVerified", _) => {

@@ -6,16 +6,15 @@ use std::time::Duration;
 use super::Session;
 use super::guided::Guided;
 use super::running::line_typed;
-use crate::activity;
-use crate::check::{Activity, Answered, Finding, Text};
+use crate::check::Text;
 use crate::clean::{self, clean};
-use crate::diagnosis::{Diagnosis, Placed, ask, id};
+use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::Failed;
 use crate::facts::Cluster;
-use crate::fix::condition::Held;
-use crate::fix::propose::consumers_work;
+use crate::fix::Proposal;
+use crate::fix::apply::left_of;
 use crate::fix::runbook::heading;
-use crate::fix::{Condition, Proposal};
+use crate::goal::{Goal, Progress};
 use crate::operation::RemedyStep;
 use crate::report::Step;
 use crate::say;
@@ -25,6 +24,8 @@ pub(super) struct Walk<'w> {
     pub diagnosis: &'w Diagnosis,
     pub cluster: &'w Cluster,
     pub placed: &'w Placed,
+    /// `None` if it could not be read. No step is then called a success.
+    pub goal: Option<&'w Goal>,
     /// The directory of the backups.
     pub backups: &'w Path,
     /// The number of the last step that an earlier run has shown.
@@ -32,19 +33,13 @@ pub(super) struct Walk<'w> {
 }
 
 impl Walk<'_> {
-    /// Shows the manual steps before number `end` that are not done. `None` if the finding is still there after the last.
+    /// Shows the manual steps before number `end` that are not done. `None` if the goal is not seen after the last.
     pub async fn through(&self, steps: &[RemedyStep], end: usize) -> Result<Option<Guided>, Failed> {
-        let Self { session, diagnosis, cluster, placed, done, .. } = *self;
+        let Self { session, placed, done, .. } = *self;
         let is_walked = |step: &RemedyStep| step.is_manual && step.number < end;
         if !steps.iter().any(is_walked) {
             return Ok(None);
         }
-        // Read now: the steps may delete the pods.
-        let consumers = ask(session.fresh().as_ref(), cluster, session.cli.source.timeout, |facts| {
-            consumers_work(facts, diagnosis, placed)
-        })
-        .await;
-        let consumers = consumers.unwrap_or_default();
         tell(session, &say!("{}: {}", placed.check.code, placed.finding.summary));
         tell(session, &say!("remedy: {}", placed.finding.remedy.summary));
         let prompt = say!("Run it, then press Enter; or type q to stop:").told(session.lang);
@@ -68,54 +63,43 @@ impl Walk<'_> {
                 );
                 return Ok(Some(stopped(why, steps.split_at(at))));
             }
-            let is_gone = match &steps[at + 1..] {
+            let progress = match &steps[at + 1..] {
                 // A finding can go before its procedure is complete: a purged OSD is not down, but not yet replaced.
                 rest if step.number < done || rest.iter().any(|it| it.completes) => continue,
-                [] if step.number > done => self.goes(consumers.as_ref()).await,
-                _ => self.is_gone(consumers.as_ref()).await,
+                [] if step.number > done => self.recovery().await,
+                _ => self.progress().await,
             };
-            if is_gone {
-                return Ok(Some(Guided::Fixed));
+            match progress {
+                Progress::Reached => return Ok(Some(Guided::Fixed)),
+                Progress::NewRootCauses(_) => return Ok(Some(Guided::NewRootCause(left_of(progress).join(", ")))),
+                Progress::Unmet(left) => tell(session, &say!("not fixed yet: {}", left.join(", "))),
             }
-            tell(session, &say!("{} is still found, or cannot be checked yet", placed.check.code));
         }
         Ok(None)
     }
 
     /// Waits for the cluster to recover after the last step.
-    async fn goes(&self, consumers: Option<&Condition>) -> bool {
+    async fn recovery(&self) -> Progress {
         const POLL: Duration = Duration::from_secs(5);
         const MINUTES: u64 = 3;
-        tell(
-            self.session,
-            &say!("waiting up to {} minutes for {} to go; Ctrl-C stops waiting", MINUTES, self.placed.check.code),
-        );
+        tell(self.session, &say!("waiting up to {} minutes for the cluster to recover; Ctrl-C stops waiting", MINUTES));
+        let mut last = self.progress().await;
         let poll = async {
-            while !self.is_gone(consumers).await {
+            while last != Progress::Reached {
                 tokio::time::sleep(POLL).await;
+                last = self.progress().await;
             }
         };
-        tokio::time::timeout(
-            self.session.time_left().unwrap_or(Duration::MAX).min(Duration::from_secs(MINUTES * 60)),
-            poll,
-        )
-        .await
-        .is_ok()
+        let time = self.session.time_left().unwrap_or(Duration::MAX).min(Duration::from_secs(MINUTES * 60));
+        let _: Result<(), _> = tokio::time::timeout(time, poll).await;
+        last
     }
 
-    async fn is_gone(&self, consumers: Option<&Condition>) -> bool {
-        let Self { session, cluster, placed, .. } = *self;
-        let answer = ask(session.fresh().as_ref(), cluster, session.cli.source.timeout, |facts| {
-            let Answered::Judged { findings, blind: gaps } = activity::run(placed.check, facts)? else {
-                return Ok(false);
-            };
-            let is_it = |it: &Finding| it.activity == Activity::Current && id(placed.check, it) == placed.id;
-            Ok(gaps.is_empty()
-                && !findings.iter().any(is_it)
-                && consumers.map_or(Ok(Held::Yes), |it| it.judge(facts))? == Held::Yes)
-        })
-        .await;
-        answer == Ok(true)
+    async fn progress(&self) -> Progress {
+        match self.goal.zip(self.session.opened.live()) {
+            Some((goal, live)) => goal.progress(&live.reopened(), self.cluster).await,
+            None => Progress::Unmet(vec![format!("{} (cannot look)", self.placed.id)]),
+        }
     }
 }
 

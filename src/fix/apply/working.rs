@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
+use rookdoctor_engine::goal::unobserved;
 use rookdoctor_engine::status::{Phase, status};
 use rookdoctor_engine::subject::Subject;
 
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
 use crate::fix::review::starts_reconcile;
 use crate::fix::{Act, Plan};
+use crate::goal;
 use crate::objects::kube::DaemonSet;
 
 /// Begins an entry of `Ended::NotVerified` about something that worked before the fix. Journals store it.
@@ -112,20 +114,11 @@ fn unreconciled(facts: &Facts<'_>, plan: &Plan) -> Result<Vec<String>, Gap> {
     });
     let cluster = facts.cluster()?;
     let cluster = starts_reconcile(plan).then(|| Subject::object(kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name));
-    let read = facts.each(BTreeSet::from_iter(patched.chain(cluster)), |facts, subject| match subject {
-        Subject::Object { kind, ns, name } if kind.group == kinds::CEPH_CLUSTER.group => facts.whole(*kind, ns, name),
-        _ => Ok(None),
-    })?;
-    let is_behind = |it: &serde_json::Value| {
-        it["status"]["observedGeneration"]
-            .as_u64()
-            .is_some_and(|seen| Some(seen) < it["metadata"]["generation"].as_u64())
-    };
-    let behind = read.seen.into_iter().filter(|(_, whole)| whole.is_some_and(is_behind));
-    let unread = read.blind.iter().map(cannot_look);
-    Ok(behind.map(|(subject, _)| format!("{subject} (the operator has not reconciled it yet)")).chain(unread).collect())
+    let read = facts.each(BTreeSet::from_iter(patched.chain(cluster)), unobserved)?;
+    let behind = read.seen.iter().filter(|(_, generation)| generation.is_some());
+    Ok(behind.map(|(subject, _)| goal::not_reconciled(subject)).chain(read.blind.iter().map(cannot_look)).collect())
 }
 
 fn cannot_look(unknown: &Unknown) -> String {
-    format!("{} (cannot look: {})", unknown.fact, unknown.why)
+    goal::cannot_look(&unknown.fact, &unknown.why)
 }

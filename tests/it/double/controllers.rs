@@ -4,6 +4,8 @@ use serde_json::{Value, json};
 
 use super::state::{Changed, Spot, controller, name_of};
 
+const OPERATOR: &str = "rook-ceph-operator";
+
 impl Changed<'_> {
     /// Deletes a pod. Its controller immediately recreates it, ready and on the same node.
     pub(super) fn replace_pod(&mut self, spot: &Spot<'_>) {
@@ -107,6 +109,18 @@ impl Changed<'_> {
             let container = container["name"].as_str().unwrap_or_default();
             self.write(&format!("namespaces/{ns}/pods/{name}/{container}/{container}/logs/current.log"), "");
         }
+        if name.starts_with(OPERATOR) {
+            self.reconcile(&ns, &name);
+        }
+    }
+
+    /// This pod of the operator logs the end of a reconcile of each CephCluster.
+    pub fn reconcile(&mut self, ns: &str, pod: &str) {
+        let (now, tree) = (self.now(), self.tree());
+        let paths = tree.below("namespaces/").filter(|(path, _)| path.contains("/ceph.rook.io/cephclusters"));
+        let line = |of| format!("{now} I | cluster-controller: [{of}] done reconciling ceph cluster\n");
+        let log: String = paths.filter_map(|(path, _)| path.split('/').nth(1)).map(line).collect();
+        self.write(&format!("namespaces/{ns}/pods/{pod}/{OPERATOR}/{OPERATOR}/logs/current.log"), log);
     }
 
     fn template(&self, ns: &str, plural: &str, name: &str) -> Option<Value> {
@@ -198,7 +212,7 @@ impl Changed<'_> {
     }
 
     /// Counts the pods of all workloads that lost or got some.
-    pub(super) fn settle(&mut self) {
+    pub fn settle(&mut self) {
         let sets: Vec<_> = self.owners.iter().filter(|(_, plural, _)| plural == "replicasets.apps").cloned().collect();
         for (ns, _, name) in sets {
             let owner = self.object(&ns, "replicasets.apps", &name);

@@ -217,6 +217,8 @@ fn duplicate_address_ends_with_one_confirmation() {
     });
     fixture.double.on("DELETE /api/v1/namespaces/rook-ceph/pods/*", |cluster| {
         heal::pods(cluster, |_| true);
+        heal::address(cluster);
+        heal::operator(cluster);
         heal::ceph(cluster, "rook-ceph");
     });
     let ran = fixture.typed("fix NET012 --timeout 60s", "y\nq\nq\n");

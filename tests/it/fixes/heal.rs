@@ -66,8 +66,25 @@ fn well(pod: &mut Value, now: &str) {
 /// Everything on a node runs, and Ceph has it back.
 pub fn node(cluster: &mut Changed<'_>, name: &str) {
     pods(cluster, |pod| pod["spec"]["nodeName"] == name);
+    cluster.settle();
     events(cluster);
     ceph(cluster, "rook-ceph");
+}
+
+/// osd.5 of the example with a duplicate address has an address of its own.
+pub fn address(cluster: &mut Changed<'_>) {
+    for name in names(cluster, "rook-ceph", "rook-ceph-osd-5-") {
+        cluster.edit("rook-ceph", "pods", &name, |pod| {
+            *pod = serde_json::from_str(&pod.to_string().replace("10.12.0.17", "10.12.0.99")).unwrap();
+        });
+    }
+}
+
+/// The operator has finished a reconcile.
+pub fn operator(cluster: &mut Changed<'_>) {
+    for pod in names(cluster, "rook-ceph", "rook-ceph-operator-") {
+        cluster.reconcile("rook-ceph", &pod);
+    }
 }
 
 /// The events of what was wrong are over.

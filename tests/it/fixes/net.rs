@@ -14,7 +14,7 @@ use rookdoctor::fix::{Condition, Step};
 use rookdoctor::objects::kube::Pod;
 use serde_json::{Value, json};
 
-use super::{Case, Changed, Fixture};
+use super::{Case, Changed, Fixture, heal};
 use crate::api;
 use crate::double::Double;
 use crate::support;
@@ -73,6 +73,9 @@ fn the_operator_goes_on(double: &Double) {
         cluster.restore(&support::base("story1b-nad-host-local-duplicates"), "namespaces/rook-ceph/");
         cluster.write(NETWORKS, networks);
         cluster.edit("rook-ceph", "cephclusters", "rook-ceph", |object| object["metadata"]["uid"] = uid.clone());
+        heal::address(cluster);
+        heal::ceph(cluster, "rook-ceph");
+        heal::operator(cluster);
     });
 }
 

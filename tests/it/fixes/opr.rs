@@ -91,18 +91,13 @@ fn the_new_operator_reconciles(double: &Double) {
 fn the_mirror_is_made(double: &Double) {
     double.on("DELETE /api/v1/namespaces/rook-ceph/pods/rook-ceph-operator-*", |cluster| {
         cluster.edit("rook-ceph", "cephrbdmirrors", "to-site-b", |object| object["status"]["phase"] = "Ready".into());
-        // The check reads the log of the new operator, and an empty one proves nothing.
-        let tree = cluster.tree();
-        let files = tree.below("namespaces/rook-ceph/pods/rook-ceph-operator-").map(|(path, _)| path.to_owned());
-        for log in files.filter(|path| path.ends_with("current.log")).collect::<Vec<_>>() {
-            cluster.write(&log, "2024-07-09 07:52:31.000000 I | rookcmd: starting Rook\n");
-        }
     });
 }
 
 /// Once nothing rejects them, the blocked pods are created.
 pub fn writes_are_let_through(double: &Double) {
     double.on("DELETE /apis/admissionregistration.k8s.io/v1/*/*", |cluster| {
+        cluster.restore(&tree("healthy-classic-podnet"), "namespaces/rook-ceph/core/pods");
         heal::events(cluster);
         all_replicas(cluster, "replicasets", "rook-ceph-osd-3-gl4446jg5h");
         all_replicas(cluster, "deployments", "rook-ceph-osd-3");

@@ -18,6 +18,7 @@ pub(super) fn stopped_operator() -> Fixture {
         let now = cluster.now();
         cluster.edit("rook-ceph", "cephclusters", "rook-ceph", |it| it["status"]["ceph"]["lastChecked"] = now.into());
         heal::events(cluster);
+        heal::operator(cluster);
     });
     fixture
 }

@@ -9,8 +9,10 @@ use crate::check::{Activity, Finding, Place};
 use crate::components::daemons::pods_of_daemon;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
+use crate::goal;
 use crate::objects::kube::Pod;
 use crate::state::State;
+use crate::subject::Subject;
 
 /// How long ago the last missed heartbeat was, if it explains a slow average.
 const OUTAGE_ENDED: Range<SignedDuration> = SignedDuration::from_secs(5)..SignedDuration::from_mins(4);
@@ -32,7 +34,7 @@ pub(super) fn hear_again(facts: &Facts<'_>, state: State, finding: &Finding) -> 
     Ok(logs.blind.is_empty() && last.is_some_and(|at| OUTAGE_ENDED.contains(&facts.now().duration_since(at))))
 }
 
-/// Crashes are over when the daemon is Ready, and its pod has since been replaced or its crash loop has stopped. `times`
+/// Crashes are over when the daemon is current, and its pod has since been replaced or its crash loop has stopped. `times`
 /// are in order.
 pub(crate) fn of_crashes(facts: &Facts<'_>, daemon: &Place, times: &[Timestamp]) -> Result<Activity, Gap> {
     let Place::Daemon(name) = daemon else { return Ok(Activity::Current) };
@@ -44,7 +46,10 @@ pub(crate) fn of_crashes(facts: &Facts<'_>, daemon: &Place, times: &[Timestamp])
     let pod: Option<&Pod> = optional(facts.pod(&row.ns, &row.name))?;
     let created = pod.and_then(|pod| pod.metadata.creation_timestamp);
     let is_replaced = created.zip(times.last()).is_some_and(|(created, last)| created > *last);
-    Ok(if is_replaced || retries::have_stopped(times, facts.now()) { Activity::Over } else { Activity::Current })
+    if !is_replaced && !retries::have_stopped(times, facts.now()) {
+        return Ok(Activity::Current);
+    }
+    Ok(if goal::is_reached(&facts, &[Subject::daemon(kind, id)])? { Activity::Over } else { Activity::Recovering })
 }
 
 fn row_of<'s>(facts: &Facts<'s>, kind: &str, id: &str) -> Result<Option<&'s PodRow>, Gap> {

@@ -76,7 +76,7 @@ pub(crate) fn last_edit_or_success(facts: &Facts<'_>, object: &ObjectRef) -> Res
 }
 
 /// Whether the resource has a later `ReconcileSucceeded`.
-fn is_reconciled_since(facts: &Facts<'_>, kind: &str, name: &str, at: Timestamp) -> Result<bool, Gap> {
+pub(crate) fn is_reconciled_since(facts: &Facts<'_>, kind: &str, name: &str, at: Timestamp) -> Result<bool, Gap> {
     Ok(successes(facts)?.iter().any(|it| it.is_about(kind, "", name) && it.last_seen() > Some(at)))
 }
 

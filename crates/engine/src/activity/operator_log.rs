@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use jiff::Timestamp;
 
-use super::{events, retries};
+use super::{events, repaired, retries};
 use crate::check::Activity;
 use crate::components::rollout::RECONCILE_ENDS;
 use crate::facts::{Facts, Gap, Log, LogLine};
@@ -12,6 +12,8 @@ use crate::status::message;
 
 pub(super) const CONTAINER: &str = "rook-ceph-operator";
 
+/// klog puts an error of several lines below its message.
+const CONTINUES: &str = "err=<";
 const RECONCILE_BEGINS: &str = "reconciling ceph cluster";
 /// Loggers of the steps that every reconcile of the CephCluster takes.
 const STEPS: &[&str] =
@@ -21,6 +23,8 @@ const STEPS: &[&str] =
 pub(crate) struct OperatorLog {
     /// When each warning or error was logged, in order.
     occurrences: HashMap<String, Vec<Timestamp>>,
+    /// For a message that continues on the next line: the last of each shape of that line, and its time.
+    continuations: HashMap<String, HashMap<String, (String, Timestamp)>>,
     /// When the last reconcile of the CephCluster that succeeded began.
     reconciled: Option<Timestamp>,
     /// The last sign of life. An operator that hangs has not stopped failing.
@@ -30,10 +34,14 @@ pub(crate) struct OperatorLog {
 impl OperatorLog {
     pub fn new(facts: &Facts<'_>, log: &Log) -> Self {
         let mut occurrences: HashMap<String, Vec<Timestamp>> = HashMap::new();
+        let mut continuations: HashMap<String, HashMap<_, _>> = HashMap::new();
         let (mut began, mut reconciled) = (None, None);
-        for line in &log.lines {
+        for (index, line) in log.lines.iter().enumerate() {
             if let Some((message, at)) = complaint(&line.text).zip(line.at) {
                 occurrences.entry(shape(message)).or_default().push(at);
+                if let Some(next) = log.lines.get(index + 1).filter(|_| message.ends_with(CONTINUES)) {
+                    continuations.entry(shape(message)).or_default().insert(shape(&next.text), (next.text.clone(), at));
+                }
             } else if line.text.contains(RECONCILE_ENDS) {
                 reconciled = began.or(reconciled);
             } else if line.text.contains(RECONCILE_BEGINS) {
@@ -44,7 +52,7 @@ impl OperatorLog {
         let is_alone = facts.ceph_clusters().is_ok_and(|clusters| clusters.len() == 1);
         let checked = facts.ceph_cluster().ok().and_then(|cluster| cluster.status.ceph.last_checked.parse().ok());
         let alive = log.lines.iter().rev().find_map(|line| line.at).max(checked);
-        Self { occurrences, reconciled: reconciled.filter(|_| is_alone), alive }
+        Self { occurrences, continuations, reconciled: reconciled.filter(|_| is_alone), alive }
     }
 
     /// Those of these lines that still hold.
@@ -80,9 +88,32 @@ impl OperatorLog {
         match failed_resource(message) {
             // Silence proves nothing here: the next reconcile may hang. One that succeeds leaves an Event.
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
-            None if self.alive.is_some_and(|alive| retries::have_stopped(times, alive)) => Ok(Activity::Over),
-            None => message::activity(facts, None, message, last),
+            None => {
+                let (own, has_stopped) = ([(message, last)], self.has_stopped(line));
+                let continued = self.continuations.get(&shape(message));
+                let errors: Vec<(&str, Timestamp)> =
+                    continued.map_or(own.to_vec(), |all| all.values().map(|(text, at)| (text.as_str(), *at)).collect());
+                let mut most_current = Activity::Over;
+                for (error, at) in errors {
+                    if !(has_stopped && repaired::is_repaired(facts, error, at)?) {
+                        most_current = most_current.min(message::activity(facts, None, error, at)?);
+                    }
+                }
+                Ok(most_current)
+            }
         }
+    }
+
+    /// Whether the next retry of an error that names no resource is overdue. The operator may only have backed off.
+    pub fn has_stopped(&self, line: &str) -> bool {
+        let message = complaint(line).filter(|it| failed_resource(it).is_none());
+        let times = message.and_then(|it| self.occurrences.get(&shape(it)));
+        times.zip(self.alive).is_some_and(|(times, alive)| retries::have_stopped(times, alive))
+    }
+
+    /// `None` for a line that is neither a warning nor an error.
+    pub fn shape_of(line: &str) -> Option<String> {
+        complaint(line).map(shape)
     }
 }
 
@@ -108,7 +139,7 @@ pub(crate) fn failed_resource(message: &str) -> Option<(&str, &str)> {
 }
 
 /// The name in `file-controller: [rook-ceph/shared] failed to reconcile`, which Rook logs without the kind.
-fn logged_resource(message: &str) -> Option<&str> {
+pub(super) fn logged_resource(message: &str) -> Option<&str> {
     let (key, rest) = message.split_once(": [")?.1.split_once("] ")?;
     Some(key.split_once('/')?.1).filter(|_| rest.starts_with("failed to reconcile"))
 }

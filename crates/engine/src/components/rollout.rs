@@ -17,7 +17,7 @@ const BATCH: SignedDuration = SignedDuration::from_secs(5);
 pub(crate) const RECONCILE_ENDS: &str = "done reconciling ceph cluster";
 const OSDS_DONE: &str = "finished running OSDs";
 /// A line from further in the future is of a node with a wrong clock, and its age is unknown.
-const CLOCK_SKEW: SignedDuration = SignedDuration::from_mins(2);
+pub(crate) const CLOCK_SKEW: SignedDuration = SignedDuration::from_mins(2);
 
 /// Whether the operator is at work: progressing, and heard of within the hour. Its health check sets the phase to Ready every
 /// minute, also during a reconcile, but leaves the condition.

@@ -354,7 +354,8 @@ fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>
     let ns = &facts.cluster()?.operator_ns;
     // The CephCluster's health checks log errors too, which no reconcile ends.
     let since = if object.kind == "CephCluster" { None } else { last_edit_or_success(facts, object)? };
-    let said = OperatorLog::new(facts, log).current(facts, said.filter(|line| line.at >= since))?;
+    let index = OperatorLog::new(facts, log);
+    let said = index.current(facts, said.filter(|line| line.at >= since && !index.has_stopped(&line.text)))?;
     let observation = |line| Observation::of(&Evidence::log(ns, &pod.name, OPERATOR, line)).at(Proximity::Operator);
     Ok(said.into_iter().map(observation).collect())
 }

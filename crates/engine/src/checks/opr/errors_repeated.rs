@@ -24,8 +24,8 @@ check! {
     ///
     /// # What it looks at
     /// Errors that repeat in the operator's log: the same one four times or more within the last few hours, the latest
-    /// no older than half an hour, and the first older than 90 seconds. Once the retries have stopped, it counts as
-    /// over. Also mgr modules that it could not configure, which it logs only once,
+    /// no older than half an hour, and the first older than 90 seconds. It is over once the retries have stopped
+    /// and what they needed is healthy. Also mgr modules that it could not configure, which it logs only once,
     /// and an OBC whose deletion has failed for 15 seconds. Errors about a resource that OPR004
     /// names, errors that mean Ceph is not responding, and the usual errors of a healthy cluster do not count.
     ///

@@ -1,0 +1,46 @@
+//! Whether the cluster shows that an error which the operator no longer logs would not recur.
+
+use jiff::Timestamp;
+
+use super::operator_log::logged_resource;
+use crate::facts::{Facts, Gap, kinds};
+use crate::goal;
+use crate::subject::{Subject, of_message};
+
+/// The operator's periodic queries of Ceph.
+const QUERIES: &[&str] = &[
+    "failed to get OSD status",
+    "failed to get osd ",
+    "failed to check OSD Dump",
+    "failed to get ceph status",
+    "failed to get status",
+    "failed to get ceph daemons versions",
+    "failed to check mon health",
+    "failed to check cluster health",
+];
+/// Requests to the API server, and how they fail while it restarts.
+const API_REQUESTS: &[&str] = &["/api/v1/", "/apis/", "watch of ", "etcdserver"];
+const UNREACHABLE: &[&str] = &["connection re", "connection lost", "i/o timeout", "EOF", "etcdserver"];
+
+/// False if it is not known what the error needed. That a ServiceAccount exists does not show its permissions.
+pub(super) fn is_repaired(facts: &Facts<'_>, error: &str, at: Timestamp) -> Result<bool, Gap> {
+    let has = |signs: &[&str]| signs.iter().any(|it| error.contains(it));
+    let cluster = facts.cluster()?;
+    if let Some(owner) = of_message::owner(error) {
+        return goal::is_reached(facts, &[owner]);
+    }
+    if let Some(name) = logged_resource(error).filter(|it| *it != cluster.name) {
+        let kinds = kinds::ALL.iter().filter(|it| it.group == kinds::CEPH_CLUSTER.group);
+        return goal::is_reached(facts, &Vec::from_iter(kinds.map(|it| Subject::object(*it, &cluster.ns, name))));
+    }
+    if has(&["is forbidden", "Unauthorized"]) {
+        return Ok(false);
+    }
+    if has(QUERIES) || (has(API_REQUESTS) && has(UNREACHABLE)) {
+        // The operator has queried Ceph since, and written the answer to the API server.
+        let ceph = &facts.ceph_cluster()?.status.ceph;
+        return Ok(ceph.last_checked.parse().is_ok_and(|it: Timestamp| it > at) && !ceph.details.contains_key("error"));
+    }
+    let blamed = of_message::blamed(cluster, error);
+    Ok(!blamed.is_empty() && goal::are_current(facts, &blamed)?)
+}
