@@ -9,9 +9,11 @@ use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::csi_addons::NetworkFence;
 use crate::objects::kube::{Node, Pod, condition};
+use crate::subject::metadata::is_controller;
+use crate::time;
 
-/// A node that has booted is Ready within this time, and Kubernetes has then removed its own taints.
-const BOOT_TO_READY: SignedDuration = SignedDuration::from_mins(5);
+/// A node that is Ready this soon after a boot has had no time to run, be lost and be fenced in between.
+const BOOT_TO_READY: SignedDuration = SignedDuration::from_mins(2);
 /// A container that is this much older than a node's return to Ready has outlasted the outage.
 const OUTLASTED: SignedDuration = SignedDuration::from_mins(30);
 
@@ -55,10 +57,17 @@ fn fences(facts: &Facts<'_>, row: &NodeRow) -> Result<Vec<Fence>, Gap> {
 fn of_taint(node: &Node) -> Option<Fence> {
     let added = node.spec.taints.iter().find(|it| it.key == OUT_OF_SERVICE)?.time_added;
     let returned = condition(&node.status.conditions, "Ready").and_then(|it| it.last_transition_time);
-    let written = node.metadata.written_by(&["f:spec", "f:taints"]).and_then(|writer| writer.time);
+    let writer = node.metadata.written_by(&["f:spec", "f:taints"]);
+    // Kubernetes removes its own taints when the node returns, which hides the time of the last person's write.
+    let before_return = match writer.filter(|it| is_controller(&it.manager)).and_then(|it| it.time).zip(returned) {
+        Some((written, returned)) if written.duration_since(returned) < time::FIRST_RETRIES => {
+            returned.checked_sub(BOOT_TO_READY).ok()
+        }
+        _ => None,
+    };
     Some(Fence {
         earliest: added.or_else(|| returned?.checked_sub(OUTLASTED).ok()),
-        latest: added.or_else(|| written?.checked_sub(BOOT_TO_READY).ok()),
+        latest: added.or(before_return).or(writer.and_then(|it| it.time)),
     })
 }
 
