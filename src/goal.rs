@@ -39,7 +39,15 @@ pub(crate) enum Progress {
     /// The states that are seen in its place, and the reads that failed.
     Unmet(Vec<String>),
     /// The goal holds, but the cluster has these root causes, which it did not have before.
-    NewRootCauses(Vec<String>),
+    NewRootCauses(Vec<RootCause>),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RootCause {
+    /// Its id and summary.
+    pub text: String,
+    /// Its check lacked data before, so it may be older than the fix.
+    pub was_hidden: bool,
 }
 
 impl Goal {
@@ -102,6 +110,11 @@ impl Goal {
             Ok(now) => self.before.compare(&now, source.now()),
             Err(gap) => Progress::Unmet(vec![unseen(&gap)]),
         }
+    }
+
+    /// A consequence that lingers then counts as a root cause from before.
+    pub fn without_consequences(&self) -> Self {
+        Self { consequences: Part::default(), ..self.clone() }
     }
 
     /// Whether the fault itself is over, whatever has become of its consequences.

@@ -147,19 +147,23 @@ pub(crate) fn part_applied() -> Ended {
     Ended::NotVerified { left: vec![LATER_STEPS.to_owned()] }
 }
 
-/// Begins an entry of `Ended::NotVerified` about a root cause that the cluster did not have before. Journals store it.
+/// These begin the entries of `Ended::NotVerified` about root causes that the cluster did not show before. Journals store them.
 const NEW_ROOT_CAUSE: &str = "new root cause ";
+const HIDDEN_ROOT_CAUSE: &str = "root cause that could not be seen before, ";
 
-/// Whether the goal was seen, and only new root causes are left.
+/// Whether the goal was seen, and only such root causes are left.
 pub(crate) fn has_new_root_cause(left: &[String]) -> bool {
-    !left.is_empty() && left.iter().all(|it| it.starts_with(NEW_ROOT_CAUSE))
+    !left.is_empty() && left.iter().all(|it| it.starts_with(NEW_ROOT_CAUSE) || it.starts_with(HIDDEN_ROOT_CAUSE))
 }
 
 pub(crate) fn left_of(progress: Progress) -> Vec<String> {
     match progress {
         Progress::Reached => Vec::new(),
         Progress::Unmet(left) => left,
-        Progress::NewRootCauses(roots) => roots.iter().map(|it| format!("{NEW_ROOT_CAUSE}{it}")).collect(),
+        Progress::NewRootCauses(roots) => {
+            let prefix = |was_hidden| if was_hidden { HIDDEN_ROOT_CAUSE } else { NEW_ROOT_CAUSE };
+            roots.iter().map(|it| format!("{}{}", prefix(it.was_hidden), it.text)).collect()
+        }
     }
 }
 

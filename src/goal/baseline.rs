@@ -1,12 +1,12 @@
 //! The cluster before a fix, to compare it with afterwards.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use rookdoctor_engine::goal::{OperatorRun, unobserved};
 use serde::{Deserialize, Serialize};
 
-use super::{Progress, cannot_look, code_of};
+use super::{Progress, RootCause, cannot_look, code_of};
 use crate::check::Severity;
 use crate::diagnosis::decisions::CONFIG_MAP;
 use crate::diagnosis::{Diagnosis, Outcome, Status};
@@ -19,8 +19,8 @@ use crate::suppress;
 #[serde(rename_all = "camelCase")]
 pub(super) struct Baseline {
     at: Timestamp,
-    /// The ids of all warnings and critical findings.
-    findings: BTreeSet<String>,
+    /// The warnings and critical findings by id, each with the worst severity of itself and its consequences.
+    findings: BTreeMap<String, Severity>,
     /// The codes of the checks that lacked data.
     unknown: BTreeSet<String>,
     /// `None` if it could not be read.
@@ -35,11 +35,15 @@ impl Baseline {
             Some(cluster) => both(optional(OperatorRun::read(facts)), optional(unobserved(facts, &cluster)))?,
             None => (None, None),
         };
-        let findings = diagnosis.findings.iter().filter(|it| it.finding.severity > Severity::Info);
+        let findings = diagnosis.findings.iter().enumerate().filter(|(_, it)| it.finding.severity > Severity::Info);
+        let findings = findings.map(|(at, it)| {
+            let below = diagnosis.below(at).into_iter().map(|at| diagnosis.findings[at].finding.severity);
+            (it.id.clone(), below.fold(it.finding.severity, Severity::max))
+        });
         let unknown = diagnosis.outcomes.iter().filter(|it| !it.blind.is_empty());
         Ok(Self {
             at: facts.now(),
-            findings: findings.map(|it| it.id.clone()).collect(),
+            findings: findings.collect(),
             unknown: unknown.map(|it| it.check.code.to_owned()).collect(),
             operator,
             unobserved: unobserved.flatten(),
@@ -48,12 +52,12 @@ impl Baseline {
 
     /// For a baseline that is read after the fix: a finding of its check may be the same fault under another id.
     pub fn without_check_of(mut self, id: &str) -> Self {
-        self.findings.retain(|it| code_of(it) != code_of(id));
+        self.findings.retain(|it, _| code_of(it) != code_of(id));
         self
     }
 
     pub fn has_finding(&self, id: &str) -> bool {
-        self.findings.contains(id)
+        self.findings.contains_key(id)
     }
 
     /// The CephCluster, while the operator has yet to finish what began since: its own start, an edit, or a reconcile.
@@ -67,14 +71,17 @@ impl Baseline {
         Ok(Vec::from_iter((is_starting || is_edited || is_running).then(|| super::not_reconciled(&cluster))))
     }
 
-    /// A check that had an answer before, and has none now, may hide a new root cause.
+    /// A root cause that has got worse is new. A check that had an answer before, and has none now, may hide a new root cause.
     pub fn compare(&self, diagnosis: &Diagnosis, now: Timestamp) -> Progress {
         let text = diagnosis.suppressions.as_ref().ok().and_then(Option::as_deref);
         let suppressions = text.and_then(|it| suppress::parse(it, CONFIG_MAP).ok()).unwrap_or_default();
         let is_suppressed = |id: &str| suppressions.iter().any(|it| it.names(id) && !it.is_over(now));
         let roots = diagnosis.roots.iter().map(|&at| &diagnosis.findings[at]);
-        let new = roots.filter(|it| !self.has_finding(&it.id) && !is_suppressed(&it.id));
-        let new = Vec::from_iter(new.map(|it| format!("{}: {}", it.id, it.finding.summary.english())));
+        let new = roots.filter(|it| self.findings.get(&it.id) < Some(&it.finding.severity) && !is_suppressed(&it.id));
+        let new = Vec::from_iter(new.map(|it| RootCause {
+            text: format!("{}: {}", it.id, it.finding.summary.english()),
+            was_hidden: self.unknown.contains(it.check.code) && !self.has_finding(&it.id),
+        }));
         let is_lost = |it: &&Outcome| {
             it.status == Status::Unknown
                 && !self.unknown.contains(it.check.code)

@@ -1,5 +1,6 @@
 //! A second look, with nothing remembered and by all checks: whether a fault is to be fixed now, and how.
 
+use jiff::SignedDuration;
 use rookdoctor_engine::hazards::takes_blank_disks;
 
 use super::past::failed;
@@ -18,6 +19,9 @@ use crate::fix::reach::needs_a_person;
 use crate::fix::review::{is_established, starts_reconcile};
 use crate::goal::Goal;
 use crate::suppress;
+
+/// For this long after a fix that did not help, its subjects fail for the same fault, whichever finding reports them.
+const SAME_FAULT: SignedDuration = SignedDuration::from_hours(24);
 
 /// The outcome.
 pub(super) enum Answer {
@@ -88,7 +92,8 @@ impl Context<'_> {
         let stands = async |run: &Run| {
             let finding = &run.begun.finding;
             let is_found = diagnosis.findings.iter().any(|placed| placed.id == *finding);
-            match self.history.goal(run).zip(diagnosis.cluster.as_ref()) {
+            let is_recent = source.now().duration_since(run.at) < SAME_FAULT;
+            match self.history.goal(run).filter(|_| is_recent).zip(diagnosis.cluster.as_ref()) {
                 _ if is_found || blind(diagnosis, finding).is_some() => true,
                 Some((goal, cluster)) => !goal.unmet_states(source, cluster).await.is_empty(),
                 None => false,

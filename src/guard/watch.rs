@@ -177,7 +177,9 @@ impl Guard<'_> {
         }
         self.see(diagnosis, memory);
         let is_there = |finding: &String| memory.faults.contains_key(finding);
-        memory.standing.stopped = failed(&memory.standing.history, &of).iter().any(|run| is_there(&run.begun.finding));
+        let is_held = memory.said.iter().any(|(finding, (word, _))| *word == Word::Stopped && is_there(finding));
+        memory.standing.stopped =
+            is_held || failed(&memory.standing.history, &of).iter().any(|run| is_there(&run.begun.finding));
         let left = open(&memory.standing.history, &of).or_else(|| standing(&memory.standing.history, &of));
         if let Some(finding) = left.filter(|_| !self.dry_run).map(|run| run.begun.finding.clone()) {
             // Nothing new begins before that.

@@ -8,10 +8,10 @@ use super::past::{Fate, fate, undoing};
 use super::watch::{Guard, new_id};
 use crate::facts::live::Live;
 use crate::facts::{Answer, Cluster, Fact, Source};
-use crate::fix::apply::{Applying, Lease, has_new_root_cause, is_worse, refusals};
+use crate::fix::apply::{Applying, Lease, is_worse, left_of, refusals};
 use crate::fix::journal::{Begun, Ended, Outcome, Run, Stand, Trail, What};
 use crate::fix::{Act, Condition, Plan, undo};
-use crate::goal::Goal;
+use crate::goal::{Goal, Progress};
 
 pub(super) struct Work<'w> {
     pub guard: &'w Guard<'w>,
@@ -57,6 +57,12 @@ impl<'w> Work<'w> {
     async fn is_over(&self, goal: Option<&Goal>) -> bool {
         let Some(goal) = goal else { return false };
         goal.is_fault_over(&self.guard.live.fresh(), self.cluster).await
+    }
+
+    /// `None` unless the fault itself is over.
+    async fn progress_of_fault(&self, goal: Option<&Goal>) -> Option<Progress> {
+        let goal = if self.is_over(goal).await { goal?.without_consequences() } else { return None };
+        Some(goal.progress(&self.guard.live.reopened(), self.cluster).await)
     }
 
     pub async fn note(&self, id: &str, what: What) -> io::Result<()> {
@@ -114,15 +120,24 @@ impl<'w> Work<'w> {
                 return Ok((Word::Waits, format!("fix {id} was interrupted; the next start goes on with it")));
             }
             Ended::Refused { why, .. } if untouched => return Ok((Word::Waits, why.clone())),
-            Ended::NotVerified { left } if is_worse(left) || has_new_root_cause(left) => left.join(", "),
-            Ended::NotVerified { left } => {
+            Ended::NotVerified { left } if is_worse(left) => left.join(", "),
+            Ended::NotVerified { left } => match self.progress_of_fault(goal).await {
+                Some(Progress::NewRootCauses(roots)) if roots.iter().any(|it| !it.was_hidden) => {
+                    left_of(Progress::NewRootCauses(roots)).join(", ")
+                }
+                // The next turn goes on with it.
+                Some(Progress::Unmet(left)) => {
+                    let step = history.find(id).map_or(0, |run| run.steps.len());
+                    self.note(id, What::Ended { how: Ended::Interrupted { step } }).await?;
+                    return Ok((Word::Waits, format!("fix {id} is not yet verified: {}", left.join(", "))));
+                }
                 // To roll back would bring the fault back, and help none of what is left.
-                if self.is_over(goal).await {
+                Some(_) => {
                     self.note(id, What::Ended { how: Ended::Verified }).await?;
                     return Ok((Word::Fixed, format!("fixed and verified ({id}); still found: {}", left.join(", "))));
                 }
-                format!("still found, or unknown: {}", left.join(", "))
-            }
+                None => format!("still found, or unknown: {}", left.join(", ")),
+            },
             Ended::Failed { step, why } | Ended::Refused { step, why } => format!("step {}: {why}", step + 1),
         };
         let back = self.take_back(id).await?;

@@ -278,6 +278,22 @@ fn a_fix_that_removed_its_fault_stays_although_a_consequence_lingers() {
     assert!(told.iter().all(|it| it.what != Word::Stopped), "{told:?}");
 }
 
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn fix_that_brings_a_new_root_cause_is_not_verified_although_a_consequence_hides_it_at_first() {
+    let bed = Fixture::of(STALE);
+    bed.double.on("DELETE /api/v1/namespaces/kube-system/pods/ovs-ovn-*", |cluster| {
+        let degraded = cluster.ceph("rook-ceph", "health detail").unwrap()["checks"]["PG_DEGRADED"].clone();
+        heal::node(cluster, "ash-w2");
+        cluster.edit_ceph("rook-ceph", "health detail", |now| now["checks"]["PG_DEGRADED"] = degraded.clone());
+        let detail = "pool 'replicapool' is full (running out of quota)".to_owned();
+        cluster.set_health("rook-ceph", "POOL_FULL", Some(("1 pool(s) full".to_owned(), 1, vec![detail])));
+    });
+    let told = guard_until(&bed, "OVN007", Word::Stopped);
+    assert!(told.last().unwrap().text.contains("new root cause CEPH007"), "{told:?}");
+    assert!(told.iter().all(|it| it.what != Word::Fixed), "{told:?}");
+}
+
 /// Fixes that the guard may apply are declared up front, and the applied plan (the only one in this journal) matches.
 pub fn keeps_to_its_reach(journal: &Path, case: &str) {
     let history = Journal::below(journal).history().unwrap();

@@ -140,3 +140,18 @@ fn service_monitor_is_read_live_and_captured_and_a_failed_read_is_unknown() {
     let failing = Fixture::with(Double::serve(granted(quiet(missing()), operator()), fails));
     assert_eq!(failing.run("--only OPR012").code, Some(3));
 }
+
+#[test]
+fn refusals_in_the_log_are_over_once_monitoring_is_disabled() {
+    let has_root_cause = |is_enabled: bool| {
+        let mut tree = with_cluster(missing(), json!({"spec": {"monitoring": {"enabled": is_enabled}}}));
+        // An edit starts a reconcile.
+        let (path, log) = tree.below("").find(|(it, _)| it.ends_with("rook-ceph-operator/logs/current.log")).unwrap();
+        let reconcile = "2027-01-02T22:42:00Z I | cluster-controller: [rook-ceph] reconciling ceph cluster\n\
+            2027-01-02T22:42:10Z I | cluster-controller: [rook-ceph] done reconciling ceph cluster\n";
+        let (path, log) = (path.to_owned(), [&log.bytes().unwrap(), reconcile.as_bytes()].concat());
+        tree.write(&path, log);
+        !support::run(&support::bundle(tree)).roots.is_empty()
+    };
+    assert_eq!([true, false].map(has_root_cause), [true, false]);
+}

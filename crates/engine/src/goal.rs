@@ -10,10 +10,10 @@ use crate::components::operator::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, kinds};
 use crate::objects::kube::Pod;
 use crate::reads::Reads;
-use crate::say;
 use crate::state::State;
 use crate::status::{Phase, status};
 use crate::subject::{Subject, of_finding};
+use crate::{say, time};
 
 pub use reconcile::{OperatorRun, unobserved};
 
@@ -116,6 +116,8 @@ impl Target {
                     return Ok(Some(say!("the operator has not started")));
                 };
                 let lines = log.lines.iter().rfind(|it| OperatorLog::shape_of(&it.text).as_ref() == Some(shape));
+                // A retry that fails comes within the longest back-off.
+                let lines = lines.filter(|it| !time::older(facts, it.at, time::RECONCILE_REPEAT));
                 let current = OperatorLog::new(facts, log).current(facts, lines)?;
                 Ok((!current.is_empty()).then(|| say!("the operator's last attempt has failed: {}", shape)))
             }

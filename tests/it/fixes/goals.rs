@@ -163,6 +163,21 @@ fn root_cause_from_before_a_fix_does_not_keep_it_from_being_verified() {
     assert!(ran.code == Some(0) && ran.says("fixed and verified"), "{ran:?}");
 }
 
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn root_cause_that_gets_worse_during_a_fix_is_new() {
+    let fixture = stopped_operator();
+    fixture.double.change(|cluster| {
+        let detail = "pool 'replicapool' has 9 GiB (max 10 GiB)".to_owned();
+        cluster.set_health(NS, "POOL_NEAR_FULL", Some(("1 pool(s) nearfull".to_owned(), 1, vec![detail])));
+    });
+    fixture.double.on(SCALE, fill_pool);
+    let mut fix = Waiting::start(&fixture, START_OPERATOR);
+    let state = fix.state();
+    assert!(state.contains("new root cause CEPH007"), "{state}");
+    assert_eq!(fix.interrupted().code, Some(130));
+}
+
 /// Types Enter after this has happened in place of the one manual step, and returns the screen.
 fn guided(fixture: &Fixture, step: impl FnOnce(&mut Changed<'_>)) -> String {
     const IN_TERMINAL: &str = "import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) >> 8)";

@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 
 use super::operator_log::logged_resource;
+use crate::checks::common::refusal::{granted, refusal};
 use crate::facts::{Facts, Gap, kinds};
 use crate::goal;
 use crate::subject::{Subject, of_message};
@@ -33,10 +34,16 @@ pub(super) fn is_repaired(facts: &Facts<'_>, error: &str, at: Timestamp) -> Resu
         let kinds = kinds::ALL.iter().filter(|it| it.group == kinds::CEPH_CLUSTER.group);
         return goal::is_reached(facts, &Vec::from_iter(kinds.map(|it| Subject::object(*it, &cluster.ns, name))));
     }
+    if let Some(request) = refusal(error) {
+        let is_unwanted = request.resource == kinds::SERVICE_MONITOR.plural
+            && facts.ceph_cluster()?.spec.all["monitoring"]["enabled"] != true;
+        return Ok(is_unwanted || granted::is_granted(facts, &request)?);
+    }
     if has(&["is forbidden", "Unauthorized"]) {
         return Ok(false);
     }
-    if has(QUERIES) || (has(API_REQUESTS) && has(UNREACHABLE)) {
+    // ACC006 reads from the cluster whether a webhook is still dead.
+    if has(QUERIES) || has(&["failed calling webhook"]) || (has(API_REQUESTS) && has(UNREACHABLE)) {
         // The operator has queried Ceph since, and written the answer to the API server.
         let ceph = &facts.ceph_cluster()?.status.ceph;
         return Ok(ceph.last_checked.parse().is_ok_and(|it: Timestamp| it > at) && !ceph.details.contains_key("error"));
