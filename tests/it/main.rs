@@ -70,6 +70,7 @@ mod registry;
 mod release;
 mod resources;
 mod rollback;
+mod routine;
 mod saved;
 mod scenarios;
 mod screens;

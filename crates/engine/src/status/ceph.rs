@@ -197,7 +197,9 @@ pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
     };
     let recovers = is_timely
         && (!is_stuck_since_before || osds.is_starting(facts, time::FIRST_RETRIES))
-        && unhealthy.iter().all(|it| is_soon_active(it) && !it.has_any(&["inconsistent"]))
+        && unhealthy
+            .iter()
+            .all(|it| (is_soon_active(it) || it.has_any(&["premerge"])) && !it.has_any(&["inconsistent"]))
         && tree.osds().all(|it| it.reweight > 0.0 || it.is_down() && it.crush_weight == 0.0);
     Ok(if recovers { Status::new(Phase::InProgress, state, osds.since) } else { Status::failed(state, None) })
 }

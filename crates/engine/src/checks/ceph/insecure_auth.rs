@@ -18,6 +18,7 @@ use crate::products::version::Version;
 use crate::products::version::minor;
 use crate::say;
 use crate::shell::Effect;
+use crate::{activity, time};
 
 check! {
     /// # What it finds
@@ -72,7 +73,7 @@ pub(super) fn is_owned(code: &str) -> bool {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, health) = (facts.cluster()?, facts.ceph_health()?);
-    let findings = [ciphers(facts, cluster, health)?, global_id(cluster, health)];
+    let findings = [ciphers(facts, cluster, health)?, global_id(facts, cluster, health)];
     Ok(Answered::judged(findings.into_iter().flatten().collect()))
 }
 
@@ -179,7 +180,7 @@ fn next_generation(cluster: &CephCluster) -> u32 {
     of_daemons.map(|(_, key)| key.key_generation).max().unwrap_or_default().max(1).saturating_add(1)
 }
 
-fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
+fn global_id(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Option<Finding> {
     let codes = raised(health, GLOBAL_ID);
     let (first, _) = codes.first()?;
     let remedy = if *first == "AUTH_INSECURE_GLOBAL_ID_RECLAIM" {
@@ -191,7 +192,11 @@ fn global_id(cluster: &Cluster, health: &Health) -> Option<Finding> {
             .step(set_option(cluster, "mon", "auth_allow_insecure_global_id_reclaim", false))
     };
     let summary = say!("clients are allowed to reclaim their ID insecurely: {}", told(&codes));
-    Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("global-id"))
+    let finding = of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("global-id");
+    // Rook disallows it at its first health check, unless a client needs it.
+    let created = facts.ceph_cluster().ok().and_then(|it| it.metadata.creation_timestamp);
+    let is_early = *first != "AUTH_INSECURE_GLOBAL_ID_RECLAIM" && time::is_within(facts, created, time::STAGE);
+    Some(if is_early && !cluster.external { activity::recovering(finding) } else { finding })
 }
 
 fn told(codes: &[(&str, &HealthCheck)]) -> Listed {

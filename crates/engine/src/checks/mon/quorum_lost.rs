@@ -1,13 +1,15 @@
 use std::collections::BTreeSet;
 
 use super::{Lost, Quorum, assigned_nodes, daemon, list, majority, mons, node_of, own, quorum};
+use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::recovery::{restore_quorum, survivors};
+use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::MonStatus;
-use crate::say;
 use crate::shell::Command;
+use crate::{say, time};
 
 check! {
     /// # What it finds
@@ -46,9 +48,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     own(facts)?;
     match quorum(facts)? {
         Quorum::Holds { .. } => Ok(Answered::passed()),
+        Quorum::Lost(lost) if elects_new_mon(facts, &lost)? => {
+            Ok(Answered::judged(vec![recovering(finding(facts, &lost)?)]))
+        }
         Quorum::Lost(lost) => Ok(Answered::judged(vec![finding(facts, &lost)?])),
         Quorum::Open(gaps) => Ok(Answered::passed().blind(gaps)),
     }
+}
+
+/// A mon that is added to the monmap starts an election, which waits some seconds for it.
+fn elects_new_mon(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<bool, Gap> {
+    let electing = lost.answered.iter().filter(|it| it.state == "electing").count();
+    let is_new = |it: &PodRow| it.restarts == 0 && it.has_started_within(time::FIRST_RETRIES);
+    Ok(electing >= majority(lost.map.len()) && facts.mon_pods()?.iter().any(is_new))
 }
 
 fn finding(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<Finding, Gap> {

@@ -5,7 +5,7 @@ use crate::checks::common::failed;
 use crate::checks::common::failures::failing_from;
 use crate::checks::common::failures::{CONFLICT, Said, innermost, still_failing};
 use crate::checks::common::operator::operator_log;
-use crate::facts::{Facts, Gap, Settled, known};
+use crate::facts::{Facts, Gap, Settled, known, optional};
 use crate::facts::{Select, Unknown, Why, kinds};
 use crate::knowledge::{Failure, Step, first_complaints};
 use crate::lang::cause;
@@ -16,6 +16,7 @@ use crate::say;
 use crate::state::State;
 use crate::status::READY;
 use crate::subject::{Subject, metadata};
+use crate::{activity, time};
 
 check! {
     /// # What it finds
@@ -53,8 +54,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // Since Rook 1.19.2, some failures appear only in the log.
     known(operator_log(facts).settled()?, &mut gaps);
     let failing = still_failing(facts, events)?.into_iter().map(|said| {
-        let words = said.words;
-        rule_limit::explain(facts, words, finding(said))
+        let (words, is_first_try) = (said.words, is_first_try(facts, &said)?);
+        let finding = rule_limit::explain(facts, words, finding(said))?;
+        Ok(if is_first_try { activity::recovering(finding) } else { finding })
     });
     let mut findings: Vec<Finding> = failing.collect::<Result<_, Gap>>()?;
     for finding in &mut findings {
@@ -66,6 +68,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     findings.extend(failed_resources(&facts.fresh(), &mut gaps)?);
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// Whether a new resource has only just begun to fail. Rook runs ahead of Ceph, and retries at once.
+fn is_first_try(facts: &Facts<'_>, said: &Said<'_>) -> Result<bool, Gap> {
+    let subject = Subject::named(said.kind, said.ns, said.name);
+    let Some(subject) = subject.filter(|_| time::is_within(facts, said.since, time::FIRST_RETRIES)) else {
+        return Ok(false);
+    };
+    let created = optional(metadata::find(facts, &subject))?.flatten().and_then(|it| it.meta.creation_timestamp);
+    Ok(time::is_young(facts, created))
 }
 
 /// The resources that stay unfinished, with or without an error.

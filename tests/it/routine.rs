@@ -1,0 +1,96 @@
+//! Moments of an install and of routine work that look like a fault, and the fault that each looks like.
+
+use rookdoctor::facts::archive::Tree;
+use serde_json::{Value, json};
+
+use crate::fixes::{after, tree};
+use crate::rollback::edited;
+use crate::support;
+
+const PODS: &str = "namespaces/rook-ceph/core/pods.yaml";
+const LOG: &str = "namespaces/rook-ceph/pods/rook-ceph-operator-bckfdbzfs-6v7rf/rook-ceph-operator/rook-ceph-operator/logs/current.log";
+
+fn healthy() -> Tree {
+    tree("healthy-classic-podnet")
+}
+
+fn ago(seconds: i64) -> String {
+    let captured: jiff::Timestamp = "2024-07-09T07:52:31Z".parse().unwrap();
+    (captured - jiff::SignedDuration::from_secs(seconds)).to_string()
+}
+
+fn created(tree: Tree, path: &str, prefix: &str, seconds: i64) -> Tree {
+    let name = support::names(&tree, path.trim_end_matches(".yaml")).into_iter().find(|it| it.starts_with(prefix));
+    edited(tree, path, &name.unwrap(), |it: &mut Value| it["metadata"]["creationTimestamp"] = ago(seconds).into())
+}
+
+fn is_fault(tree: Tree, code: &str) -> bool {
+    let findings = support::run(&support::bundle(tree)).findings;
+    findings.iter().any(|it| it.check.code == code && it.finding.severity > rookdoctor::check::Severity::Info)
+}
+
+fn logged(mut tree: Tree, error: &str, seconds: &[i64]) -> Tree {
+    let lines: String = seconds.iter().map(|it| format!("{0} {0} E | {error}\n", ago(*it))).collect();
+    tree.write(LOG, lines.into_bytes());
+    tree
+}
+
+#[test]
+fn election_is_no_lost_quorum_while_a_new_mon_joins() {
+    let electing = |seconds| {
+        let mut tree = after(healthy(), json!([{"no_quorum": ["a", "b"]}]));
+        for (path, file) in tree.clone().below("rookdoctor/exec/").filter(|(it, _)| it.ends_with("mon_status.stdout")) {
+            tree.write(
+                path,
+                String::from_utf8_lossy(&file.bytes().unwrap()).replace("probing", "electing").into_bytes(),
+            );
+        }
+        // Only one mon is Ready.
+        let tree = after(tree, json!([{"wait": {"pod": "rook-ceph-mon-c-*", "since": format!("{seconds}s")}}]));
+        let name = support::names(&tree, "namespaces/rook-ceph/core/pods").into_iter().find(|it| it.contains("mon-b-"));
+        let tree =
+            edited(tree, PODS, &name.unwrap(), |it| it["status"]["containerStatuses"][0]["ready"] = false.into());
+        created(tree, PODS, "rook-ceph-mon-c-", seconds)
+    };
+    assert_eq!([3, 60].map(|it| is_fault(electing(it), "MON001")), [false, true]);
+}
+
+#[test]
+fn insecure_global_id_is_no_fault_before_rook_has_had_time_to_disallow_it() {
+    let clusters = "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml";
+    let of_age = |seconds| is_fault(created(tree("CEPH014-global-id"), clusters, "rook-ceph", seconds), "CEPH014");
+    assert_eq!([60, 3600].map(of_age), [false, true]);
+}
+
+#[test]
+fn first_error_of_a_new_resource_is_no_fault() {
+    let pools = "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml";
+    let error =
+        r#"pool-controller: failed to reconcile CephBlockPool "rook-ceph/replicapool". failed to set pg_num_min"#;
+    let fails =
+        |age, errors: &[i64]| is_fault(logged(created(healthy(), pools, "replicapool", age), error, errors), "OPR004");
+    assert_eq!([fails(10, &[3]), fails(60, &[40, 20, 3]), fails(86_400, &[3])], [false, true, true]);
+}
+
+#[test]
+fn pgs_that_merge_while_an_osd_restarts_are_no_fault() {
+    let with = |state: &str| {
+        let states =
+            json!([{"state_name": "active+undersized+degraded", "count": 141}, {"state_name": state, "count": 4}]);
+        let verbs = json!([
+            {"osd_down": [5]},
+            {"wait": {"pod": "rook-ceph-osd-5-*", "since": "8s"}},
+            {"answer": {"to": "status", "set": {"/pgmap/pgs_by_state": states}}},
+            {"health": {"warn": {"PG_DEGRADED": ["Degraded data redundancy: 141 pgs degraded"]}}},
+        ]);
+        is_fault(created(after(healthy(), verbs), PODS, "rook-ceph-osd-5-", 8), "CEPH004")
+    };
+    assert_eq!(["undersized+premerge+peered", "undersized+degraded+peered"].map(with), [false, true]);
+}
+
+#[test]
+fn error_that_has_fallen_silent_is_over_only_if_the_cluster_shows_why() {
+    let is_current = |error| is_fault(logged(healthy(), error, &[1204, 1203, 1202, 1200]), "OPR014");
+    assert!(!is_current(r#"disruption: failed to create pdb: failed calling webhook "a.example": no endpoints"#));
+    assert!(is_current("disruption: failed to create pdb: resource quota evaluation failed"));
+}
