@@ -7,6 +7,7 @@
 pub mod apply;
 pub mod condition;
 pub mod consumers;
+pub(crate) mod goal;
 pub mod hazard;
 pub mod journal;
 pub mod object;

@@ -25,7 +25,7 @@ use super::{Act, Condition, Step, pause};
 use crate::diagnosis::ask;
 use crate::facts::live::{Live, Permission, Write};
 use crate::facts::{Cluster, Facts, Gap, Source, Why, kinds};
-use crate::goal::{Goal, Progress};
+use crate::fix::goal::{Goal, Progress};
 use crate::lang::Text;
 use crate::products::kubernetes::exec_verbs;
 

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::running::{self, Running};
 use super::{Plan, pause};
-use crate::goal::Goal;
+use crate::fix::goal::Goal;
 use crate::lang::Text;
 use crate::say;
 

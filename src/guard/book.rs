@@ -14,8 +14,8 @@ use tokio::time::Instant;
 use super::past::{Fate, fate};
 use crate::facts::live::{Live, Write, Written};
 use crate::facts::{Answer, Fact, Source, Why, kinds};
+use crate::fix::goal::Goal;
 use crate::fix::journal::{Begun, Entry, History, Trail, What};
-use crate::goal::Goal;
 
 /// The ConfigMap, and the key of the lines.
 pub const NAME: &str = "rookdoctor-guard";

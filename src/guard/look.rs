@@ -12,12 +12,12 @@ use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
 use crate::fix::Proposal;
 use crate::fix::apply::{permissions, refusals, unseen};
+use crate::fix::goal::Goal;
 use crate::fix::journal::{Begun, ClusterId, History, Run};
 use crate::fix::plans::unattended_fix;
 use crate::fix::propose::{begin, propose_fix};
 use crate::fix::reach::needs_a_person;
 use crate::fix::review::{is_established, starts_reconcile};
-use crate::goal::Goal;
 use crate::suppress;
 
 /// For this long after a fix that did not help, its subjects fail for the same fault, whichever finding reports them.

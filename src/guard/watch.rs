@@ -21,10 +21,10 @@ use crate::diagnosis::{Diagnosis, Scope, Status, diagnose};
 use crate::facts::live::{Followed, Live};
 use crate::facts::{Answer as Read, Cluster, Fact, Select, Source, kinds};
 use crate::fix::apply::{Lease, News, Pace, Unrenewed};
+use crate::fix::goal::Goal;
 use crate::fix::journal::{Begun, ClusterId, Ended, Entry, History, What};
 use crate::fix::object::Object;
 use crate::fix::undo;
-use crate::goal::Goal;
 use crate::publish::event;
 
 /// Changes that occur together are handled together.

@@ -9,9 +9,9 @@ use super::watch::{Guard, new_id};
 use crate::facts::live::Live;
 use crate::facts::{Answer, Cluster, Fact, Source};
 use crate::fix::apply::{Applying, Lease, is_worse, left_of, refusals};
+use crate::fix::goal::{Goal, Progress};
 use crate::fix::journal::{Begun, Ended, Outcome, Run, Stand, Trail, What};
 use crate::fix::{Act, Condition, Plan, undo};
-use crate::goal::{Goal, Progress};
 
 pub(super) struct Work<'w> {
     pub guard: &'w Guard<'w>,

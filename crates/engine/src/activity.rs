@@ -2,10 +2,12 @@
 //!
 //! Logs, Events, statuses and crash reports outlive the faults that they describe. A check reports what it sees; this
 //! module decides whether that is still happening. Only a positive sign ends a fault: a later success, or a healthy or
-//! replaced object. It is over once its [goal](crate::goal) is reached, too. What cannot be read ends nothing.
+//! replaced object. It is over once its [`goal`] is reached, too. What cannot be read ends nothing.
 
 mod daemons;
 mod events;
+#[doc(hidden)]
+pub mod goal;
 mod onset;
 mod operator_log;
 mod repaired;
@@ -16,8 +18,8 @@ use std::collections::BTreeSet;
 
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
 use crate::facts::{Facts, Gap, optional};
+use crate::say;
 use crate::status::message;
-use crate::{goal, say};
 
 pub(crate) use crate::components::rollout::{Replaced, is_rolling, progressing};
 pub(crate) use daemons::of_crashes;

@@ -10,5 +10,6 @@ pub(crate) mod leases;
 pub(crate) mod maintenance;
 pub mod operator;
 pub(crate) mod pods;
+pub(crate) mod refusal;
 pub(crate) mod rollout;
 pub(crate) mod standalone_csi;

@@ -15,7 +15,6 @@
 //! - [`needs`]: what a subject depends on.
 //! - [`status`]: whether a subject is current, in progress or failed.
 //! - [`usage`]: who owns the space, and which OSD is slow.
-//! - [`goal`]: the state that ends a finding.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`checks`]: one file a check, below its area, and the list of all.
 //! - [`lookup`]: finds checks by name.
@@ -44,8 +43,6 @@ mod components;
 pub mod configuration;
 pub mod degraded;
 pub mod diagnosis;
-#[doc(hidden)]
-pub mod goal;
 pub mod hazards;
 pub mod lookup;
 pub mod needs;

@@ -13,7 +13,7 @@ use crate::commands::question::{Diagnosed, Question};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Options;
 use crate::facts::{Cluster, OPEN_AT_MOST};
-use crate::goal::Goal;
+use crate::fix::goal::Goal;
 use crate::report::{CheckStatus, Document, Report, Verdict};
 use crate::screen::Screen;
 

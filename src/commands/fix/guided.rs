@@ -10,11 +10,11 @@ use crate::cli::Fix;
 use crate::diagnosis::{Diagnosis, Placed, ask};
 use crate::exit::Failed;
 use crate::facts::{Cluster, Facts, Gap};
+use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
 use crate::fix::propose::{Origin, propose_operations};
 use crate::fix::runbook::Needed;
 use crate::fix::{Act, Condition, Plan, Proposal, trust};
-use crate::goal::Goal;
 use crate::lang::{Text, phrase};
 use crate::operation::{
     Answers, Procedure, Question, RemedyStep, Resolved, next_part, procedure, repo_procedure, resolve,

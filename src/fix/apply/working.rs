@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
-use rookdoctor_engine::goal::unobserved;
+use rookdoctor_engine::activity::goal::unobserved;
 use rookdoctor_engine::status::{Phase, status};
 use rookdoctor_engine::subject::Subject;
 
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Unknown, both, kinds, optional};
+use crate::fix::goal;
 use crate::fix::review::starts_reconcile;
 use crate::fix::{Act, Plan};
-use crate::goal;
 use crate::objects::kube::DaemonSet;
 
 /// Begins an entry of `Ended::NotVerified` about something that worked before the fix. Journals store it.

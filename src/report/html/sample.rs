@@ -76,6 +76,8 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         lang: crate::lang::Lang::English,
         without_kubernetes: false,
         summaries: Default::default(),
+        verified: Default::default(),
+        concerns: Default::default(),
         diff: None,
         path: Vec::new(),
         purposes: Default::default(),

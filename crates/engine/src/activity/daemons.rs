@@ -4,12 +4,11 @@ use std::ops::Range;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::retries;
+use super::{goal, retries};
 use crate::check::{Activity, Finding, Place};
 use crate::components::daemons::pods_of_daemon;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
-use crate::goal;
 use crate::objects::kube::Pod;
 use crate::state::State;
 use crate::subject::Subject;

@@ -2,10 +2,10 @@
 
 use jiff::Timestamp;
 
+use super::goal;
 use super::operator_log::logged_resource;
-use crate::checks::common::refusal::{granted, refusal};
+use crate::components::refusal::{granted, refusal};
 use crate::facts::{Facts, Gap, kinds};
-use crate::goal;
 use crate::subject::{Subject, of_message};
 
 /// The operator's periodic queries of Ceph.

@@ -1,7 +1,7 @@
 //! The preconditions of a remedy's steps, for a reader who sees only its summary.
 
-use super::Verdict;
 use super::command::Command;
+use super::{Precondition, Verdict};
 use crate::lang::{Text, phrase};
 use crate::say;
 
@@ -17,9 +17,15 @@ pub fn caveats(steps: &[Command]) -> Vec<Text> {
     let mut changes = with_choices(steps);
     // A condition of the whole remedy must not read as that of one option.
     changes.sort_by_key(|(_, choice)| choice.is_some());
+    let is_of_mon = |it: &Precondition| matches!(it, Precondition::MonCanStop(_));
+    let stops_mon = |step: &Command| matches!(step.verdict(), Verdict::Unknown(all) if all.iter().any(is_of_mon));
+    let is_rolling = changes.iter().filter(|(step, _)| stops_mon(step)).count() > 1;
     for (step, choice) in changes {
         match step.verdict() {
             Verdict::False(precondition) if is_new(&precondition.harm()) => caveats.extend(step.refusal()),
+            Verdict::Unknown(all) if is_rolling && choice.is_none() && all.iter().all(is_of_mon) => {
+                caveats.extend(Some(say!("Stop a mon only if the quorum survives")).filter(&mut is_new));
+            }
             Verdict::Unknown(all) => {
                 let conditions = all.iter().map(|it| it.condition()).filter(&mut is_new);
                 let conditions = conditions.reduce(|one, next| say!("{}, and {}", one, next));

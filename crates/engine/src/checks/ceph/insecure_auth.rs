@@ -8,7 +8,7 @@ use crate::checks::common::commands::{ceph_call, patch_spec};
 use crate::checks::common::health::raised;
 use crate::checks::common::operator::rook_version;
 use crate::checks::img::running;
-use crate::facts::{Cluster, Facts, Gap, Settled};
+use crate::facts::{Cluster, Facts, Gap, Settled, optional};
 use crate::hazard::Hazard;
 use crate::lang::{Listed, clauses};
 use crate::objects::ceph::{Health, HealthCheck};
@@ -73,7 +73,7 @@ pub(super) fn is_owned(code: &str) -> bool {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, health) = (facts.cluster()?, facts.ceph_health()?);
-    let findings = [ciphers(facts, cluster, health)?, global_id(facts, cluster, health)];
+    let findings = [ciphers(facts, cluster, health)?, global_id(facts, cluster, health)?];
     Ok(Answered::judged(findings.into_iter().flatten().collect()))
 }
 
@@ -180,9 +180,9 @@ fn next_generation(cluster: &CephCluster) -> u32 {
     of_daemons.map(|(_, key)| key.key_generation).max().unwrap_or_default().max(1).saturating_add(1)
 }
 
-fn global_id(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Option<Finding> {
+fn global_id(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Option<Finding>, Gap> {
     let codes = raised(health, GLOBAL_ID);
-    let (first, _) = codes.first()?;
+    let Some((first, _)) = codes.first() else { return Ok(None) };
     let remedy = if *first == "AUTH_INSECURE_GLOBAL_ID_RECLAIM" {
         Remedy::proved(say!(
             "upgrade the listed clients (kernel, librbd, ceph-fuse), and disallow insecure reclaim only when none are left"
@@ -194,9 +194,9 @@ fn global_id(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Option<Fi
     let summary = say!("clients are allowed to reclaim their ID insecurely: {}", told(&codes));
     let finding = of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("global-id");
     // Rook disallows it at its first health check, unless a client needs it.
-    let created = facts.ceph_cluster().ok().and_then(|it| it.metadata.creation_timestamp);
+    let created = optional(facts.ceph_cluster())?.and_then(|it| it.metadata.creation_timestamp);
     let is_early = *first != "AUTH_INSECURE_GLOBAL_ID_RECLAIM" && time::is_within(facts, created, time::STAGE);
-    Some(if is_early && !cluster.external { activity::recovering(finding) } else { finding })
+    Ok(Some(if is_early && !cluster.external { activity::recovering(finding) } else { finding }))
 }
 
 fn told(codes: &[(&str, &HealthCheck)]) -> Listed {

@@ -71,7 +71,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
     let findings = repairs.seen.iter().map(|((network, routes), repair)| {
         let summary = say!(
-            "remove the routes {} from the NAD (and its gateway, if no other route needs it){}; then restart the pods that have the interface: monitors one at a time, each back in quorum before the next, then mgr, MDS and gateways, and finally OSDs by failure domain",
+            "remove the routes {} from the NAD (and its gateway, if no other route needs it){}; then restart the pods on it: mons one at a time, each back in quorum first, then mgr, MDS, gateways, and OSDs by failure domain",
             list(routes.iter().map(|route| &route.dst)),
             before_restarts(network, repair, &rows)
         );

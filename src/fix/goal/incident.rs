@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use rookdoctor_engine::goal::{Target, subjects};
+use rookdoctor_engine::activity::goal::{Target, subjects};
 use serde::{Deserialize, Serialize};
 
 use super::baseline::Baseline;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use rookdoctor_engine::goal::{OperatorRun, unobserved};
+use rookdoctor_engine::activity::goal::{OperatorRun, unobserved};
 use serde::{Deserialize, Serialize};
 
 use super::{Progress, RootCause, cannot_look, code_of};

@@ -8,7 +8,7 @@ mod incident;
 
 use std::time::Duration;
 
-use rookdoctor_engine::goal::Target;
+use rookdoctor_engine::activity::goal::Target;
 use serde::{Deserialize, Serialize};
 
 use self::baseline::Baseline;
