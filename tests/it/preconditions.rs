@@ -40,7 +40,10 @@ fn every_summary_states_why_a_step_is_held_back() {
             let summary = remedy.summary.english();
             for step in remedy.steps.iter().filter(|it| !it.is_for_another_install()) {
                 for reason in reasons(step) {
-                    assert!(summary.contains(&reason), "{name}: {summary}: {reason}");
+                    // A rolling restart states it once for all mons.
+                    let is_of_all_mons = reason.starts_with("if the mons keep their quorum without")
+                        && summary.contains("Stop a mon only if the quorum survives");
+                    assert!(summary.contains(&reason) || is_of_all_mons, "{name}: {summary}: {reason}");
                     held_back += 1;
                 }
             }

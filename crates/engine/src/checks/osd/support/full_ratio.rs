@@ -1,11 +1,11 @@
 //! The remedy for full OSDs, with a full ratio that lets them accept deletions.
 
 use crate::check::Remedy;
-use crate::checks::common::commands::ceph;
+use crate::checks::common::commands::{ceph, ceph_call};
 use crate::facts::Cluster;
 use crate::operation::CephChange;
 use crate::say;
-use crate::shell::Command;
+use crate::shell::Effect;
 
 const DEFAULT: f64 = 0.95;
 /// At 0.97, `osd_failsafe_full_ratio`, an OSD refuses every write.
@@ -25,7 +25,7 @@ pub(crate) fn remedy(cluster: &Cluster, ratio: Option<f64>, used: Option<f64>) -
         ),
         None => (
             say!("A higher full ratio does not help: OSDs refuse all writes at 97 %"),
-            Command::reads(format!("kubectl rookdoctor top space -n {}", cluster.ns)),
+            ceph_call(Effect::Reads, cluster, "osd df tree"),
         ),
     };
     Remedy::guided(say!(
