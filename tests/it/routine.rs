@@ -94,3 +94,15 @@ fn error_that_has_fallen_silent_is_over_only_if_the_cluster_shows_why() {
     assert!(!is_current(r#"disruption: failed to create pdb: failed calling webhook "a.example": no endpoints"#));
     assert!(is_current("disruption: failed to create pdb: resource quota evaluation failed"));
 }
+
+#[test]
+fn new_cluster_with_volumes_needs_its_node_plugin() {
+    let (clusters, sets) =
+        ("namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml", "namespaces/rook-ceph/apps/daemonsets.yaml");
+    let new = created(healthy(), clusters, "rook-ceph", 400);
+    let mut without = new.clone();
+    let mut kept = without.file(sets).unwrap().objects().unwrap().to_vec();
+    kept.retain(|it| !it["metadata"]["name"].as_str().unwrap().contains("rbd"));
+    rookdoctor_scenarios::happens::edit::put_list(&mut without, sets, kept);
+    assert_eq!([new, without].map(|it| is_fault(it, "CSI001")), [false, true]);
+}

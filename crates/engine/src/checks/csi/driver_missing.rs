@@ -92,9 +92,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let mut gaps = Vec::new();
     let mut unmountable = no_node_plugin::findings(facts, &plugins, &classes, &mut gaps)?;
-    if !is_new {
-        unmountable.extend(without_daemon_set(facts, &plugins, &classes, &mut gaps)?);
-    }
+    unmountable.extend(without_daemon_set(facts, &plugins, &classes, &mut gaps)?);
     unmountable
         .retain(|new| findings.iter().all(|it| it.severity < new.severity || !it.objects.contains(&new.objects[0])));
     findings.extend(unmountable);
