@@ -28,7 +28,7 @@ check! {
     /// the controller Deployment and the node plugin DaemonSet, in either layout, and the CSIDriver; and FailedCreate
     /// events on these workloads about a ServiceAccount that does not exist. If the ceph-csi-operator deploys the
     /// drivers, also whether it treats the CSIDriver as its own, and what it logs. A driver with an attached volume or a
-    /// Bound PVC needs a node plugin pod on some node, whatever its name and its StorageClasses.
+    /// Bound PVC needs a node plugin pod on some node, whatever its name and its StorageClasses, also without Rook.
     ///
     /// # Why it matters
     /// Without the controller nothing is created, deleted, resized or attached; without the node plugin nothing is
@@ -58,6 +58,10 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, classes), (drivers, events)) =
         both(both(plugins(facts), ceph_classes(facts)), both(facts.csi_driver_objects(), facts.operator_events()))?;
+    if facts.is_without_rook() {
+        let mut gaps = Vec::new();
+        return Ok(Answered::judged(unmountable(facts, &plugins, &classes, &mut gaps)?).blind(gaps));
+    }
     let made = facts.ceph_cluster()?.metadata.creation_timestamp;
     let is_new = made.is_some_and(|made| facts.now().duration_since(made) < time::STAGE);
     let ns = &facts.cluster()?.operator_ns;
@@ -91,12 +95,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.extend(owner.refused(facts, &names, drivers, of_refused)?);
     }
     let mut gaps = Vec::new();
-    let mut unmountable = no_node_plugin::findings(facts, &plugins, &classes, &mut gaps)?;
-    unmountable.extend(without_daemon_set(facts, &plugins, &classes, &mut gaps)?);
+    let mut unmountable = unmountable(facts, &plugins, &classes, &mut gaps)?;
     unmountable
         .retain(|new| findings.iter().all(|it| it.severity < new.severity || !it.objects.contains(&new.objects[0])));
     findings.extend(unmountable);
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// The drivers that have volumes, and no node plugin on any node.
+fn unmountable(
+    facts: &Facts<'_>,
+    plugins: &[Plugin<'_>],
+    classes: &BTreeMap<&str, &StorageClass>,
+    gaps: &mut Vec<Unknown>,
+) -> Result<Vec<Finding>, Gap> {
+    let without_pod = no_node_plugin::findings(facts, plugins, classes, gaps)?;
+    Ok([without_pod, without_daemon_set(facts, plugins, classes, gaps)?].concat())
 }
 
 /// The drivers that have a controller and volumes, but no DaemonSet.
@@ -111,7 +125,12 @@ fn without_daemon_set(
         drivers.filter(|(_, family)| !plugins.iter().any(|it| it.is_node_plugin() && it.is_of_family(family)));
     let read = facts.each(BTreeMap::from_iter(lacking), |facts, (driver, family)| {
         let Some(volume) = no_node_plugin::volume(facts, driver, classes)? else { return Ok(None) };
-        Ok(Some(absent(facts, driver, family, &say!("no node plugin"), &[])?.evidence([volume])))
+        let missing = say!("no node plugin");
+        let finding = match facts.is_without_rook() {
+            true => absent_without_rook(driver, &missing),
+            false => absent(facts, driver, family, &missing, &[])?,
+        };
+        Ok(Some(finding.evidence([volume])))
     })?;
     gaps.extend(read.blind);
     Ok(read.seen.into_iter().filter_map(|(_, it)| it).collect())
@@ -172,6 +191,14 @@ fn absent(
         .evidence(off.map(|(key, is, _)| Evidence::field(&settings, format!("data.{key}"), is)))
         .also(classes);
     Ok(finding)
+}
+
+fn absent_without_rook(driver: &str, missing: &Text) -> Finding {
+    let summary = say!("there is {} for {}: its volumes cannot be used", missing, driver);
+    let remedy = Remedy::advice(say!(
+        "upgrade the driver's Helm release with your current values, or reapply your manifest of its DaemonSet"
+    ));
+    Finding::critical(driver_object(driver), summary, remedy)
 }
 
 fn unregistered(facts: &Facts<'_>, driver: &str) -> Result<Finding, Gap> {

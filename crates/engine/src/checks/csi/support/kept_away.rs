@@ -70,10 +70,16 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
         }
         Some(Barred::Labels(asked)) => Some(Reason {
             words: say!("{} needs the node label {}, which is missing", plugin.object(), asked),
-            remedy: Remedy::proved(say!(
-                "give {} that label if pods with Ceph volumes belong there, or widen `CSI_PLUGIN_NODE_AFFINITY` (`nodePlugin.affinity` in the Driver as of Rook 1.20); otherwise keep such pods off it. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
-                name
-            )),
+            remedy: Remedy::proved(match facts.is_without_rook() {
+                true => say!(
+                    "give {} that label if pods with Ceph volumes belong there, or widen `nodeplugin.nodeSelector` or `nodeplugin.affinity` in the ceph-csi chart values; otherwise keep such pods off it. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
+                    name
+                ),
+                false => say!(
+                    "give {} that label if pods with Ceph volumes belong there, or widen `CSI_PLUGIN_NODE_AFFINITY` (`nodePlugin.affinity` in the Driver as of Rook 1.20); otherwise keep such pods off it. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
+                    name
+                ),
+            }),
             evidence: vec![Evidence::field(&plugin.object(), "node affinity", asked)],
         }),
         None => None,

@@ -35,13 +35,10 @@ pub(crate) fn findings(
     Ok(read.seen.into_iter().filter_map(|(_, it)| it).collect())
 }
 
-/// A new DaemonSet has no status yet. Pods that the API server refuses have their own findings.
+/// A new DaemonSet has no status yet, so only its placement can show that. Pods that the API server refuses have their own findings.
 fn stays_empty(facts: &Facts<'_>, plugin: &Plugin<'_>) -> Result<bool, Gap> {
     let meta = plugin.metadata;
-    if time::is_within(facts, meta.creation_timestamp, time::FIRST_RETRIES) {
-        return Ok(false);
-    }
-    if plugin.wanted == 0 {
+    if plugin.wanted == 0 && !time::is_within(facts, meta.creation_timestamp, time::FIRST_RETRIES) {
         return Ok(true);
     }
     let subject = Subject::object(plugin.kind, &meta.namespace, &meta.name);
