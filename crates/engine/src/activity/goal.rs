@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::activity::OperatorLog;
 use crate::check::{Finding, Source, Text};
+use crate::components::csi_plugins::{Plugin, plugins};
 use crate::components::operator::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, kinds};
 use crate::objects::kube::Pod;
@@ -101,6 +102,7 @@ impl Target {
             Subject::named(kind, ns, name).ok_or_else(|| Gap::NotOffered(format!("{kind} is not read")))
         };
         match self {
+            Self::Object { kind, name, .. } if kind == kinds::CSI_DRIVER.kind => unmet_of_driver(facts, name),
             Self::Object { kind, ns, name } => unmet(facts, &named(kind, ns, name)?),
             Self::Created { kind, ns, name } => {
                 let subject = named(kind, ns, name)?;
@@ -115,10 +117,9 @@ impl Target {
                 let Some((_, log)) = operator_log(facts)? else {
                     return Ok(Some(say!("the operator has not started")));
                 };
-                let lines = log.lines.iter().rfind(|it| OperatorLog::shape_of(&it.text).as_ref() == Some(shape));
-                // A retry that fails comes within the longest back-off.
-                let lines = lines.filter(|it| !time::older(facts, it.at, time::RECONCILE_REPEAT));
-                let current = OperatorLog::new(facts, log).current(facts, lines)?;
+                let index = OperatorLog::new(facts, log);
+                let last = log.lines.iter().rfind(|it| OperatorLog::shape_of(&it.text).as_ref() == Some(shape));
+                let current = index.current(facts, last.filter(|it| !index.has_been_retried(it)))?;
                 Ok((!current.is_empty()).then(|| say!("the operator's last attempt has failed: {}", shape)))
             }
         }
@@ -153,6 +154,17 @@ fn all_are(facts: &Facts<'_>, subjects: &[Subject], phases: &[Phase]) -> Result<
 fn unmet(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Text>, Gap> {
     let status = status(facts, subject)?;
     Ok((!ENDED.contains(&status.phase)).then(|| say!("{} ({})", subject.to_string(), status.state)))
+}
+
+/// A CSIDriver object has no state of its own. The driver works once a controller and a node plugin are ready.
+fn unmet_of_driver(facts: &Facts<'_>, driver: &str) -> Result<Option<Text>, Gap> {
+    let plugins = Vec::from_iter(plugins(facts)?.into_iter().filter(|it| it.driver() == driver));
+    let unready = [Plugin::is_controller, Plugin::is_node_plugin].into_iter().find_map(|role| {
+        let mut own = plugins.iter().filter(|it| role(it));
+        let is_new = |it: &Plugin<'_>| time::is_within(facts, it.metadata.creation_timestamp, time::FIRST_RETRIES);
+        own.clone().find(|it| it.wanted > 0 || is_new(it)).filter(|_| own.all(|it| it.ready == 0))
+    });
+    Ok(unready.map(|it| say!("{} (no pod is ready)", it.object())))
 }
 
 fn unmet_on_node(facts: &Facts<'_>, ns: &str, name: &str, node: &str) -> Result<Option<Text>, Gap> {

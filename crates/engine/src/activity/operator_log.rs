@@ -1,14 +1,17 @@
 //! The operator's log: which of its warnings and errors still hold.
 
 use std::collections::HashMap;
+use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 
 use super::{events, repaired, retries};
 use crate::check::Activity;
+use crate::components::refusal::{granted, refusal};
 use crate::components::rollout::RECONCILE_ENDS;
-use crate::facts::{Facts, Gap, Log, LogLine};
+use crate::facts::{Facts, Gap, Log, LogLine, optional};
 use crate::status::message;
+use crate::time;
 
 pub(super) const CONTAINER: &str = "rook-ceph-operator";
 
@@ -19,14 +22,17 @@ const RECONCILE_BEGINS: &str = "reconciling ceph cluster";
 const STEPS: &[&str] =
     &["op-mon:", "op-mgr:", "op-osd:", "op-config:", "cluster-controller:", "ceph-cluster-controller:"];
 
+/// Errors of controllers whose work queue tries again until it succeeds.
+const REQUEUED: &[&str] = &["failed to reconcile", "reconcile failed", "Reconciler error", "requeuing"];
+
 /// An index of the log, for many questions.
 pub(crate) struct OperatorLog {
     /// When each warning or error was logged, in order.
     occurrences: HashMap<String, Vec<Timestamp>>,
     /// For a message that continues on the next line: the last of each shape of that line, and its time.
     continuations: HashMap<String, HashMap<String, (String, Timestamp)>>,
-    /// When the last reconcile of the CephCluster that succeeded began.
-    reconciled: Option<Timestamp>,
+    /// The reconciles of the CephCluster that succeeded, in order.
+    reconciles: Vec<RangeInclusive<Timestamp>>,
     /// The last sign of life. An operator that hangs has not stopped failing.
     alive: Option<Timestamp>,
 }
@@ -35,7 +41,7 @@ impl OperatorLog {
     pub fn new(facts: &Facts<'_>, log: &Log) -> Self {
         let mut occurrences: HashMap<String, Vec<Timestamp>> = HashMap::new();
         let mut continuations: HashMap<String, HashMap<_, _>> = HashMap::new();
-        let (mut began, mut reconciled) = (None, None);
+        let (mut began, mut reconciles) = (None, Vec::new());
         for (index, line) in log.lines.iter().enumerate() {
             if let Some((message, at)) = complaint(&line.text).zip(line.at) {
                 occurrences.entry(shape(message)).or_default().push(at);
@@ -43,7 +49,7 @@ impl OperatorLog {
                     continuations.entry(shape(message)).or_default().insert(shape(&next.text), (next.text.clone(), at));
                 }
             } else if line.text.contains(RECONCILE_ENDS) {
-                reconciled = began.or(reconciled);
+                reconciles.extend(began.take().map(|began| began..=line.at.unwrap_or(began)));
             } else if line.text.contains(RECONCILE_BEGINS) {
                 began = line.at;
             }
@@ -52,7 +58,8 @@ impl OperatorLog {
         let is_alone = facts.ceph_clusters().is_ok_and(|clusters| clusters.len() == 1);
         let checked = facts.ceph_cluster().ok().and_then(|cluster| cluster.status.ceph.last_checked.parse().ok());
         let alive = log.lines.iter().rev().find_map(|line| line.at).max(checked);
-        Self { occurrences, continuations, reconciled: reconciled.filter(|_| is_alone), alive }
+        reconciles.retain(|_| is_alone);
+        Self { occurrences, continuations, reconciles, alive }
     }
 
     /// Those of these lines that still hold.
@@ -74,7 +81,8 @@ impl OperatorLog {
         let Some(message) = complaint(line) else { return Ok(Activity::Current) };
         let times = self.occurrences.get(&shape(message)).map_or(&[][..], Vec::as_slice);
         let last = times.last().copied().unwrap_or(at);
-        if STEPS.iter().any(|step| message.starts_with(step)) && self.reconciled > Some(last) {
+        let is_reconciled = self.reconciles.last().is_some_and(|it| *it.start() > last);
+        if STEPS.iter().any(|step| message.starts_with(step)) && is_reconciled {
             return Ok(Activity::Over);
         }
         if message::is_cancelled(facts, message, last)? {
@@ -109,6 +117,23 @@ impl OperatorLog {
         let message = complaint(line).filter(|it| failed_resource(it).is_none());
         let times = message.and_then(|it| self.occurrences.get(&shape(it)));
         times.zip(self.alive).is_some_and(|(times, alive)| retries::have_stopped(times, alive))
+    }
+
+    /// Whether a work queue has tried again since this line, the last of its shape: the operator has outlived the longest back-off.
+    pub fn has_been_retried(&self, last: &LogLine) -> bool {
+        let is_outlived =
+            last.at.zip(self.alive).is_some_and(|(at, alive)| alive.duration_since(at) > time::RECONCILE_REPEAT);
+        is_outlived && REQUEUED.iter().any(|it| last.text.contains(it))
+    }
+
+    /// Whether the next attempt would fail too: its permission is still missing, or the last two reconciles both logged it.
+    pub fn would_recur(&self, facts: &Facts<'_>, line: &str) -> Result<bool, Gap> {
+        let times = Self::shape_of(line).and_then(|it| self.occurrences.get(&it)).map_or(&[][..], Vec::as_slice);
+        let has_logged = |reconcile: &RangeInclusive<Timestamp>| times.iter().any(|at| reconcile.contains(at));
+        if self.reconciles.last_chunk::<2>().is_some_and(|it| it.iter().all(has_logged)) {
+            return Ok(true);
+        }
+        refusal(line).map_or(Ok(false), |request| Ok(optional(granted::is_denied(facts, &request))? == Some(true)))
     }
 
     /// `None` for a line that is neither a warning nor an error.

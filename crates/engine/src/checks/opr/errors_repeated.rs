@@ -23,9 +23,10 @@ check! {
     /// The operator keeps failing with an error that shows only in its log.
     ///
     /// # What it looks at
-    /// Errors that repeat in the operator's log: the same one four times or more within the last few hours, the latest
-    /// no older than half an hour, and the first older than 90 seconds. It is over once the retries have stopped
-    /// and what they needed is healthy. Also mgr modules that it could not configure, which it logs only once,
+    /// Errors that repeat in the operator's log: the same one four times or more within the last few hours, the first
+    /// older than 90 seconds. It is over once the retries have stopped and what they needed is healthy, or a controller
+    /// that requeues has not logged it for longer than its longest back-off. Any other error stays a warning after half
+    /// an hour if the last two reconciles logged it or its permission is still missing, and otherwise becomes a note. Also mgr modules that it could not configure, which it logs only once,
     /// and an OBC whose deletion has failed for 15 seconds. Errors about a resource that OPR004
     /// names, errors that mean Ceph is not responding, and the usual errors of a healthy cluster do not count.
     ///
@@ -53,7 +54,7 @@ const ELSEWHERE: &[&str] =
 const OFTEN: usize = 4;
 /// The first retries come within milliseconds: an error that is younger than this may be one moment's.
 const BURST: SignedDuration = SignedDuration::from_secs(90);
-/// The longest time between two tries is under seventeen minutes.
+/// An error that has not been logged for so long is not being retried.
 const RETRIED: SignedDuration = SignedDuration::from_mins(30);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -73,15 +74,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             rows.entry(shape(error)).or_default().push(line);
         }
     }
-    let repeats = |row: &Vec<&LogLine>| {
-        let (first, last) = (row.first().and_then(|line| line.at), row.last().and_then(|line| line.at));
-        row.len() >= OFTEN && older(facts, first, BURST) && last.is_some() && !older(facts, last, RETRIED)
-    };
+    let repeats = |row: &Vec<&LogLine>| row.len() >= OFTEN && older(facts, row.first().and_then(|it| it.at), BURST);
     let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(repeats).collect();
-    rows.retain(|row| row.last().is_some_and(|line| !knowledge::all().is_normal(&line.text)));
+    rows.retain(|row| row.last().is_some_and(|line| line.at.is_some() && !knowledge::all().is_normal(&line.text)));
     if rows.is_empty() {
         return Ok(Answered::judged(others).blind(gaps));
     }
+    let aside = facts.fresh();
+    let index = OperatorLog::new(&aside, log);
+    rows.retain(|row| row.last().is_some_and(|line| !index.has_been_retried(line)));
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let told = still_failing(facts, events)?;
     let mut of_operator = Vec::new();
@@ -95,12 +96,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut rows = of_operator;
     let is_reported = |line: &LogLine| told.iter().any(|said| said.words.contains(innermost(&line.text)));
     rows.retain(|row| !row.last().is_some_and(|line| is_reported(line)));
-    // Errors that have stopped are reported only where there is no other.
-    let lasts = rows.iter().filter_map(|row| row.last().copied());
-    let aside = facts.fresh();
-    let current = OperatorLog::new(&aside, log).current(&aside, lasts)?;
-    let is_current = |line: &&LogLine| current.iter().any(|it| std::ptr::eq(*it, *line));
-    rows.retain(|row| current.is_empty() || row.last().is_some_and(is_current));
+    let ranked = rows.into_iter().map(|row| Ok((Standing::of(&aside, &index, row[row.len() - 1])?, row)));
+    let ranked: Vec<(Standing, Vec<&LogLine>)> = ranked.collect::<Result<_, Gap>>()?;
+    let standing = ranked.iter().map(|(it, _)| *it).min().filter(|it| *it != Standing::EndedLongAgo);
+    let mut rows = Vec::from_iter(ranked.into_iter().filter(|(it, _)| Some(*it) == standing).map(|(_, row)| row));
     // The earliest error may be the cause of the others.
     rows.sort_by_key(|row| row.first().and_then(|line| line.at));
     let Some(last) = rows.first().and_then(|row| row.last()) else { return Ok(Answered::judged(others).blind(gaps)) };
@@ -111,12 +110,44 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         times,
         innermost(&knowledge::first_complaints(&last.text))
     );
-    let remedy = Remedy::open(say!("fix what the end of the error reports; the operator retries automatically"));
+    let object = operator_object(facts)?;
+    let finding = if standing == Some(Standing::Undecided) {
+        let summary = say!("{}; it has not been seen to succeed since", summary);
+        Finding::info(object, summary, Remedy::advice(say!("look whether what the error names works now")))
+    } else if older(facts, last.at, RETRIED) {
+        let advice = say!("fix what the end of the error reports; the operator tries again at its next reconcile");
+        Finding::warning(object, summary, Remedy::open(advice))
+    } else {
+        let advice = say!("fix what the end of the error reports; the operator retries automatically");
+        Finding::warning(object, summary, Remedy::open(advice))
+    };
     let quoted = rows.iter().take(3).filter_map(|row| row.last());
-    let finding = Finding::warning(operator_object(facts)?, summary, remedy)
+    let finding = finding
         .since(rows.first().and_then(|row| row.first()).and_then(|line| line.at))
         .evidence(quoted.map(|line| Evidence::log(ns, &pod.name, OPERATOR, line)));
     Ok(Answered::judged([finding].into_iter().chain(others).collect()).blind(gaps))
+}
+
+/// Only the errors that come first in this order are reported.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Standing {
+    Failing,
+    JustEnded,
+    /// It is not being retried, and nothing shows how the next attempt would end.
+    Undecided,
+    EndedLongAgo,
+}
+
+impl Standing {
+    fn of(facts: &Facts<'_>, log: &OperatorLog, last: &LogLine) -> Result<Self, Gap> {
+        let is_current = !log.current(facts, [last])?.is_empty();
+        Ok(match (is_current, older(facts, last.at, RETRIED)) {
+            (true, true) if !log.would_recur(facts, &last.text)? => Self::Undecided,
+            (true, _) => Self::Failing,
+            (false, false) => Self::JustEnded,
+            (false, true) => Self::EndedLongAgo,
+        })
+    }
 }
 
 /// The text after Rook's error marker, or that of one of its libraries.

@@ -1,0 +1,11 @@
+about: An error stopped over an hour ago. Nothing shows whether it was tried again.
+base: healthy-classic-podnet
+write:
+  namespaces/rook-ceph/pods/rook-ceph-operator-bckfdbzfs-6v7rf/rook-ceph-operator/rook-ceph-operator/logs/current.log: |
+    2024-07-09T06:10:20.000Z 2024-07-09 06:10:20.000000 E | op-mgr: failed to enable external service monitor: failed to create the Endpoints: exceeded quota: objects
+    2024-07-09T06:20:20.000Z 2024-07-09 06:20:20.000000 E | op-mgr: failed to enable external service monitor: failed to create the Endpoints: exceeded quota: objects
+    2024-07-09T06:30:20.000Z 2024-07-09 06:30:20.000000 E | op-mgr: failed to enable external service monitor: failed to create the Endpoints: exceeded quota: objects
+    2024-07-09T06:40:20.000Z 2024-07-09 06:40:20.000000 E | op-mgr: failed to enable external service monitor: failed to create the Endpoints: exceeded quota: objects
+expect:
+  roots: []
+  finds: [{code: OPR014, severity: info, says: [not been seen to succeed]}]
