@@ -10,6 +10,7 @@ mod repo;
 mod retry;
 mod rollback;
 mod running;
+mod verify;
 mod walk;
 
 use std::collections::BTreeSet;
@@ -40,7 +41,7 @@ use crate::fix::journal::{ClusterId, Journal, What};
 use crate::fix::plans;
 use crate::fix::propose::{comes_first, propose, roots};
 use crate::fix::runbook::{self, runbook};
-use crate::fix::script::commented;
+use crate::fix::script::{GOAL, commented};
 use crate::fix::{Plan, Proposal};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
@@ -193,9 +194,13 @@ impl Session<'_> {
 
     /// Read before the first step, which may delete the pods. `None` if nothing will be changed, or it cannot be read now.
     async fn goal(&self, flags: &Fix, diagnosis: &Diagnosis, placed: &Placed) -> Option<Goal> {
-        let applies = flags.dry_run.is_none() && !flags.script && flags.repo.is_none();
-        let live = self.opened.live().filter(|_| applies && (flags.yes || is_interactive(self, flags)))?;
-        Goal::read(&live.fresh(), diagnosis, placed).await.ok()
+        let applies = flags.dry_run.is_none() && flags.repo.is_none() && (flags.yes || is_interactive(self, flags));
+        let source = match self.opened.live() {
+            _ if flags.script => self.fresh(),
+            Some(live) if applies => Box::new(live.fresh()),
+            _ => return None,
+        };
+        Goal::read(source.as_ref(), diagnosis, placed).await.ok()
     }
 
     async fn diagnose_again(&mut self) -> Result<(), Failed> {
@@ -215,6 +220,9 @@ async fn fix(cli: &Cli, flags: &Fix, baseline: Option<Baseline>, screen: &Screen
     let check = flags.check.as_deref().map(check_of).transpose()?;
     if let Some(missing) = flags.repo.as_ref().filter(|it| !it.exists()) {
         return Err(Failed::usage(anyhow::anyhow!("--repo {}: no such directory or file", missing.display())));
+    }
+    if let Some((finding, (_, goal))) = flags.check.as_deref().zip(flags.set.iter().find(|(name, _)| name == GOAL)) {
+        return verify::of_script(cli, screen, finding, goal).await;
     }
     let mut session = Session::open_since(cli, baseline, screen, true).await?;
     if flags.repo.is_none()

@@ -82,10 +82,17 @@ impl Goal {
         Ok(goal.with_plan(&begun.plan))
     }
 
-    /// Adds the objects that a plan creates. A pod that it creates is only a tool.
+    /// Adds the objects that a plan creates. A pod that it creates is only a tool. A note has no subject that is down, so the
+    /// Deployments that its plan changes must be current.
     pub fn with_plan(mut self, plan: &Plan) -> Self {
+        let is_note = self.finding.is_note;
         self.finding.targets.extend(plan.steps.iter().filter_map(|step| match &step.act {
             Act::Create { object, .. } if object.kind != kinds::POD.kind => Some(Target::Created {
+                kind: object.kind.clone(),
+                ns: object.namespace.clone(),
+                name: object.name.clone(),
+            }),
+            Act::Patch { object, .. } if is_note && object.kind == kinds::DEPLOYMENT.kind => Some(Target::Object {
                 kind: object.kind.clone(),
                 ns: object.namespace.clone(),
                 name: object.name.clone(),

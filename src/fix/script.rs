@@ -2,14 +2,38 @@
 
 use std::ops::Range;
 
+use super::goal::Goal;
 use super::preview::commands;
 use super::{Act, Condition, Plan, pause};
 use crate::clean::{self, clean};
 use crate::facts::Cluster;
-use crate::shell::quoted;
+use crate::shell::{Aim, quoted};
 
-/// Every command in the plan, each after the guards that a shell can check; other guards become comments.
+/// The name under which a script passes its goal to `fix --set`.
+pub(crate) const GOAL: &str = "goal";
+
+/// Every command in the plan, each after the guards that a shell can check; other guards become comments. It succeeds only if
+/// the whole cluster is healthy afterwards.
 pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
+    format!("{}kubectl rookdoctor diagnose -n {} --quiet\n", steps(finding, plan, cluster), cluster.ns)
+}
+
+/// The same, but it succeeds when the goal is seen.
+pub(crate) fn script_with_goal(
+    finding: &str,
+    plan: &Plan,
+    cluster: &Cluster,
+    goal: &Goal,
+    aim: &Aim,
+) -> serde_json::Result<String> {
+    let verify = format!("kubectl rookdoctor fix {} -n {}", quoted(finding), cluster.ns);
+    let script =
+        format!("{}# Changes nothing: waits for the goal of the fix.\n{verify}", steps(finding, plan, cluster));
+    let goal = quoted(&format!("{GOAL}={}", serde_json::to_string(goal)?));
+    Ok(format!("{} --set {goal}\n", aim.aimed(&script)))
+}
+
+fn steps(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
     let mut lines: Vec<String> = vec!["#!/usr/bin/env bash".into()];
     let comment = |lines: &mut Vec<String>, text: &str| lines.push(format!("# {}", clean(text, clean::SENTENCE)));
     comment(&mut lines, &format!("{finding}: {}", plan.does.english()));
@@ -53,8 +77,6 @@ pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
         }
     }
     lines.push(String::new());
-    let code = finding.split('/').next().unwrap_or_default();
-    lines.push(format!("kubectl rookdoctor diagnose -n {} --only {code} --quiet", cluster.ns));
     lines.join("\n") + "\n"
 }
 

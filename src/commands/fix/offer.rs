@@ -20,7 +20,7 @@ use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
 use crate::fix::preview::{self, PlanKind, Shown, ShownPermission, ShownStep};
 use crate::fix::propose::begin;
-use crate::fix::script::script;
+use crate::fix::script::{script, script_with_goal};
 use crate::fix::{Condition, Plan};
 use crate::lang::Text;
 use crate::operation::Answers;
@@ -44,7 +44,12 @@ pub(super) async fn offer(
 ) -> Result<Went, Failed> {
     let Some(cluster) = &diagnosis.cluster else { return Ok(Went::ByHand) };
     if flags.script {
-        session.screen.write(&session.aim.aimed(&script(&placed.id, &plan, cluster)))?;
+        session.screen.write(&match extent {
+            Extent::Whole(Some(goal)) => {
+                script_with_goal(&placed.id, &plan, cluster, &goal.clone().with_plan(&plan), &session.aim)?
+            }
+            _ => session.aim.aimed(&script(&placed.id, &plan, cluster)),
+        })?;
         return Ok(Went::Fixed);
     }
     if is_interactive(session, flags) {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::Session;
 use super::guided::Guided;
 use super::running::line_typed;
+use super::verify::until_reached;
 use crate::check::Text;
 use crate::clean::{self, clean};
 use crate::diagnosis::{Diagnosis, Placed};
@@ -80,19 +81,9 @@ impl Walk<'_> {
 
     /// Waits for the cluster to recover after the last step.
     async fn recovery(&self) -> Progress {
-        const POLL: Duration = Duration::from_secs(5);
         const MINUTES: u64 = 3;
         tell(self.session, &say!("waiting up to {} minutes for the cluster to recover; Ctrl-C stops waiting", MINUTES));
-        let mut last = self.progress().await;
-        let poll = async {
-            while last != Progress::Reached {
-                tokio::time::sleep(POLL).await;
-                last = self.progress().await;
-            }
-        };
-        let time = self.session.time_left().unwrap_or(Duration::MAX).min(Duration::from_secs(MINUTES * 60));
-        let _: Result<(), _> = tokio::time::timeout(time, poll).await;
-        last
+        until_reached(self.session, Duration::from_secs(MINUTES * 60), || self.progress()).await
     }
 
     async fn progress(&self) -> Progress {

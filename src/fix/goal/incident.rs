@@ -24,7 +24,7 @@ pub(super) struct Part {
     /// The finding is the one to fix, so its check must still apply afterwards.
     is_fault: bool,
     /// The finding was only a note, such as an old crash report, so it must go although it does not count.
-    is_note: bool,
+    pub is_note: bool,
 }
 
 impl Part {

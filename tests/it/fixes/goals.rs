@@ -2,6 +2,7 @@
 
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Stdio};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 
@@ -44,6 +45,12 @@ impl<'f> Waiting<'f> {
     }
 }
 
+/// Tests a goal once, as the last line of a script does.
+fn verified(fixture: &Fixture, code: &str, goal: &Value) -> Ran {
+    let mut command = fixture.command(&format!("fix {code} --yes --timeout 5s --set"));
+    Ran::new(&command.arg(format!("goal={goal}")).output().unwrap())
+}
+
 fn keep_pending(pod: &mut Value, now: &str) {
     pod["status"] =
         json!({"phase": "Pending", "conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": now}]});
@@ -60,7 +67,7 @@ fn obstruct(case: &Case, fixture: &Fixture) {
             fixture.double.on("PATCH *", move |cluster| cluster.restore(&before, "namespaces/rook-ceph/"));
         }
         // The new pods never start.
-        "NET002" | "NET003_thin" | "OVN003" | "OVN004" | "IMG006" => {
+        "NET002" | "NET003_thin" | "OVN002" | "OVN003" | "OVN004" | "IMG006" => {
             let stall = |cluster: &mut Changed<'_>| {
                 let now = cluster.now();
                 for ns in [NS, "kube-system"] {
@@ -90,6 +97,16 @@ fn no_fix_exits_with_0_on_a_cluster_that_accepts_its_writes_and_does_not_recover
         let ran = fix.interrupted();
         assert!(!fixture.changes_made().is_empty(), "{}: {ran:?}", case.name);
         assert!(matches!(ran.code, Some(4 | 130)) && !ran.says("fixed and verified"), "{}: {state} {ran:?}", case.name);
+
+        // A wait of the plan may have stopped it before the goal. The goal alone does not hold either, at any age.
+        let journal = std::fs::read_to_string(fixture.state().join("kubectl-rookdoctor/fixes.jsonl")).unwrap();
+        let lines = journal.lines().map(|it| serde_json::from_str::<Value>(it).unwrap());
+        let goal = lines.filter_map(|mut it| it.as_object_mut()?.remove("goal")).next().unwrap();
+        for later in [Duration::ZERO, Duration::from_secs(2 * 3600)] {
+            fixture.double.advance(later);
+            let ran = verified(&fixture, case.fix.split(' ').next().unwrap(), &goal);
+            assert!(ran.code == Some(4) && ran.says("not fixed yet"), "{}, {later:?} later: {ran:?}", case.name);
+        }
     });
 }
 
@@ -206,4 +223,44 @@ fn manual_step_is_a_fix_only_if_the_pvc_is_bound() {
         heal::pvc(cluster);
     });
     assert!(bound.contains("fixed and verified") && bound.ends_with("exit status 0"), "{bound}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn script_fails_if_its_finding_is_gone_and_the_goal_is_not_seen() {
+    let fixture = stopped_operator();
+    fixture.double.on(SCALE, fill_pool);
+    let script = fixture.run("fix OPR001 --script --set maintenance=no").stdout;
+    let mut bash = std::process::Command::new("bash");
+    bash.arg("-c").arg(format!("{} --timeout 5s", script.trim_end()));
+    let ran = Ran::new(&crate::api::on_path(&mut bash, &fixture.double).output().unwrap());
+    assert!(ran.code == Some(4) && ran.says("new root cause CEPH007"), "{ran:?}\n{script}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn new_node_plugin_is_a_fix_only_when_a_pod_is_ready() {
+    const DRIVER: &str = "rook-ceph.rbd.csi.ceph.com";
+    let fixture = Fixture::of("CSI001-node-plugin-deleted");
+    let part =
+        |ids, targets| json!({"ids": ids, "targets": targets, "consumers": [], "isFault": true, "isNote": false});
+    let target = json!({"target": "object", "kind": "CSIDriver", "ns": "", "name": DRIVER});
+    let goal = json!({
+        "finding": part(vec![format!("CSI001/CSIDriver/{DRIVER}")], vec![target]),
+        "consequences": part(Vec::new(), Vec::new()),
+        "before": {"at": "2024-07-09T07:52:00Z", "findings": {}, "unknown": []},
+    });
+    let healthy = tree("healthy-classic-podnet");
+    fixture.double.change(|cluster| {
+        cluster.restore(&healthy, "namespaces/rook-ceph/");
+        let now = cluster.now();
+        cluster.edit(NS, "daemonsets", "csi-rbdplugin", |it| {
+            it["metadata"]["creationTimestamp"] = now.as_str().into();
+            it["status"] = json!({});
+        });
+    });
+    let ran = verified(&fixture, "CSI001", &goal);
+    assert!(ran.code == Some(4) && ran.says("csi-rbdplugin (no pod is ready)"), "{ran:?}");
+    fixture.double.change(|cluster| cluster.restore(&healthy, "namespaces/rook-ceph/"));
+    assert_eq!(verified(&fixture, "CSI001", &goal).code, Some(0));
 }
