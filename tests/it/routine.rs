@@ -1,6 +1,9 @@
 //! Moments of an install and of routine work that look like a fault, and the fault that each looks like.
 
+use futures::future::BoxFuture;
 use rookdoctor::facts::archive::Tree;
+use rookdoctor::facts::bundle::Bundle;
+use rookdoctor::facts::{Cost, Fact, Reading, Source, Why};
 use serde_json::{Value, json};
 
 use crate::fixes::{after, tree};
@@ -105,4 +108,75 @@ fn new_cluster_with_volumes_needs_its_node_plugin() {
     kept.retain(|it| !it["metadata"]["name"].as_str().unwrap().contains("rbd"));
     rookdoctor_scenarios::happens::edit::put_list(&mut without, sets, kept);
     assert_eq!([new, without].map(|it| is_fault(it, "CSI001")), [false, true]);
+}
+
+#[test]
+fn failed_queries_of_a_new_cluster_are_over_once_its_mons_are_in_quorum() {
+    const ERROR: &str = "disruption: failed to get OSD status: failed to get osd metadata: exit status 1";
+    let is_current = |tree| {
+        let clusters = "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml";
+        let mut tree = logged(
+            edited(tree, clusters, "rook-ceph", |it| it["status"]["ceph"] = json!({})),
+            ERROR,
+            &[120, 119, 117, 113],
+        );
+        let log = tree.file(LOG).unwrap().bytes().unwrap().into_owned();
+        tree.write(
+            LOG,
+            [log, format!("{0} {0} I | op-osd: start provisioning the OSDs\n", ago(2)).into_bytes()].concat(),
+        );
+        is_fault(tree, "OPR014")
+    };
+    assert_eq!([healthy(), after(healthy(), json!([{"no_quorum": ["a"]}]))].map(is_current), [false, true]);
+}
+
+#[test]
+fn error_on_the_line_below_its_header_is_read() {
+    let summary = |error: &str| {
+        let header = r#"E0709 07:50:00.000000 1 controller.go:204] "Unhandled Error" err=<"#;
+        let lines = [120, 100, 60, 10].map(|it| format!("{0} {header}\n{0} \t{error}\n{0}  >\n", ago(it)));
+        let mut tree = healthy();
+        tree.write(LOG, lines.concat().into_bytes());
+        let obc = json!({"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucketClaim", "status": {"phase": "Pending"},
+            "metadata": {"namespace": "apps", "name": "photos", "creationTimestamp": ago(125)}});
+        let path = "namespaces/apps/objectbucket.io/objectbucketclaims.yaml";
+        rookdoctor_scenarios::happens::edit::add(&mut tree, path, &[obc]).unwrap();
+        let findings = support::run(&support::bundle(tree)).findings;
+        findings.iter().find(|it| it.check.code == "OPR014").map(|it| it.finding.summary.english())
+    };
+    // A Pending OBC has a finding of its own.
+    assert_eq!(summary("error syncing 'apps/photos': error provisioning bucket: no realm"), None);
+    assert!(summary("failed to list zones: no realm").is_some_and(|it| it.contains("no realm")));
+}
+
+/// Its lists are of an earlier moment than its single objects and its pods.
+struct ChangedBetweenReads {
+    earlier: Bundle,
+    later: Bundle,
+}
+
+impl Source for ChangedBetweenReads {
+    fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
+        if matches!(fact, Fact::List { kind, .. } if kind.kind == "Deployment") { &self.earlier } else { &self.later }
+            .fetch(fact)
+    }
+    fn now(&self) -> jiff::Timestamp {
+        self.later.now()
+    }
+    fn cost(&self) -> Cost {
+        self.later.cost()
+    }
+    fn server_version(&self) -> Option<String> {
+        self.later.server_version()
+    }
+}
+
+#[test]
+fn csi_operator_that_becomes_ready_between_two_reads_is_no_fault() {
+    let down = support::Scenario::named("CSI019-manager-out-of-memory");
+    let is_reported = |later| {
+        let source = ChangedBetweenReads { earlier: support::bundle(down.tree()), later: support::bundle(later) };
+        support::run(&source).findings.iter().any(|it| it.check.code == "CSI019")
+    };
+    assert_eq!([support::base(&down.base), down.tree()].map(is_reported), [false, true]);
 }

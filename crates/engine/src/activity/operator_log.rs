@@ -136,6 +136,12 @@ impl OperatorLog {
         refusal(line).map_or(Ok(false), |request| Ok(optional(granted::is_denied(facts, &request))? == Some(true)))
     }
 
+    /// The text of an error: the next line, if klog has put it there.
+    pub fn text_of<'t>(&'t self, line: &'t str) -> &'t str {
+        let continued = Self::shape_of(line).and_then(|it| self.continuations.get(&it));
+        continued.and_then(|all| all.values().max_by_key(|(text, at)| (at, text))).map_or(line, |(text, _)| text.trim())
+    }
+
     /// `None` for a line that is neither a warning nor an error.
     pub fn shape_of(line: &str) -> Option<String> {
         complaint(line).map(shape)

@@ -44,8 +44,12 @@ pub(super) fn is_repaired(facts: &Facts<'_>, error: &str, at: Timestamp) -> Resu
     }
     // ACC006 reads from the cluster whether a webhook is still dead.
     if has(QUERIES) || has(&["failed calling webhook"]) || (has(API_REQUESTS) && has(UNREACHABLE)) {
-        // The operator has queried Ceph since, and written the answer to the API server.
         let ceph = &facts.ceph_cluster()?.status.ceph;
+        // The operator queries a new cluster before it has mons, and writes no answer until its first reconcile has ended.
+        if ceph.last_checked.is_empty() && has(QUERIES) {
+            return goal::are_current(facts, &[Subject::daemons("mon")]);
+        }
+        // The operator has queried Ceph since, and written the answer to the API server.
         return Ok(ceph.last_checked.parse().is_ok_and(|it: Timestamp| it > at) && !ceph.details.contains_key("error"));
     }
     let blamed = of_message::blamed(cluster, error);

@@ -1,6 +1,7 @@
 use serde_json::json;
 
 use crate::action::{Mutation, Object};
+use crate::activity::goal;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
@@ -72,9 +73,12 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     let available = condition(&manager.status.conditions, "Available");
     let since = available.filter(|it| it.status != "True").and_then(|it| it.last_transition_time);
     let is_off = manager.spec.replicas == Some(0);
+    let subject = [Subject::of::<Deployment>(&manager.metadata)];
+    // The status is of a later read than the list, so it may have become ready in between.
     if !is_off
         && (manager.status.ready_replicas > 0
-            || status::is_in_progress(facts, &Subject::of::<Deployment>(&manager.metadata))?)
+            || status::is_in_progress(facts, &subject[0])?
+            || goal::are_current(facts, &subject)?)
     {
         return Ok(None);
     }

@@ -88,7 +88,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut of_operator = Vec::new();
     for row in rows {
         // An OBC that is being created or deleted has a finding of its own.
-        let obc = row.last().and_then(|line| of_message::owner(&line.text)).filter(|it| it.is(kinds::BUCKET_CLAIM));
+        let obc = row
+            .last()
+            .and_then(|line| of_message::owner(index.text_of(&line.text)))
+            .filter(|it| it.is(kinds::BUCKET_CLAIM));
         let obc = obc.map(|it| optional(metadata::find(facts, &it))).transpose()?.flatten();
         let is_bound = |it: metadata::Listed<'_>| it.phase == Some("Bound") && it.meta.deletion_timestamp.is_none();
         of_operator.extend(obc.is_none_or(|obc| obc.is_some_and(is_bound)).then_some(row));
@@ -108,7 +111,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let summary = say!(
         "the operator has failed {} times with the same error: {}",
         times,
-        innermost(&knowledge::first_complaints(&last.text))
+        innermost(&knowledge::first_complaints(index.text_of(&last.text)))
     );
     let object = operator_object(facts)?;
     let finding = if standing == Some(Standing::Undecided) {
