@@ -450,25 +450,16 @@ fn the_report_is_the_same() {
             let mut command = Command::new(PROGRAM);
             let ran = command.args(arguments).args(["-o", "json"]).env("KUBECONFIG", &config).output().unwrap();
             let mut report: Value = serde_json::from_slice(&ran.stdout).unwrap();
-            // When connected, the clock runs on from the server's time.
-            for own in ["context", "generatedAt", "observedAt", "stats"] {
+            for own in ["context", "generatedAt", "stats"] {
                 report[own] = Value::Null;
             }
             report["cluster"]["source"] = Value::Null;
             report["cluster"]["context"] = Value::Null;
-            report["vitals"]["at"] = Value::Null;
             report
         };
-        let recorded = report(&["--example", example]);
-        // On a slow machine an age may be a second older.
-        let live = |_| report(&[]);
         let mut found = Vec::new();
-        let is_same = (0..3).map(live).any(|live| {
-            found.clear();
-            differences("", &live, &recorded, &mut found);
-            found.is_empty()
-        });
-        assert!(is_same, "{example}: {}", found.join("\n"));
+        differences("", &report(&[]), &report(&["--example", example]), &mut found);
+        assert!(found.is_empty(), "{example}: {}", found.join("\n"));
     }
 }
 

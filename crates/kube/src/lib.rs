@@ -11,3 +11,6 @@ pub mod live;
 pub mod serve;
 
 use rookdoctor_facts::facts;
+
+/// The header by which `serve` reports that its `Date` does not advance.
+const FROZEN_CLOCK: &str = "rookdoctor-frozen-clock";

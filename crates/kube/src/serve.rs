@@ -158,6 +158,7 @@ impl Server {
             Err(refusal) => refusal.into_response(),
         };
         self.stamp(&mut response);
+        response.headers_mut().insert(crate::FROZEN_CLOCK, HeaderValue::from_static("true"));
         response
     }
 

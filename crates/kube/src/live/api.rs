@@ -204,8 +204,8 @@ pub(super) struct Api {
     /// Whether several may go through one exec, as far as is known.
     pub joins: AtomicBool,
     requests: Semaphore,
-    /// The server's clock at its first answer, and ours.
-    clock: OnceLock<(Timestamp, Instant)>,
+    /// The server's clock at its first answer, and ours unless the server's is frozen.
+    clock: OnceLock<(Timestamp, Option<Instant>)>,
 }
 
 impl Api {
@@ -225,7 +225,7 @@ impl Api {
     /// The server's clock; ours until the server reports its time.
     pub fn now(&self) -> Timestamp {
         let Some((then, since)) = self.clock.get() else { return Timestamp::now() };
-        then.checked_add(since.elapsed()).unwrap_or(*then)
+        since.and_then(|it| then.checked_add(it.elapsed()).ok()).unwrap_or(*then)
     }
 
     /// Asks until there is an answer or no hope of one.
@@ -316,7 +316,7 @@ impl Api {
     fn note_time(&self, headers: &header::HeaderMap) {
         let date = headers.get(header::DATE).and_then(|date| date.to_str().ok());
         if let Some(Ok(date)) = date.map(|date| jiff::fmt::rfc2822::DateTimeParser::new().parse_timestamp(date)) {
-            self.clock.get_or_init(|| (date, Instant::now()));
+            self.clock.get_or_init(|| (date, (!headers.contains_key(crate::FROZEN_CLOCK)).then(Instant::now)));
         }
     }
 
