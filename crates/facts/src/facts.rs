@@ -44,6 +44,7 @@ mod withheld;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fmt;
+use std::ops::ControlFlow;
 
 use futures::future::BoxFuture;
 use jiff::Timestamp;
@@ -396,19 +397,35 @@ impl<'s> Facts<'s> {
         for (at, object) in objects.into_iter().enumerate() {
             match read(self, &object) {
                 Ok(value) => each.seen.push((object, value)),
-                Err(Gap::Wanted(more)) if at >= OPEN_AT_MOST => {
-                    let left = more.first().cloned();
-                    each.blind.extend(left.map(|fact| Unknown { fact, why: Why::OverBudget }));
-                    break;
+                Err(gap) => {
+                    if note_gap(gap, at, &mut wanted, &mut each.blind)?.is_break() {
+                        break;
+                    }
                 }
-                Err(Gap::Wanted(more)) => merge(&mut wanted, more),
-                Err(Gap::Unknown(unknown)) => each.blind.push(unknown),
-                Err(gap @ Gap::NotInstalled(_)) => return Err(gap),
-                Err(Gap::NotOffered(_)) => {}
             }
         }
         if wanted.is_empty() { Ok(each) } else { Err(Gap::Wanted(wanted)) }
     }
+}
+
+/// The part of [`Facts::each`] that is not generic, so that it is compiled once.
+fn note_gap(
+    gap: Gap,
+    at: usize,
+    wanted: &mut BTreeSet<Fact>,
+    unknown: &mut Vec<Unknown>,
+) -> Result<ControlFlow<()>, Gap> {
+    match gap {
+        Gap::Wanted(more) if at >= OPEN_AT_MOST => {
+            unknown.extend(more.first().cloned().map(|fact| Unknown { fact, why: Why::OverBudget }));
+            return Ok(ControlFlow::Break(()));
+        }
+        Gap::Wanted(more) => merge(wanted, more),
+        Gap::Unknown(it) => unknown.push(it),
+        Gap::NotInstalled(_) => return Err(gap),
+        Gap::NotOffered(_) => {}
+    }
+    Ok(ControlFlow::Continue(()))
 }
 
 fn no_cluster() -> Gap {

@@ -151,11 +151,19 @@ pub(super) fn merge(wanted: &mut BTreeSet<Fact>, more: BTreeSet<Fact>) {
 pub fn both<A, B>(a: Result<A, Gap>, b: Result<B, Gap>) -> Result<(A, B), Gap> {
     match (a, b) {
         (Ok(a), Ok(b)) => Ok((a, b)),
-        (Err(Gap::Wanted(mut a)), Err(Gap::Wanted(b))) => {
-            merge(&mut a, b);
-            Err(Gap::Wanted(a))
-        }
-        (Err(wanted @ Gap::Wanted(_)), _) | (_, Err(wanted @ Gap::Wanted(_))) => Err(wanted),
+        (Err(a), Err(b)) => Err(joined(a, b)),
         (Err(gap), _) | (_, Err(gap)) => Err(gap),
+    }
+}
+
+/// Not generic, so that it is compiled once.
+fn joined(a: Gap, b: Gap) -> Gap {
+    match (a, b) {
+        (Gap::Wanted(mut a), Gap::Wanted(b)) => {
+            merge(&mut a, b);
+            Gap::Wanted(a)
+        }
+        (_, wanted @ Gap::Wanted(_)) => wanted,
+        (first, _) => first,
     }
 }

@@ -31,9 +31,27 @@ pub fn kinds(group: &str) -> Vec<&'static str> {
 
 /// The field schema of a kind's CRD, across all known versions.
 pub fn schema(group: &str, kind: &str) -> Option<Value> {
+    let (releases, tree) = entry(group, kind)?;
+    let mut schema = json!({"type": "object", "properties": {"status": {}}});
+    schema["properties"]["spec"] = marked(schema_of(tree), releases);
+    Some(schema)
+}
+
+/// The releases that have a kind, in the table's notation: empty if all have it.
+#[doc(hidden)]
+pub fn releases_of(group: &str, kind: &str) -> Option<&'static str> {
+    entry(group, kind).map(|(releases, _)| releases)
+}
+
+fn entry(group: &str, kind: &str) -> Option<(&'static str, &'static Value)> {
     let (key, tree) = TABLE.iter().find(|(key, _)| split(key).0.split_once('.') == Some((kind, group)))?;
-    let spec = marked(schema_of(tree), split(key).1);
-    Some(json!({"type": "object", "properties": {"spec": spec, "status": {}}}))
+    Some((split(key).1, tree))
+}
+
+/// `json!` would copy the value.
+fn with(mut object: Value, key: &str, value: Value) -> Value {
+    object[key] = value;
+    object
 }
 
 /// The name, and what the table says of the releases that have it.
@@ -52,7 +70,7 @@ fn marked(mut schema: Value, releases: &str) -> Value {
 #[doc(hidden)]
 pub fn schema_of(tree: &Value) -> Value {
     match tree {
-        Value::Array(items) => json!({"type": "array", "items": items.first().map(schema_of)}),
+        Value::Array(items) => with(json!({"type": "array"}), "items", items.first().map_or(Value::Null, schema_of)),
         Value::Object(fields) => {
             let (free, named): (Vec<_>, Vec<_>) =
                 fields.iter().filter(|(key, _)| *key != REQUIRED).partition(|(key, _)| *key == "*");
@@ -60,7 +78,7 @@ pub fn schema_of(tree: &Value) -> Value {
                 let (name, releases) = split(key);
                 (name.to_owned(), marked(schema_of(below), releases))
             });
-            let mut schema = json!({"type": "object", "properties": named.collect::<Map<_, _>>()});
+            let mut schema = with(json!({"type": "object"}), "properties", Value::Object(named.collect()));
             if let Some(Value::String(names)) = fields.get(REQUIRED) {
                 schema["required"] = names.split(' ').collect();
             }

@@ -44,7 +44,10 @@ pub fn put_list(tree: &mut Tree, path: &str, objects: Vec<Value>) {
     // A directory of single objects holds one in each file.
     let body = match <[Value; 1]>::try_from(objects) {
         Ok([one]) => one,
-        Err(many) => serde_json::json!({"apiVersion": "v1", "kind": "List", "items": many}),
+        // `json!` would copy them.
+        Err(many) => {
+            Value::from_iter([("apiVersion", Value::from("v1")), ("kind", "List".into()), ("items", many.into())])
+        }
     };
     // Unlike `to_vec`, this is compiled in `serde_json`, and so optimised.
     tree.write(path, body.to_string().into_bytes());

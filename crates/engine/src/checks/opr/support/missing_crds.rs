@@ -6,7 +6,7 @@ use crate::checks::common::operator::{OPERATOR, chart_version, operator, operato
 use crate::facts::{Facts, Gap, Kind, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::kube::{Definition, Pod};
-use crate::products::rook_fields::{self, RELEASES};
+use crate::products::rook_fields;
 use crate::products::version::{dotted, parse_version};
 use crate::state::State;
 use crate::{say, time};
@@ -75,8 +75,7 @@ fn has_outlived_its_start(facts: &Facts<'_>) -> Result<bool, Gap> {
 /// False for a tag that is not a known release, such as that of a development build.
 fn is_in_release(kind: Kind, tag: &str) -> bool {
     let release = parse_version(tag).filter(|it| tag == format!("v{}", dotted(*it)) && rook_fields::covers(tag));
-    let (Some(release), Some(schema)) = (release, rook_fields::schema(kind.group, kind.kind)) else { return false };
-    let firsts = schema["properties"]["spec"][RELEASES].as_str().unwrap_or_default();
+    let Some((release, firsts)) = release.zip(rook_fields::releases_of(kind.group, kind.kind)) else { return false };
     firsts.split_whitespace().all(|first| parse_version(first).is_some_and(|first| first <= release))
 }
 
