@@ -10,6 +10,7 @@ mod cures;
 mod goals;
 pub mod heal;
 mod interrupted;
+mod lifecycle;
 pub mod net;
 pub mod opr;
 mod ovn;
@@ -33,8 +34,8 @@ use tempfile::TempDir;
 
 use crate::double::state::Changed;
 use crate::double::{Double, Faults};
+use crate::rbac;
 use crate::support::{self, Scenario};
-use crate::{guard, rbac};
 
 /// After so long something hangs, however busy the machine is.
 const PATIENCE: Duration = Duration::from_secs(300);
@@ -284,55 +285,18 @@ fn each_case(test: impl Fn(&Case) + Sync) {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
-fn every_fix_is_planned_as_shown() {
+fn every_fix_is_planned_applied_and_undone() {
+    each_case(|case| assert!(!lifecycle::of(case).writes.is_empty(), "{}", case.name));
+}
+
+/// Here, because the name of a snapshot's file has that of its module.
+fn is_planned_as_shown(fixture: &Fixture, case: &Case) {
     let wait = regex::Regex::new("will replace it in [0-9]+ s").unwrap();
-    each_case(|case| {
-        let fixture = Fixture::healing(case);
-        let shown = fixture.run(&format!("fix {} --dry-run", case.fix));
-        assert_eq!(shown.code, Some(0), "{}: {shown:?}", case.name);
-        // How long Rook still waits depends on how fast this runs.
-        let shown = wait.replace(&shown.stdout, "will replace it in … s");
-        insta::assert_snapshot!(format!("plan_{}", case.name), shown);
-    });
-}
-
-#[test]
-#[cfg_attr(not(feature = "slow"), ignore = "slow")]
-fn a_dry_run_writes_nothing() {
-    each_case(|case| {
-        let fixture = Fixture::healing(case);
-        let before = fixture.double.files();
-        for mode in ["client", "server"] {
-            let ran = fixture.run(&format!("fix {} --dry-run={mode} --yes", case.fix));
-            assert_eq!(ran.code, Some(0), "{}: {ran:?}", case.name);
-        }
-        assert!(fixture.double.files() == before, "{}: a dry run changed the cluster", case.name);
-        let without = fixture.run(&format!("fix {}", case.fix));
-        assert_eq!(without.code, Some(5), "{}: {without:?}", case.name);
-        assert!(fixture.double.writes().is_empty(), "{}: {:?}", case.name, fixture.double.writes());
-        assert!(fixture.run("fix history").says("no fix has been applied"));
-        fixture.keeps_to_the_roles(case);
-    });
-}
-
-#[test]
-#[cfg_attr(not(feature = "slow"), ignore = "slow")]
-fn every_fix_ends_with_a_cluster_that_is_well() {
-    each_case(|case| {
-        let fixture = Fixture::healing(case);
-        let ran = fixture.run(&format!("fix {} --yes -o json", case.fix));
-        assert_eq!((ran.code, &ran.json()["ended"]), (Some(0), &"verified".into()), "{}: {ran:?}", case.name);
-        assert!(!fixture.changes_made().is_empty(), "{}", case.name);
-        fixture.keeps_to_the_roles(case);
-        // The guard acts only on a confirmed cause. For OVN007 it has a plan of its own, which its tests apply.
-        if !case.fix.contains("unconfirmed-cause") && case.name != "OVN007" {
-            guard::keeps_to_its_reach(fixture.state(), case.name);
-        }
-        let again = fixture.run(&format!("fix {} --yes", case.fix));
-        assert!(again.says("there is nothing to fix"), "{}: {again:?}", case.name);
-        let lease = fixture.double.object("rook-ceph", "leases", "kubectl-rookdoctor-fix");
-        assert_eq!(lease, None, "{}: the Lease is given back", case.name);
-    });
+    let shown = fixture.run(&format!("fix {} --dry-run", case.fix));
+    assert_eq!(shown.code, Some(0), "{}: {shown:?}", case.name);
+    // How long Rook still waits depends on how fast this runs.
+    let shown = wait.replace(&shown.stdout, "will replace it in … s");
+    insta::assert_snapshot!(format!("plan_{}", case.name), shown);
 }
 
 #[test]
@@ -340,9 +304,7 @@ fn every_fix_ends_with_a_cluster_that_is_well() {
 fn every_fix_that_is_killed_between_two_steps_is_finished() {
     // Each step of each costs several runs.
     each_case(|case| {
-        let whole = Fixture::healing(case);
-        whole.run(&format!("fix {} --yes", case.fix));
-        let writes = whole.double.writes();
+        let writes = &lifecycle::of(case).writes;
         let own = |write: &String| write.contains("/leases") || write.contains("/events");
         for (at, _) in writes.iter().enumerate().filter(|(_, write)| !own(write)) {
             let fixture = Fixture::healing(case);
@@ -362,27 +324,6 @@ fn every_fix_that_is_killed_between_two_steps_is_finished() {
     });
 }
 
-#[test]
-#[cfg_attr(not(feature = "slow"), ignore = "slow")]
-fn what_is_taken_back_is_as_it_was() {
-    each_case(|case| {
-        let fixture = Fixture::healing(case);
-        let before = fixture.objects_of(case);
-        let applied = fixture.run(&format!("fix {} --yes -o json", case.fix)).json();
-        let id = applied["id"].as_str().unwrap_or_else(|| panic!("{}: {applied}", case.name));
-        if !case.changes.is_empty() {
-            assert_ne!(fixture.objects_of(case), before, "{}: the fix changes what it is said to change", case.name);
-        }
-        let undone = fixture.run(&format!("fix undo {id} --yes"));
-        assert_eq!(undone.code, Some(0), "{}: {undone:?}", case.name);
-        assert_eq!(fixture.objects_of(case), before, "{}", case.name);
-        let twice = fixture.run(&format!("fix undo {id} --yes"));
-        let nothing = twice.says("was already undone by") || twice.says("changed nothing that can be undone");
-        assert!(nothing, "{}: {twice:?}", case.name);
-        fixture.keeps_to_the_roles(case);
-    });
-}
-
 /// Every fix needs a case. OSD011 removes leftovers of an earlier fix, and NET015 releases only what was seen before: their
 /// own tests set that up.
 #[test]
@@ -398,13 +339,6 @@ fn every_fix_has_a_case() {
 /// The requests sent when fixes are tried, applied and rolled back.
 pub fn requests() -> Vec<String> {
     let all = std::sync::Mutex::new(Vec::new());
-    each_case(|case| {
-        let fixture = Fixture::healing(case);
-        fixture.run(&format!("fix {} --dry-run=server", case.fix));
-        let applied = fixture.run(&format!("fix {} --yes -o json", case.fix)).json();
-        let id = applied["id"].as_str().unwrap_or_else(|| panic!("{}: {applied}", case.name));
-        fixture.run(&format!("fix undo {id} --yes"));
-        all.lock().unwrap().extend(fixture.double.requests());
-    });
+    each_case(|case| all.lock().unwrap().extend_from_slice(&lifecycle::of(case).requests));
     all.into_inner().unwrap()
 }
