@@ -122,8 +122,7 @@ fn every_format_tells_the_contexts_apart() {
     names.dedup();
     assert_eq!(names.len(), count, "no two suites have one name");
     assert!(names.iter().any(|name| name.starts_with("gone · ")), "{names:?}");
-    let sarif: serde_sarif::sarif::Sarif = serde_json::from_str(&said(&["-o", "sarif"])).unwrap();
-    let ids = serde_json::to_value(&sarif.runs).unwrap();
+    let ids = crate::programs::sarif(&said(&["-o", "sarif"]))["runs"].take();
     let ids: Vec<&str> =
         ids.as_array().unwrap().iter().map(|run| run["automationDetails"]["id"].as_str().unwrap()).collect();
     assert_eq!(ids, ["rookdoctor/well/rook-ceph/rook-ceph", "rookdoctor/ill/rook-ceph/rook-ceph", "rookdoctor/gone/"]);

@@ -101,22 +101,21 @@ fn sarif_is_what_its_readers_expect() {
     for example in support::one_in(2, 0, EXAMPLES) {
         let (report, _) = json(example, &[]);
         let (text, _) = print(example, &["-o", "sarif"]);
-        let sarif: serde_sarif::sarif::Sarif = serde_json::from_str(&text).unwrap();
-        let run = &sarif.runs[0];
-        let results = run.results.as_deref().unwrap();
+        let sarif = crate::programs::sarif(&text);
+        let run = &sarif["runs"][0];
+        let results = run["results"].as_array().unwrap();
         // A degraded state without a finding is a result too.
         let findings = report["findings"].as_array().unwrap();
         let states = report["degraded"]["states"].as_array().into_iter().flatten();
         let states = states.filter(|state| findings.iter().all(|it| it["code"] != state["code"]));
         assert_eq!(results.len(), findings.len() + states.count(), "{example}");
-        let rules = run.tool.driver.rules.as_deref().unwrap();
+        let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
         for result in results {
-            let rule = &rules[usize::try_from(result.rule_index.unwrap()).unwrap()];
-            assert_eq!(Some(&rule.id), result.rule_id.as_ref());
-            assert_eq!(rule.help_uri, rookdoctor::pages::address(&rule.id));
-            let location = result.locations.as_deref().unwrap_or_default().first().unwrap();
-            let artifact = location.physical_location.as_ref().unwrap().artifact_location.as_ref().unwrap();
-            assert!(artifact.uri.as_ref().unwrap().ends_with(".yaml"));
+            let rule = &rules[usize::try_from(result["ruleIndex"].as_u64().unwrap()).unwrap()];
+            assert_eq!(rule["id"], result["ruleId"]);
+            assert_eq!(rule["helpUri"].as_str(), rookdoctor::pages::address(rule["id"].as_str().unwrap()).as_deref());
+            let artifact = &result["locations"][0]["physicalLocation"]["artifactLocation"];
+            assert!(artifact["uri"].as_str().unwrap().ends_with(".yaml"));
         }
     }
 }

@@ -12,7 +12,6 @@ mod agents;
 mod alerts;
 mod anonymous;
 mod api;
-mod browser;
 mod capture;
 mod ceph_report;
 mod ceph_upgrades;

@@ -266,10 +266,8 @@ fn programs_get_file_and_line() {
 
     let output = preflight(&["-o", "sarif"]);
     assert_eq!(output.status.code(), Some(2));
-    let sarif: serde_sarif::sarif::Sarif = serde_json::from_str(&stdout(&output)).unwrap();
-    let result = &sarif.runs[0].results.as_ref().unwrap()[0];
-    let place = result.locations.as_ref().unwrap()[0].physical_location.as_ref().unwrap();
-    assert_eq!(place.region.as_ref().unwrap().start_line, Some(19));
+    let sarif = crate::programs::sarif(&stdout(&output));
+    assert_eq!(sarif["runs"][0]["results"][0]["locations"][0]["physicalLocation"]["region"]["startLine"], 19);
 
     let junit = stdout(&preflight(&["-o", "junit"]));
     assert!(junit.contains("failures=\"3\"") && junit.contains("nad.yaml:19"), "{junit}");

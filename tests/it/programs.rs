@@ -1,7 +1,7 @@
 //! Other programs that tests run. A test is skipped without them, except in `.ci/run`.
 
 use std::io::Write;
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 const REQUIRED: &str = "ROOKDOCTOR_TEST_NEEDS_PROGRAMS";
 
@@ -31,4 +31,16 @@ pub fn skip(missing: &str) {
 /// Sends a signal such as `-INT`, with the shell's own `kill`. Returns whether the process still existed.
 pub fn kill(signal: &str, pid: u32) -> bool {
     Command::new("/bin/sh").args(["-c", &format!("kill {signal} {pid}")]).status().unwrap().success()
+}
+
+/// SARIF as the parser of `crates/readers` keeps it, if that is in `PATH`; otherwise as it is.
+pub fn sarif(text: &str) -> serde_json::Value {
+    if is_missing(&["read-sarif"]) {
+        return serde_json::from_str(text).unwrap();
+    }
+    let mut child = Command::new("read-sarif").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    child.stdin.take().unwrap().write_all(text.as_bytes()).unwrap();
+    let output = child.wait_with_output().unwrap();
+    assert!(output.status.success(), "{text}");
+    serde_json::from_slice(&output.stdout).unwrap()
 }

@@ -6,7 +6,8 @@ use std::sync::{LazyLock, OnceLock};
 use rookdoctor::check::{Confidence, Severity};
 use rookdoctor::diagnosis::{Diagnosis, Placed};
 use rookdoctor::examples;
-use rookdoctor_scenarios::expect::verdict;
+use rookdoctor_scenarios::expect::{complaints, verdict};
+use rookdoctor_scenarios::outcomes;
 use serde::Deserialize;
 
 use crate::support;
@@ -58,6 +59,23 @@ pub static DIAGNOSES: LazyLock<Vec<(&str, &Diagnosis)>> =
 pub fn diagnosis(name: &str) -> &'static Diagnosis {
     let (name, made) = MADE.iter().find(|(of, _)| *of == name).unwrap();
     made.get_or_init(|| support::run(&support::bundle(support::cluster(name))))
+}
+
+/// `cargo test --test scenarios NAME` repeats one.
+#[test]
+fn scenarios_and_captures_end_as_expected() {
+    let all = Vec::from_iter(outcomes::recorded());
+    let wrong = support::in_parallel(&all, |(name, recorded)| {
+        let of_capture = outcomes::capture(name).map(|it| support::run(&support::bundle(it)));
+        let diagnosis = of_capture.as_ref().unwrap_or_else(|| diagnosis(name));
+        let scenario = support::Scenario::all().iter().find(|it| it.name == *name);
+        let mut complaints = scenario.map_or_else(Vec::new, |it| complaints(&it.expect, diagnosis));
+        complaints.extend(outcomes::difference(recorded, diagnosis));
+        (!complaints.is_empty())
+            .then(|| format!("## {name}\n- {}\n{}\n", complaints.join("\n- "), support::outline(diagnosis)))
+    });
+    let wrong: String = wrong.into_iter().flatten().collect();
+    assert!(wrong.is_empty(), "{wrong}");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::path::Path;
 #[test]
 fn tests_of_writes_and_secrets_run_in_full_before_every_merge() {
     const SLOW: &str = r#"#[cfg_attr(not(feature = "slow"), ignore = "slow")]"#;
-    assert!(include_str!("../../.ci/run").contains("\nslow=(--features slow)\n"), "CI skips the slow tests");
+    assert!(include_str!("../../.ci/run").contains("is_selected='ignored, slow$|"), "CI skips the slow tests");
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it");
     let files = [
         "fixes.rs",

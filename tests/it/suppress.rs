@@ -105,8 +105,7 @@ fn every_format_tells_what_is_suppressed() {
         _ => false,
     });
     assert_eq!((skipped.count(), suites.failures, suites.errors), (3, 0, 0));
-    let sarif: serde_sarif::sarif::Sarif = serde_json::from_str(&said("sarif")).unwrap();
-    let sarif = serde_json::to_value(&sarif.runs[0].results).unwrap();
+    let sarif = crate::programs::sarif(&said("sarif"))["runs"][0]["results"].take();
     let accepted = |result: &&Value| result["suppressions"][0]["status"] == "accepted";
     assert_eq!(sarif.as_array().unwrap().iter().filter(accepted).count(), 3);
     let metrics = said("prometheus");

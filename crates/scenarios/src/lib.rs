@@ -5,6 +5,7 @@
 
 pub mod expect;
 pub mod happens;
+pub mod outcomes;
 mod outline;
 mod scenario;
 

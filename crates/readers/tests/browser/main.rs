@@ -1,5 +1,8 @@
 //! The page of `-o html` in a real browser.
 
+// A test that cannot continue panics.
+#![allow(clippy::unwrap_used, clippy::expect_used)]
+
 mod driver;
 mod looks;
 mod pages;
@@ -10,7 +13,6 @@ use serde_json::{Value, json};
 use driver::browse;
 
 #[test]
-#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn nothing_leaves_the_page_and_nothing_is_complained_about() {
     browse(async |browser| {
         for page in [pages::example(pages::BROKEN), pages::example(pages::HEALTHY), pages::several(), pages::hostile()]

@@ -1,17 +1,18 @@
 //! The pages that are looked at.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use rookdoctor::checks;
 use rookdoctor::diagnosis::{Scope, diagnose};
 use rookdoctor::facts::archive::Tree;
+use rookdoctor::facts::{Cost, Source};
 use rookdoctor::overview;
 use rookdoctor::report::html::html;
-use rookdoctor::report::{Document, Report};
+use rookdoctor::report::{Document, FailOn, Report, Run, SourceKind};
 use rookdoctor::timeline;
+use rookdoctor_scenarios::{base, bundle};
 use serde_json::Value;
-
-use crate::support;
 
 pub const BROKEN: &str = "story5-kubeovn-after-reboot";
 pub const HEALTHY: &str = "healthy-classic-podnet";
@@ -31,25 +32,34 @@ fn report(tree: Tree) -> Report {
 fn judged(tree: Tree) -> Report {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let scope = Scope { overviews: overview::ALL.to_vec(), also: vec![Arc::new(timeline::wants)], ..Scope::default() };
-    let source = support::bundle(tree);
+    let source = bundle(tree);
     let diagnoses = runtime.block_on(diagnose(&source, checks::ALL, &scope, &|_, _| {}));
-    let run = support::run_of(&source);
+    let run = Run {
+        generated_at: jiff::Timestamp::UNIX_EPOCH,
+        observed_at: source.now(),
+        fail_on: FailOn::Warning,
+        source: SourceKind::Bundle,
+        context: None,
+        kubernetes_version: source.server_version(),
+        cost: Cost::default(),
+        duration: Duration::ZERO,
+    };
     Report::new(&diagnoses[0], &run).with_story(&timeline::story(&diagnoses[0]))
 }
 
 /// The page of a bundle.
 pub fn example(name: &str) -> String {
-    html(&Document::new(vec![report(support::base(name))]))
+    html(&Document::new(vec![report(base(name))]))
 }
 
 /// Several clusters in one page.
 pub fn several() -> String {
-    html(&Document::new([BROKEN, HEALTHY, "story1-nad-default-route"].map(|name| report(support::base(name))).into()))
+    html(&Document::new([BROKEN, HEALTHY, "story1-nad-default-route"].map(|name| report(base(name))).into()))
 }
 
 /// A cluster in which the same happened to forty nodes.
 pub fn many() -> String {
-    let mut report = report(support::base(BROKEN));
+    let mut report = report(base(BROKEN));
     let (findings, roots) = (report.findings.clone(), report.root_causes.clone());
     for copy in 1..40 {
         let renamed = |id: &String| format!("{id}-{copy}");
@@ -67,7 +77,7 @@ pub fn many() -> String {
 
 /// A cluster in which the name of a node, every event, and every word of Ceph about its health is an attack.
 pub fn hostile() -> String {
-    let mut tree = support::base(BROKEN);
+    let mut tree = base(BROKEN);
     let paths: Vec<String> =
         tree.below("").map(|(path, _)| path.to_owned()).filter(|path| path.ends_with(".yaml")).collect();
     for path in paths {

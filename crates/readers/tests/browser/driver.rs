@@ -40,9 +40,8 @@ impl Drop for Driver {
     }
 }
 
-/// Runs a test in a browser, if there is one.
+/// Runs a test in a browser.
 pub fn browse(test: impl AsyncFnOnce(&Browser)) {
-    needs!("chromedriver");
     let (_driver, port) = start();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
@@ -56,7 +55,12 @@ pub fn browse(test: impl AsyncFnOnce(&Browser)) {
 fn start() -> (Driver, u16) {
     for _ in 0..5 {
         let mut command = Command::new("chromedriver");
-        let child = command.arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+        let child = command
+            .arg("--port=0")
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()
+            .expect("chromedriver is installed");
         let mut driver = Driver(child);
         if let Some(port) = port(&mut driver.0) {
             return (driver, port);
