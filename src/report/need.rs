@@ -20,6 +20,7 @@ pub fn need(unknown: &Unknown) -> Text {
         Why::Malformed(_) => say!("a readable response; if the cluster's response is valid, report this"),
         Why::OverBudget => say!("a manual check: it exceeds the read limit for one run"),
         Why::NotOffered(_) if *why == Why::no_commands() => say!("a run without --no-exec"),
+        Why::NotOffered(_) if *why == Why::not_retried() => say!("a manual check of what the error names"),
         Why::NotOffered(_) => say!("nothing: this layout does not provide it"),
     }
 }

@@ -132,9 +132,10 @@ fn failed_queries_of_a_new_cluster_are_over_once_its_mons_are_in_quorum() {
 
 #[test]
 fn error_on_the_line_below_its_header_is_read() {
-    let summary = |error: &str| {
+    let summary = |errors: &[&str]| {
         let header = r#"E0709 07:50:00.000000 1 controller.go:204] "Unhandled Error" err=<"#;
-        let lines = [120, 100, 60, 10].map(|it| format!("{0} {header}\n{0} \t{error}\n{0}  >\n", ago(it)));
+        let logged = |at: String, error: &str| format!("{at} {header}\n{at} \t{error}\n{at}  >\n");
+        let lines = [120, 100, 60, 10].map(|at| String::from_iter(errors.iter().map(|it| logged(ago(at), it))));
         let mut tree = healthy();
         tree.write(LOG, lines.concat().into_bytes());
         let obc = json!({"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucketClaim", "status": {"phase": "Pending"},
@@ -145,8 +146,12 @@ fn error_on_the_line_below_its_header_is_read() {
         findings.iter().find(|it| it.check.code == "OPR014").map(|it| it.finding.summary.english())
     };
     // A Pending OBC has a finding of its own.
-    assert_eq!(summary("error syncing 'apps/photos': error provisioning bucket: no realm"), None);
-    assert!(summary("failed to list zones: no realm").is_some_and(|it| it.contains("no realm")));
+    let (of_obc, other) =
+        ("error syncing 'apps/photos': error provisioning bucket: no user", "failed to list zones: no realm");
+    assert_eq!(summary(&[of_obc]), None);
+    for errors in [&[other][..], &[other, of_obc], &[of_obc, other]] {
+        assert!(summary(errors).is_some_and(|it| it.contains("no realm")), "{errors:?}");
+    }
 }
 
 /// Its lists are of an earlier moment than its single objects and its pods.

@@ -196,9 +196,9 @@ fn root_cause_that_gets_worse_during_a_fix_is_new() {
 }
 
 /// Types Enter after this has happened in place of the one manual step, and returns the screen.
-fn guided(fixture: &Fixture, step: impl FnOnce(&mut Changed<'_>)) -> String {
+fn guided(fixture: &Fixture, timeout: &str, step: impl FnOnce(&mut Changed<'_>)) -> String {
     const IN_TERMINAL: &str = "import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) >> 8)";
-    let program = fixture.command("fix CSI010 --timeout 3s");
+    let program = fixture.command(&format!("fix CSI010 --timeout {timeout}"));
     let mut terminal = std::process::Command::new("python3");
     terminal.args(["-c", IN_TERMINAL]).arg(program.get_program()).args(program.get_args());
     terminal.envs(program.get_envs().filter_map(|(name, value)| Some((name, value?))));
@@ -215,10 +215,11 @@ fn guided(fixture: &Fixture, step: impl FnOnce(&mut Changed<'_>)) -> String {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn manual_step_is_a_fix_only_if_the_pvc_is_bound() {
     let delete_class = |cluster: &mut Changed<'_>| cluster.remove("", "storageclasses", "old-block");
-    let pending = guided(&Fixture::of("CSI010-flex-volumes"), delete_class);
+    // `--timeout` ends the wait, but must leave a busy machine time for the diagnoses.
+    let pending = guided(&Fixture::of("CSI010-flex-volumes"), "30s", delete_class);
     assert!(pending.contains("apps/ledger: Pending") && pending.ends_with("exit status 5"), "{pending}");
 
-    let bound = guided(&Fixture::of("CSI010-flex-volumes"), |cluster| {
+    let bound = guided(&Fixture::of("CSI010-flex-volumes"), "5m", |cluster| {
         delete_class(cluster);
         heal::pvc(cluster);
     });

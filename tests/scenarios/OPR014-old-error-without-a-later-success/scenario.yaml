@@ -7,5 +7,6 @@ write:
     2024-07-09T06:30:20.000Z 2024-07-09 06:30:20.000000 E | op-mgr: failed to enable external service monitor: failed to create the Endpoints: exceeded quota: objects
     2024-07-09T06:40:20.000Z 2024-07-09 06:40:20.000000 E | op-mgr: failed to enable external service monitor: failed to create the Endpoints: exceeded quota: objects
 expect:
+  verdict: unknown
   roots: []
   finds: [{code: OPR014, severity: info, says: [not been seen to succeed]}]

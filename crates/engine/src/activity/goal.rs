@@ -119,7 +119,7 @@ impl Target {
                 };
                 let index = OperatorLog::new(facts, log);
                 let last = log.lines.iter().rfind(|it| OperatorLog::shape_of(&it.text).as_ref() == Some(shape));
-                let current = index.current(facts, last.filter(|it| !index.has_been_retried(it)))?;
+                let current = index.current(facts, last)?;
                 Ok((!current.is_empty()).then(|| say!("the operator's last attempt has failed: {}", shape)))
             }
         }

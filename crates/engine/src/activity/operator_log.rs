@@ -11,26 +11,18 @@ use crate::components::refusal::{granted, refusal};
 use crate::components::rollout::RECONCILE_ENDS;
 use crate::facts::{Facts, Gap, Log, LogLine, optional};
 use crate::status::message;
-use crate::time;
 
 pub(super) const CONTAINER: &str = "rook-ceph-operator";
 
-/// klog puts an error of several lines below its message.
-const CONTINUES: &str = "err=<";
 const RECONCILE_BEGINS: &str = "reconciling ceph cluster";
 /// Loggers of the steps that every reconcile of the CephCluster takes.
 const STEPS: &[&str] =
     &["op-mon:", "op-mgr:", "op-osd:", "op-config:", "cluster-controller:", "ceph-cluster-controller:"];
 
-/// Errors of controllers whose work queue tries again until it succeeds.
-const REQUEUED: &[&str] = &["failed to reconcile", "reconcile failed", "Reconciler error", "requeuing"];
-
 /// An index of the log, for many questions.
 pub(crate) struct OperatorLog {
     /// When each warning or error was logged, in order.
     occurrences: HashMap<String, Vec<Timestamp>>,
-    /// For a message that continues on the next line: the last of each shape of that line, and its time.
-    continuations: HashMap<String, HashMap<String, (String, Timestamp)>>,
     /// The reconciles of the CephCluster that succeeded, in order.
     reconciles: Vec<RangeInclusive<Timestamp>>,
     /// The last sign of life. An operator that hangs has not stopped failing.
@@ -40,14 +32,10 @@ pub(crate) struct OperatorLog {
 impl OperatorLog {
     pub fn new(facts: &Facts<'_>, log: &Log) -> Self {
         let mut occurrences: HashMap<String, Vec<Timestamp>> = HashMap::new();
-        let mut continuations: HashMap<String, HashMap<_, _>> = HashMap::new();
         let (mut began, mut reconciles) = (None, Vec::new());
-        for (index, line) in log.lines.iter().enumerate() {
+        for line in &log.lines {
             if let Some((message, at)) = complaint(&line.text).zip(line.at) {
                 occurrences.entry(shape(message)).or_default().push(at);
-                if let Some(next) = log.lines.get(index + 1).filter(|_| message.ends_with(CONTINUES)) {
-                    continuations.entry(shape(message)).or_default().insert(shape(&next.text), (next.text.clone(), at));
-                }
             } else if line.text.contains(RECONCILE_ENDS) {
                 reconciles.extend(began.take().map(|began| began..=line.at.unwrap_or(began)));
             } else if line.text.contains(RECONCILE_BEGINS) {
@@ -59,7 +47,7 @@ impl OperatorLog {
         let checked = facts.ceph_cluster().ok().and_then(|cluster| cluster.status.ceph.last_checked.parse().ok());
         let alive = log.lines.iter().rev().find_map(|line| line.at).max(checked);
         reconciles.retain(|_| is_alone);
-        Self { occurrences, continuations, reconciles, alive }
+        Self { occurrences, reconciles, alive }
     }
 
     /// Those of these lines that still hold.
@@ -96,19 +84,8 @@ impl OperatorLog {
         match failed_resource(message) {
             // Silence proves nothing here: the next reconcile may hang. One that succeeds leaves an Event.
             Some((kind, name)) => events::of_reconcile_error(facts, kind, name, message, last),
-            None => {
-                let (own, has_stopped) = ([(message, last)], self.has_stopped(line));
-                let continued = self.continuations.get(&shape(message));
-                let errors: Vec<(&str, Timestamp)> =
-                    continued.map_or(own.to_vec(), |all| all.values().map(|(text, at)| (text.as_str(), *at)).collect());
-                let mut most_current = Activity::Over;
-                for (error, at) in errors {
-                    if !(has_stopped && repaired::is_repaired(facts, error, at)?) {
-                        most_current = most_current.min(message::activity(facts, None, error, at)?);
-                    }
-                }
-                Ok(most_current)
-            }
+            None if self.has_stopped(line) && repaired::is_repaired(facts, message, last)? => Ok(Activity::Over),
+            None => message::activity(facts, None, message, last),
         }
     }
 
@@ -119,13 +96,6 @@ impl OperatorLog {
         times.zip(self.alive).is_some_and(|(times, alive)| retries::have_stopped(times, alive))
     }
 
-    /// Whether a work queue has tried again since this line, the last of its shape: the operator has outlived the longest back-off.
-    pub fn has_been_retried(&self, last: &LogLine) -> bool {
-        let is_outlived =
-            last.at.zip(self.alive).is_some_and(|(at, alive)| alive.duration_since(at) > time::RECONCILE_REPEAT);
-        is_outlived && REQUEUED.iter().any(|it| last.text.contains(it))
-    }
-
     /// Whether the next attempt would fail too: its permission is still missing, or the last two reconciles both logged it.
     pub fn would_recur(&self, facts: &Facts<'_>, line: &str) -> Result<bool, Gap> {
         let times = Self::shape_of(line).and_then(|it| self.occurrences.get(&it)).map_or(&[][..], Vec::as_slice);
@@ -134,12 +104,6 @@ impl OperatorLog {
             return Ok(true);
         }
         refusal(line).map_or(Ok(false), |request| Ok(optional(granted::is_denied(facts, &request))? == Some(true)))
-    }
-
-    /// The text of an error: the next line, if klog has put it there.
-    pub fn text_of<'t>(&'t self, line: &'t str) -> &'t str {
-        let continued = Self::shape_of(line).and_then(|it| self.continuations.get(&it));
-        continued.and_then(|all| all.values().max_by_key(|(text, at)| (at, text))).map_or(line, |(text, _)| text.trim())
     }
 
     /// `None` for a line that is neither a warning nor an error.

@@ -1,11 +1,12 @@
 //! One check's result, and how complete its data was.
 
 use crate::activity;
-use crate::check::{Answered, Area, Check, Finding};
+use crate::check::{Answered, Area, Check, Finding, Severity};
 use crate::checks::common::standalone_csi::installations;
 use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why};
 use crate::lang::{Text, phrase};
 use crate::objects::rook::CephCluster;
+use crate::reads::has_failed;
 use crate::say;
 
 use super::rounds::ROUNDS;
@@ -60,7 +61,12 @@ pub(super) fn answer(facts: &Facts<'_>, check: &'static Check) -> (Outcome, Vec<
             gaps.extend(flaws);
             gaps.sort();
             gaps.dedup();
+            // A note does not make up for what may be a fault.
+            let has_only_notes = findings.iter().all(|it| it.severity == Severity::Info);
             let status = match (findings.is_empty(), gaps.is_empty()) {
+                _ if has_only_notes && gaps.iter().any(|it| has_failed(it) || it.why == Why::not_retried()) => {
+                    Status::Unknown
+                }
                 (false, _) => Status::Found,
                 (true, false) => Status::Unknown,
                 (true, true) => Status::Passed,

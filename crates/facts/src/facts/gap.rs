@@ -47,6 +47,12 @@ impl Why {
         Self::NotOffered("no commands are run in pods (--no-exec)".into())
     }
 
+    /// Reason when the log ends with an error, and nothing shows how another attempt would end.
+    #[doc(hidden)]
+    pub fn not_retried() -> Self {
+        Self::NotOffered("the result of another attempt after the error".into())
+    }
+
     /// Reason when a pod was deleted after it was listed.
     pub fn pod_is_gone() -> Self {
         Self::Unreachable("the pod is gone".into())

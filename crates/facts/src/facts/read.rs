@@ -208,6 +208,8 @@ pub struct LogLine {
 
 /// The error below the one of the line before, as the library for S3 writes it.
 const CAUSED_BY: &str = "caused by: ";
+/// klog puts an error of several lines below a header that is the same for every error.
+const KLOG_CONTINUES: &str = "err=<";
 
 impl Log {
     /// Rejects input that is not a log: otherwise a check would find no fault and pass without seeing anything.
@@ -217,8 +219,8 @@ impl Log {
         let text = String::from_utf8_lossy(&text);
         let mut lines: Vec<LogLine> = Vec::new();
         for line in text.lines().filter(|line| !line.trim().is_empty()).map(LogLine::parse) {
-            match lines.last_mut().filter(|_| line.text.starts_with(CAUSED_BY)) {
-                Some(error) => error.text = format!("{} {}", error.text, line.text),
+            match lines.last_mut().filter(|it| line.text.starts_with(CAUSED_BY) || it.text.ends_with(KLOG_CONTINUES)) {
+                Some(error) => error.text = format!("{} {}", error.text, line.text.trim_start()),
                 None => lines.push(line),
             }
         }

@@ -11,7 +11,7 @@ use crate::checks::common::age::older;
 use crate::checks::common::failed;
 use crate::checks::common::failures::{CONFLICT, innermost, still_failing};
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
-use crate::facts::{Facts, Gap, LogLine, Settled, both, known};
+use crate::facts::{Fact, Facts, Gap, LogLine, Settled, Unknown, Why, both, known};
 use crate::facts::{kinds, optional};
 use crate::knowledge;
 use crate::reads::Reads;
@@ -24,11 +24,12 @@ check! {
     ///
     /// # What it looks at
     /// Errors that repeat in the operator's log: the same one four times or more within the last few hours, the first
-    /// older than 90 seconds. It is over once the retries have stopped and what they needed is healthy, or a controller
-    /// that requeues has not logged it for longer than its longest back-off. Any other error stays a warning after half
-    /// an hour if the last two reconciles logged it or its permission is still missing, and otherwise becomes a note. Also mgr modules that it could not configure, which it logs only once,
-    /// and an OBC whose deletion has failed for 15 seconds. Errors about a resource that OPR004
-    /// names, errors that mean Ceph is not responding, and the usual errors of a healthy cluster do not count.
+    /// older than 90 seconds. It is over once a later reconcile has succeeded, or the retries have stopped and what they
+    /// needed is healthy. After half an hour without a retry it stays a warning if the last two reconciles logged it or its
+    /// permission is still missing; otherwise it is a note, and the result of this check is unknown. Also mgr modules that
+    /// it could not configure, which it logs only once, and an OBC whose deletion has failed for 15 seconds. Errors about a
+    /// resource that OPR004 names, errors that mean Ceph is not responding, and the usual errors of a healthy cluster do
+    /// not count.
     ///
     /// # Why it matters
     /// Much of what the operator does has no resource whose status would show a failure: an OBC that should go away, a
@@ -82,16 +83,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let aside = facts.fresh();
     let index = OperatorLog::new(&aside, log);
-    rows.retain(|row| row.last().is_some_and(|line| !index.has_been_retried(line)));
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
     let told = still_failing(facts, events)?;
     let mut of_operator = Vec::new();
     for row in rows {
         // An OBC that is being created or deleted has a finding of its own.
-        let obc = row
-            .last()
-            .and_then(|line| of_message::owner(index.text_of(&line.text)))
-            .filter(|it| it.is(kinds::BUCKET_CLAIM));
+        let obc = row.last().and_then(|line| of_message::owner(&line.text)).filter(|it| it.is(kinds::BUCKET_CLAIM));
         let obc = obc.map(|it| optional(metadata::find(facts, &it))).transpose()?.flatten();
         let is_bound = |it: metadata::Listed<'_>| it.phase == Some("Bound") && it.meta.deletion_timestamp.is_none();
         of_operator.extend(obc.is_none_or(|obc| obc.is_some_and(is_bound)).then_some(row));
@@ -111,10 +108,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let summary = say!(
         "the operator has failed {} times with the same error: {}",
         times,
-        innermost(&knowledge::first_complaints(index.text_of(&last.text)))
+        innermost(&knowledge::first_complaints(&last.text))
     );
     let object = operator_object(facts)?;
     let finding = if standing == Some(Standing::Undecided) {
+        let fact = Fact::Log { ns: ns.clone(), pod: pod.name.clone(), container: OPERATOR.into(), previous: false };
+        gaps.push(Unknown { fact, why: Why::not_retried() });
         let summary = say!("{}; it has not been seen to succeed since", summary);
         Finding::info(object, summary, Remedy::advice(say!("look whether what the error names works now")))
     } else if older(facts, last.at, RETRIED) {
