@@ -96,10 +96,14 @@ fn first_part(steps: &[RemedyStep], done: usize, is_typed: impl Fn(&RemedyStep) 
     parts.find(|it| !is_paused_before(it.end) && is_whole(&steps[it.clone()])).map_or(&[], |it| &steps[it])
 }
 
-/// The procedure for a checkout. NODE009 refuses only to choose the time of a restart, which the user does with the commit.
+/// The procedure for a checkout. A workload's setting waits only for a person to choose the time of a restart, as a commit does.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
     procedure_of(finding, &finding.remedy.current_steps(), |it| {
-        if check.code == "NODE009" { it.may_be_applied() } else { may_apply(check, finding, it) }
+        if check.code == "NODE009" || it.corrects_setting() {
+            it.may_be_planned()
+        } else {
+            may_apply(check, finding, it)
+        }
     })
 }
 
@@ -126,6 +130,7 @@ pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyS
 /// Whether `--yes` alone may apply a command.
 pub(crate) fn may_apply(check: &Check, finding: &Finding, command: &Command) -> bool {
     !command.operations().is_empty()
+        && !command.corrects_setting()
         && command.operations().iter().all(|operation| match operation {
             // An application's pod is restarted only if its volume is unusable.
             Operation::Restart(pod) if check.code == "CSI024" && pod.resource == Resource::Pod => {

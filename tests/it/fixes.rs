@@ -127,7 +127,7 @@ pub fn capture(name: &str) -> Tree {
 
 impl Fixture {
     /// The plans and runbooks of a dry run.
-    fn proposals(&self, arguments: &str) -> Vec<Value> {
+    pub fn proposals(&self, arguments: &str) -> Vec<Value> {
         let document = self.run(&format!("fix {arguments} --dry-run -o json")).json();
         document["items"].as_array().cloned().unwrap_or_else(|| vec![document])
     }

@@ -89,6 +89,7 @@ mod waiting;
 mod watch;
 mod why;
 mod why_alert;
+mod workloads;
 
 /// As the program has it.
 #[global_allocator]

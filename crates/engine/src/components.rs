@@ -11,5 +11,6 @@ pub(crate) mod maintenance;
 pub mod operator;
 pub(crate) mod pods;
 pub(crate) mod refusal;
+pub(crate) mod revisions;
 pub(crate) mod rollout;
 pub(crate) mod standalone_csi;

@@ -3,7 +3,7 @@
 use rookdoctor_knowledge::action::{self, Mutation, Precondition};
 use serde_json::{Value, json};
 
-use super::{of_ceph_change, of_restart, remove_shim, roll_back_daemon, roll_back_operator};
+use super::{of_ceph_change, of_restart, raise_memory_limit, remove_shim, roll_back_daemon, roll_back_operator};
 use crate::check::{Check, Finding, Text};
 use crate::checks::common::operator::{DO_NOT_RECONCILE, OPERATOR};
 use crate::facts::{Facts, Gap, Kind, kinds};
@@ -29,6 +29,9 @@ pub(crate) fn of_remedy(
 ) -> Result<Proposal, Gap> {
     let mut proposal = plan(facts, finding, steps)?;
     if let Proposal::Plan(plan) = &mut proposal {
+        if check.code == "NODE009" {
+            plan.guards.extend(raise_memory_limit::room_for(facts, finding, steps)?);
+        }
         for command in steps.iter().map(|it| &it.command).filter(|it| !may_apply(check, finding, it)) {
             plan.add_hazard(Accept::Unattended, say!("fix applies these steps only after a person has read them"));
             command.hazard().into_iter().for_each(|it| plan.add_harm(it, it.text()));

@@ -1,20 +1,23 @@
-//! NODE009: a daemon that was killed for memory gets twice its limit.
+//! NODE009: a daemon that was killed for memory gets the limit of its remedy.
 //!
 //! Applies only if the kill is proven, and only to the resource that Rook creates the pods from: the operator would
-//! overwrite a Deployment. The request and everything else stay unchanged. Hosts must have room for the new limit on top of
-//! other pods' requests, because a daemon killed at its limit does use it. Monitors, OSDs and gateways are left to a
-//! person: restarting them is disruptive, and a new limit restarts them all.
+//! overwrite a Deployment. Hosts must have room for the new limit on top of
+//! other pods' requests, because a daemon killed at its limit does use it. Monitors, OSDs and gateways need a
+//! person's consent: restarting them is disruptive, and a new limit restarts them all.
 
-use serde_json::{Value, json};
+use rookdoctor_knowledge::action::Mutation;
+use serde_json::Value;
 
-use crate::check::Text;
+use crate::check::{Finding, Text};
 use crate::checks::common::quantity::{bytes, text};
-use crate::checks::node::memory_limit_too_small::{Setting, raised};
-use crate::facts::{Gap, both, kinds};
+use crate::checks::node::memory_limit_too_small::Setting;
+use crate::facts::{Facts, Gap, both, kinds};
 use crate::fix::reach::Reach;
 use crate::fix::restart::reconcile_warnings;
 use crate::fix::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step};
 use crate::objects::kube::Pod;
+use crate::operation::edited::applied;
+use crate::operation::{Edit, RemedyStep};
 use crate::say;
 
 /// The operator goes through the monitors first, and waits for each daemon that it restarts.
@@ -63,7 +66,12 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
             set
         ))),
         Some(_) => {
-            let mut plan = raise(&setting, container, whole, &pointer, limit);
+            let edit = match finding.remedy.steps.first().map(|it| it.writes()) {
+                Some([Mutation::Edit(_, edit)]) => new_limit(edit).zip(applied(whole.clone(), edit)),
+                _ => None,
+            };
+            let Some((new, after)) = edit else { return Ok(Proposal::Guided(say!("this needs human judgment"))) };
+            let mut plan = raise(&setting, container, [whole.clone(), after], new);
             if setting.kind == kinds::CEPH_CLUSTER {
                 plan.warnings.extend(warnings);
             }
@@ -72,16 +80,29 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     }
 }
 
-fn raise(setting: &Setting, container: &str, whole: &Value, pointer: &str, limit: f64) -> Plan {
-    let new = raised(container, limit);
-    let object = Object::of(setting.kind, whole);
-    let mut after = whole.clone();
-    if let Some(value) = after.pointer_mut(pointer) {
-        *value = json!(new);
-    }
+fn new_limit(edit: &Edit) -> Option<String> {
+    let is_limit = |path: &[String]| path.ends_with(&["limits".into(), "memory".into()]);
+    edit.fields().into_iter().find(|(path, value)| is_limit(path) && !value.is_null()).map(|(_, value)| text(value))
+}
+
+fn room(setting: &Setting, limit: &str) -> Condition {
+    let (ns, label) = (setting.ns.clone(), setting.label.clone());
+    Condition::MemoryRoom { ns, label, bytes: bytes(limit).unwrap_or_default() as u64 }
+}
+
+/// The same guard for the daemons whose limit is raised by the steps of the remedy.
+pub(super) fn room_for(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyStep]) -> Result<Option<Condition>, Gap> {
+    let mut writes = steps.iter().flat_map(|it| it.command.writes());
+    let limit = writes.find_map(|it| if let Mutation::Edit(_, edit) = it { new_limit(edit) } else { None });
+    let object = finding.objects.first().filter(|it| it.kind == "Pod");
+    let Some(((limit, object), container)) = limit.zip(object).zip(finding.detail.as_ref()) else { return Ok(None) };
+    let (pod, cluster) = (facts.object::<Pod>(&object.namespace, &object.name)?, facts.cluster()?);
+    Ok(pod.and_then(|pod| Setting::of(cluster, None, pod, container)).map(|it| room(&it, &limit)))
+}
+
+fn raise(setting: &Setting, container: &str, [before, after]: [Value; 2], new: String) -> Plan {
+    let (object, is_behind) = (Object::of(setting.kind, &before), waits_for_rook(&before));
     let (ns, label) = (&setting.ns, &setting.label);
-    let room =
-        Condition::MemoryRoom { ns: ns.clone(), label: label.clone(), bytes: bytes(&new).unwrap_or(limit) as u64 };
     let until = Condition::MemoryLimit {
         ns: ns.clone(),
         label: label.clone(),
@@ -93,17 +114,14 @@ fn raise(setting: &Setting, container: &str, whole: &Value, pointer: &str, limit
     let mut plan = Plan::new(does, risk)
         .guard(Condition::OperatorRuns)
         .guard(Condition::Quorum { without: Vec::new() })
-        .guard(room)
-        .step(Step::new(
-            say!("set {} of {} to {}", setting.field(), object, new),
-            Act::Patch { object, before: whole.clone(), after },
-        ))
+        .guard(room(setting, &new))
+        .step(Step::new(say!("set {} of {} to {}", setting.field(), object, new), Act::Patch { object, before, after }))
         .step(Step::wait(
             say!("wait until every pod of {} has the new limit and is healthy", label),
             until,
             RESTARTS_WITHIN,
         ))
-        .warning(say!("doubling the limit may not be enough: watch the container's memory usage"))
+        .warning(say!("the new limit may not be enough: watch the container's memory usage"))
         .next(say!(
             "if the pods keep their old limit, the operator reports why: kubectl -n {} describe {} {}",
             ns,
@@ -112,7 +130,7 @@ fn raise(setting: &Setting, container: &str, whole: &Value, pointer: &str, limit
         ));
     plan.interrupts = interrupts;
     // For a CephCluster, this is reported with the other reconcile warnings.
-    if setting.kind != kinds::CEPH_CLUSTER && waits_for_rook(whole) {
+    if setting.kind != kinds::CEPH_CLUSTER && is_behind {
         plan = plan.warning(say!(
             "Rook has not yet applied an earlier change to {}: it will apply both together",
             setting.name
@@ -150,6 +168,7 @@ fn waits_for_rook(whole: &Value) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::checks::node::memory_limit_too_small::raised;
 
     #[test]
     fn twice_the_limit_and_never_below_the_minimum() {
@@ -157,7 +176,8 @@ mod tests {
             ("mgr", "512Mi", "1024Mi"),
             ("mgr", "100Mi", "512Mi"),
             ("mds", "4Gi", "8192Mi"),
-            ("provision", "50Mi", "100Mi"),
+            ("mds", "12Mi", "4096Mi"),
+            ("provision", "50Mi", "1200Mi"),
             ("ceph-exporter", "100M", "191Mi"),
         ] {
             assert_eq!(raised(container, bytes(limit).unwrap()), expected, "{container} {limit}");

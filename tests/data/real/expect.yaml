@@ -41,7 +41,7 @@ no-device-mapper:
   never: [placement groups of the new pool]
 power-cycle: {truth: 'node2 is powered off, and its pods still show as Running.', roots: [NODE001], confidence: high, never: [although the pod is running]}
 cni-binary-removed: {truth: 'node3 lacks the macvlan plugin, and the pod of osd.2 is 50 seconds old.', roots: [NET014], says: [macvlan]}
-multus-oom: {truth: 'Multus on node2 is killed at its memory limit. The runtime reports Error, not OOMKilled.', roots: [NET003], confidence: medium, reason: killed-at-memory-limit}
+multus-oom: {truth: 'Multus on node2 is killed at its memory limit. The runtime reports Error, not OOMKilled.', roots: [NODE009], confidence: high, says: [killed at its memory limit]}
 # With ceph-csi 3.12.2 and the ceph-csi-operator 1.0.4.
 healthy-with-volumes: {truth: 'Healthy, after several CSI faults. A pod writes to a CephFS volume.', roots: []}
 csi-too-old: {truth: 'This ceph-csi wants adminID, which Rook no longer writes.', roots: [CSI008], says: [adminID], remedy: too old}
@@ -184,7 +184,7 @@ mon-host-disk-low: {truth: A file fills the disk of node2., roots: [MON009], rem
 mgr-placement-requires-absent-label: {truth: Helm values require a label that no node has., roots: [NODE008], says: [storage-role]}
 old-pv-lacks-expand-secret: {truth: The PV has no controllerExpandSecretRef., roots: [CSI020], remedy: controllerExpandSecretRef}
 legacy-crush-tunables: {truth: The CRUSH map has the firefly tunables., roots: [CEPH001], says: [legacy tunables]}
-operator-memory-limit-too-low: {truth: Helm values give the operator 32Mi., roots: [OPR002], says: [512Mi → 32Mi]}
+operator-memory-limit-too-low: {truth: Helm values give the operator 32Mi., roots: [NODE009], says: [512Mi → 32Mi]}
 rgw-dns-name-mismatch: {truth: rgw_dns_name is the short name of the Service., roots: [CEPH023], says: [rgw_dns_name is rook-ceph-rgw-store]}
 mgr-module-bound-to-old-address: {truth: The prometheus module is bound to an old pod address., roots: [CEPH010], says: [mgr/prometheus/server_addr is 10.244.1.251]}
 mgr-memory-limit-too-low: {truth: Helm values give the mgr 80Mi., roots: [NODE009], says: [1Gi → 80Mi]}
@@ -192,7 +192,7 @@ storageclass-wrong-cluster-id: {truth: A StorageClass has the clusterID default.
 standby-mds-wanted-but-none: {truth: 'Ceph wants a standby MDS, and activeStandby is false. That is only a note.', roots: []}
 more-mons-than-nodes: {truth: Helm values ask for five mons on three nodes., roots: [OPR004], says: [spec.mon.count is 5]}
 pvc-without-class-and-no-default: {truth: 'A PVC names no StorageClass, and none is the default.', roots: [CSI010], says: [none is the default]}
-mds-memory-limit-too-low: {truth: 'The MDS has a limit of 12Mi. The runtime reports no OOMKilled, and the limit is not named.', roots: [CEPH011]}
+mds-memory-limit-too-low: {truth: 'The MDS has a limit of 12Mi. The runtime reports no OOMKilled.', roots: [NODE009], says: [12Mi]}
 csi-sidecar-registry-unreachable: {truth: Helm values name a mirror that does not resolve., roots: [NODE010], says: [mirror.lab.invalid]}
 more-replicas-than-hosts: {truth: A pool has four replicas on three hosts., roots: [CEPH006], says: [needs 4 replicas]}
 operator-crd-missing: {truth: 'A CRD is gone. The operator has just exited, and its pod does not show that yet.', roots: [OPR012], says: [cephfilesystemmirrors.ceph.rook.io], remedy: apply the CRDs for v1.20.6, lacks_data: true}

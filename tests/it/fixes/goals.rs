@@ -216,10 +216,10 @@ fn guided(fixture: &Fixture, timeout: &str, step: impl FnOnce(&mut Changed<'_>))
 fn manual_step_is_a_fix_only_if_the_pvc_is_bound() {
     let delete_class = |cluster: &mut Changed<'_>| cluster.remove("", "storageclasses", "old-block");
     // `--timeout` ends the wait, but must leave a busy machine time for the diagnoses.
-    let pending = guided(&Fixture::of("CSI010-flex-volumes"), "30s", delete_class);
+    let pending = guided(&Fixture::of("CSI010-flex-volumes-on-another-pool"), "30s", delete_class);
     assert!(pending.contains("apps/ledger: Pending") && pending.ends_with("exit status 5"), "{pending}");
 
-    let bound = guided(&Fixture::of("CSI010-flex-volumes"), "5m", |cluster| {
+    let bound = guided(&Fixture::of("CSI010-flex-volumes-on-another-pool"), "5m", |cluster| {
         delete_class(cluster);
         heal::pvc(cluster);
     });

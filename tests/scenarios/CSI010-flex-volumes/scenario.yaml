@@ -17,5 +17,5 @@ write:
     parameters: {blockPool: replicapool}
 expect:
   finds:
-  - {code: CSI010, id: "CSI010/StorageClass/old-block#flex", says: ["uses the FlexVolume driver ceph.rook.io/block", "rook-ceph.rbd.csi.ceph.com", "> old-block.yaml && ", "kubectl replace --force -f old-block.yaml"], never: [kubectl delete]}
+  - {code: CSI010, id: "CSI010/StorageClass/old-block#flex", says: ["uses the FlexVolume driver ceph.rook.io/block", '"provisioner":"rook-ceph.rbd.csi.ceph.com"', '"blockPool":null', '"pool":"replicapool"'], never: [kubectl delete, EDITOR]}
   roots: [CSI010]

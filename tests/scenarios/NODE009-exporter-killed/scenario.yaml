@@ -14,4 +14,4 @@ patch:
       /status/containerStatuses/0/restartCount: 9
       /status/containerStatuses/0/lastState: {terminated: {exitCode: 137, reason: OOMKilled, startedAt: '2024-07-09T07:10:00Z', finishedAt: '2024-07-09T07:31:00Z'}}
 expect:
-  finds: [{code: NODE009, id: "NODE009/Pod/rook-ceph/rook-ceph-exporter-birch-w1@birch-w1#ceph-exporter", severity: warning, says: [OOMKilled (limit, spec.resources.exporter.limits.memory, 100Mi]}]
+  finds: [{code: NODE009, id: "NODE009/Pod/rook-ceph/rook-ceph-exporter-birch-w1@birch-w1#ceph-exporter", severity: warning, says: [OOMKilled (limit, spec.resources.exporter.limits.memory, 128Mi]}]

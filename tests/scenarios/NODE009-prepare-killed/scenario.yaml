@@ -14,4 +14,4 @@ patch:
       /status/phase: Failed
       /status/containerStatuses/0/state: {terminated: {exitCode: 137, reason: OOMKilled, startedAt: '2024-07-09T07:10:00Z', finishedAt: '2024-07-09T07:31:00Z'}}
 expect:
-  finds: [{code: NODE009, severity: critical, says: [OOMKilled (limit, spec.resources.prepareosd.limits.memory, 128Mi]}]
+  finds: [{code: NODE009, severity: critical, says: [OOMKilled (limit, spec.resources.prepareosd.limits.memory, 1200Mi]}]

@@ -9,31 +9,13 @@ use super::{Change, FIELDS, Field, Record, Rollback, Subject, fields};
 use crate::action::{Mutation, Object};
 use crate::check::ObjectRef;
 use crate::checks::common::operator::OPERATOR;
-use crate::spec_diffs::DELAY;
-
-use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
+use crate::components::revisions::{Revision, last_update, reversible_update};
+use crate::facts::{Facts, Gap, Kind, kinds};
 use crate::hazard::{Hazard, is_daemon};
-use crate::objects::kube::{ControllerRevision, Meta, Pod, ReplicaSet};
+use crate::objects::kube::{Meta, Pod};
 use crate::operation::is_stateless_daemon;
 use crate::shell::Command;
-
-/// The fields of a pod that hold no version, safeguard or secret.
-const REVERSIBLE: [&str; 8] = [
-    "resources",
-    "affinity",
-    "tolerations",
-    "topologySpreadConstraints",
-    "priorityClassName",
-    "livenessProbe",
-    "readinessProbe",
-    "startupProbe",
-];
-
-struct Revision<'s> {
-    number: Option<u64>,
-    metadata: &'s Meta,
-    template: &'s Value,
-}
+use crate::spec_diffs::DELAY;
 
 impl Revision<'_> {
     fn undo(&self, kind: Kind, Meta { namespace: ns, name, .. }: &Meta) -> Option<Command> {
@@ -47,9 +29,7 @@ impl Revision<'_> {
 }
 
 pub(super) fn change(facts: &Facts<'_>, kind: Kind, workload: &Meta) -> Result<Option<Change>, Gap> {
-    let last =
-        if kind == kinds::DEPLOYMENT { of_deployment(facts, workload)? } else { of_daemon_set(facts, workload)? };
-    let Some([old, new]) = last else { return Ok(None) };
+    let Some([old, new]) = last_update(facts, kind, workload)? else { return Ok(None) };
     let labels = |it: &Revision<'_>| {
         let mut labels = it.template["metadata"]["labels"].as_object().cloned().unwrap_or_default();
         labels.remove("pod-template-hash");
@@ -96,17 +76,6 @@ pub fn safe_previous_template<'s>(facts: &Facts<'s>, ns: &str, name: &str) -> Re
     Ok(reversible_update(facts, deployment)?.map(|[old, _]| old.template))
 }
 
-fn reversible_update<'s>(facts: &Facts<'s>, deployment: &Meta) -> Result<Option<[Revision<'s>; 2]>, Gap> {
-    if !is_stateless_daemon(&deployment.name) {
-        return Ok(None);
-    }
-    Ok(of_deployment(facts, deployment)?.filter(|[old, new]| {
-        let fields = fields::differences(&Path::new("spec"), &old.template["spec"], &new.template["spec"]);
-        old.metadata.creation_timestamp < new.metadata.creation_timestamp
-            && fields.iter().all(|it| it.values.path.keys.iter().take(4).any(|key| REVERSIBLE.contains(&key.as_str())))
-    }))
-}
-
 /// Ceph's daemons and Rook's operator convert what they store when a new version starts.
 fn is_versioned(workload: &str) -> bool {
     is_daemon(workload) || workload == OPERATOR
@@ -125,47 +94,4 @@ fn is_image_that_has_run(facts: &Facts<'_>, field: &Field) -> bool {
     let fails_to_pull =
         own.iter().filter_map(|it| it.state.waiting.as_ref()).any(|it| NOT_PULLED.contains(&&*it.reason));
     !fails_to_pull || own.iter().any(|it| !it.image_id.is_empty())
-}
-
-fn of_deployment<'s>(facts: &Facts<'s>, deployment: &Meta) -> Result<Option<[Revision<'s>; 2]>, Gap> {
-    let Meta { namespace: ns, labels, .. } = deployment;
-    if revision(deployment) == Some(1) {
-        return Ok(None);
-    }
-    // Every OSD has its own revisions.
-    let select = labels.get("ceph_daemon_id").map_or("!ceph_daemon_id".to_owned(), |id| format!("ceph_daemon_id={id}"));
-    let sets = facts.list::<ReplicaSet>(Some(ns), Select::label(select))?.iter().map(|it| &it.metadata);
-    let mut sets: Vec<&Meta> = sets.filter(|it| is_owned(it, deployment)).collect();
-    sets.sort_by_key(|it| revision(it));
-    let [.., old, new] = sets[..] else { return Ok(None) };
-    let whole = |set: &Meta| facts.whole(kinds::REPLICA_SET, ns, &set.name);
-    let (Some(before), Some(after)) = both(whole(old), whole(new))? else { return Ok(None) };
-    Ok(Some([(old, before), (new, after)].map(|(metadata, set)| Revision {
-        number: revision(metadata),
-        metadata,
-        template: &set["spec"]["template"],
-    })))
-}
-
-fn of_daemon_set<'s>(facts: &Facts<'s>, set: &Meta) -> Result<Option<[Revision<'s>; 2]>, Gap> {
-    if set.generation == 1 {
-        return Ok(None);
-    }
-    let all = facts.list::<ControllerRevision>(Some(&set.namespace), Select::all())?;
-    let mut own: Vec<&ControllerRevision> = all.iter().filter(|it| is_owned(&it.metadata, set)).collect();
-    own.sort_by_key(|it| it.revision);
-    let [.., old, new] = own[..] else { return Ok(None) };
-    Ok(Some([old, new].map(|it| Revision {
-        number: Some(it.revision),
-        metadata: &it.metadata,
-        template: &it.data["spec"]["template"],
-    })))
-}
-
-fn is_owned(revision: &Meta, workload: &Meta) -> bool {
-    revision.owner_references.iter().any(|owner| owner.name == workload.name)
-}
-
-fn revision(meta: &Meta) -> Option<u64> {
-    meta.annotations.get("deployment.kubernetes.io/revision")?.parse().ok()
 }

@@ -42,6 +42,7 @@ pub(crate) mod slow_ops;
 pub(crate) mod storage_class;
 pub(crate) mod taints;
 pub(crate) mod webhooks;
+pub(crate) mod workloads;
 
 pub use crate::components::operator;
 pub(crate) use crate::components::{csi_plugins, failures, gateway_logs, hostnames, maintenance, pods, standalone_csi};

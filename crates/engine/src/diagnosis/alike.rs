@@ -4,11 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Placed;
 use super::explain::Analyses;
+use crate::action::Mutation;
 use crate::check::Source;
 use crate::check::{Confidence, Finding, FixKind, Place, Severity};
 use crate::lang::{Arg, listed};
 use crate::reading::{has_cure, only_looks};
 use crate::say;
+use crate::shell::Command;
 
 /// Two that are alike may be chance, unless they are root causes with the same explanation.
 const MANY: usize = 3;
@@ -149,6 +151,9 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
     if let Some(trigger) = &analyses.get(id)?.trigger {
         return Some(Cause { reason: trigger.english(), places: BTreeSet::new(), fix: Vec::new() });
     }
+    if let Some(setting) = remedy.steps.iter().find_map(corrected_setting) {
+        return Some(Cause { reason: setting, places: BTreeSet::new(), fix: Vec::new() });
+    }
     let mut fix = vec![remedy.summary.english()];
     if let Some(reason) = analyses.get(id)?.best().identity() {
         let nodes = evidence.iter().filter_map(|it| {
@@ -178,6 +183,14 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
         places: at.clone(),
         fix,
     })
+}
+
+/// The object and field of a workload's setting that a step corrects.
+fn corrected_setting(step: &Command) -> Option<String> {
+    let Mutation::Edit(object, edit) = step.writes().first()? else { return None };
+    let (path, _) = edit.fields().into_iter().next()?;
+    let is_limit = step.acts_now() && path.ends_with(&["limits".into(), "memory".into()]);
+    (step.corrects_setting() || is_limit).then(|| format!("{object:?} {path:?}"))
 }
 
 /// Puts into the first of them where else it is.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::action::Object;
+use crate::action::{self, Mutation, Object};
 use crate::check::{Remedy, Text};
 use crate::facts::{Facts, Kind, kinds};
 use crate::lang::{Arg, listed};
@@ -40,6 +40,11 @@ impl<'f, 's> Owners<'f, 's> {
         if let Some(target) = step.edited().and_then(Object::target) {
             return self.note(&target, None);
         }
+        if let [Mutation::Edit(object, edit)] = step.writes()
+            && object.kind == action::Kind::Driver
+        {
+            return self.note_on(kinds::DRIVER, (&object.ns, &object.name), Some(edit));
+        }
         step.operations().iter().find_map(|operation| match operation {
             Operation::Edit(target, edit) => self.note(target, Some(edit)),
             Operation::Recreate(target, patch) => self.note(target, Some(&Edit::Merge(patch.clone()))),
@@ -53,9 +58,11 @@ impl<'f, 's> Owners<'f, 's> {
     }
 
     fn note(&self, target: &Target, edit: Option<&Edit>) -> Option<Text> {
-        let (kind, name) = (kinds::of_target(target), &target.name);
-        let (_, meta) =
-            self.objects.iter().find(|(of, it)| *of == kind && it.namespace == target.ns && it.name == *name)?;
+        self.note_on(kinds::of_target(target), (&target.ns, &target.name), edit)
+    }
+
+    fn note_on(&self, kind: Kind, (ns, name): (&str, &str), edit: Option<&Edit>) -> Option<Text> {
+        let (_, meta) = self.objects.iter().find(|(of, it)| *of == kind && it.namespace == ns && it.name == name)?;
         if edit.is_some_and(|edit| edit.fields().iter().all(|(path, _)| is_set_by_hand(meta, path))) {
             return None;
         }

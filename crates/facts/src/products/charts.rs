@@ -4,6 +4,7 @@ use std::fmt;
 
 use serde_json::Value;
 
+use super::ceph_csi::{MANAGER, family};
 use super::version::Version;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -112,6 +113,12 @@ const SETTINGS: &[(&str, &str)] = &[
     ("CSI_PROVISIONER_REPLICAS", "csi.provisionerReplicas"),
     ("CSI_PLUGIN_NODE_AFFINITY", "csi.pluginNodeAffinity"),
     ("CSI_PROVISIONER_NODE_AFFINITY", "csi.provisionerNodeAffinity"),
+    ("CSI_PLUGIN_PRIORITY_CLASSNAME", "csi.pluginPriorityClassName"),
+    ("CSI_PROVISIONER_PRIORITY_CLASSNAME", "csi.provisionerPriorityClassName"),
+    ("CSI_RBD_PLUGIN_RESOURCE", "csi.csiRBDPluginResource"),
+    ("CSI_RBD_PROVISIONER_RESOURCE", "csi.csiRBDProvisionerResource"),
+    ("CSI_CEPHFS_PLUGIN_RESOURCE", "csi.csiCephFSPluginResource"),
+    ("CSI_CEPHFS_PROVISIONER_RESOURCE", "csi.csiCephFSProvisionerResource"),
     ("CSIADDONS_PORT", "csi.csiAddonsPort"),
     ("CSIADDONS_RBD_PROVISIONER_PORT", "csi.csiAddonsRBDProvisionerPort"),
     ("CSIADDONS_CEPHFS_PROVISIONER_PORT", "csi.csiAddonsCephFSProvisionerPort"),
@@ -171,7 +178,7 @@ pub fn values_for(
         keys: start.split('.').chain(rest.iter().copied()).map(str::to_owned).collect(),
     };
     let cluster = |start, rest| at(Chart::Cluster, None, start, rest);
-    let image = |chart, start| {
+    let image = |chart, start: &str| {
         let parts = value.as_str().and_then(split_image).into_iter().flatten();
         ["repository", "tag"]
             .into_iter()
@@ -199,7 +206,32 @@ pub fn values_for(
             let setting = SETTINGS.iter().find(|(of, _)| of == key);
             return Vec::from_iter(setting.map(|(_, start)| (at(Chart::Operator, None, start, &[]), typed)));
         }
+        ("ConfigMap", "rook-csi-operator-image-set-configmap", ["data", key]) => {
+            return match *key {
+                "plugin" => image(Chart::Operator, "csi.cephcsi"),
+                "addons" => image(Chart::Operator, "csi.csiAddons"),
+                key => image(Chart::Operator, &format!("csi.{key}")),
+            };
+        }
+        ("Driver", _, ["spec", rest @ ..]) => {
+            family(name).map(|family| at(Chart::Drivers, None, "drivers", &[&[family], rest].concat()))
+        }
+        // The chart puts a toleration of its own before those of the values.
+        (
+            "Deployment",
+            "rook-ceph-operator",
+            ["spec", "template", "spec", key @ ("nodeSelector" | "priorityClassName"), rest @ ..],
+        ) => Some(at(Chart::Operator, None, key, rest)),
+        (
+            "Deployment",
+            MANAGER,
+            ["spec", "template", "spec", key @ ("nodeSelector" | "tolerations" | "priorityClassName"), rest @ ..],
+        ) => Some(at(Chart::Operator, None, "ceph-csi-operator.controllerManager", &[&[*key], rest].concat())),
         ("Deployment", _, ["spec", "template", "spec", "containers", _, rest @ ..]) => match (name, rest) {
+            (MANAGER, ["image"]) => return image(Chart::Operator, "ceph-csi-operator.controllerManager.manager.image"),
+            (MANAGER, ["resources", ..]) => {
+                Some(at(Chart::Operator, None, "ceph-csi-operator.controllerManager.manager", rest))
+            }
             ("rook-ceph-operator", ["image"]) => return image(Chart::Operator, "image"),
             ("rook-ceph-operator", ["resources", rest @ ..]) => Some(at(Chart::Operator, None, "resources", rest)),
             ("rook-ceph-tools", ["image" | "resources", ..]) => Some(cluster("toolbox", rest)),
@@ -248,6 +280,10 @@ mod tests {
         );
         let setting = values("ConfigMap/rook-ceph-operator-config", "data.CSI_ENABLE_CSIADDONS", "false", 16);
         assert_eq!(setting, "csi.csiAddons.enabled=false");
+        let driver = values("Driver/a.cephfs.csi.ceph.com", "spec.nodePlugin.kubeletDirPath", "/k", 20);
+        assert_eq!(driver, r#"drivers.cephfs.nodePlugin.kubeletDirPath="/k""#);
+        let image = values("ConfigMap/rook-csi-operator-image-set-configmap", "data.plugin", "r/cephcsi:v3", 20);
+        assert_eq!(image, r#"csi.cephcsi.repository="r/cephcsi" csi.cephcsi.tag="v3""#);
         assert_eq!(values("StorageClass/a", "parameters.pool", "b", 19), "");
         assert_eq!(values("Service/a", "spec.type", "b", 19), "");
     }

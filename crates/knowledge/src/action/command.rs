@@ -70,6 +70,7 @@ enum Part {
     Cure,
     Preparation,
     OfHistory,
+    CorrectsSetting,
 }
 
 /// What a command consists of.
@@ -509,6 +510,17 @@ impl Command {
 
     pub fn is_of_history(&self) -> bool {
         self.part == Part::OfHistory
+    }
+
+    /// Marks the correction of a workload's placement, requests, image or priority. `fix --yes` alone does not apply it.
+    #[doc(hidden)]
+    pub fn correcting_setting(self) -> Self {
+        Self { part: Part::CorrectsSetting, ..self }
+    }
+
+    #[doc(hidden)]
+    pub fn corrects_setting(&self) -> bool {
+        self.part == Part::CorrectsSetting
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {

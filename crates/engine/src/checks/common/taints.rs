@@ -7,9 +7,10 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::{edit_cluster, patch_spec};
+use crate::checks::common::commands::edit_cluster;
 use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::bound_to;
+use crate::checks::common::workloads::placement;
 use crate::facts::{Facts, Gap, Select, Why, optional};
 use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Node, Pod, Taint, Toleration};
@@ -61,23 +62,29 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
         return Ok(Some(relabelled));
     }
     let host = bound.name.as_str();
-    let is_custom = |taint: &&Taint| {
-        let known = knowledge::all().meanings(&format!("taint {{{}: }}", taint.key), &[], &Versions::new());
-        !taint.key.contains("kubernetes.io/") && known.is_empty()
-    };
     let mut taints = node.spec.taints.iter().filter(|taint| !is_tolerated(taint, &pod.spec.tolerations));
-    let Some(taint) = taints.find(is_custom).filter(|_| is_tainted) else { return Ok(None) };
+    let Some(taint) = taints.find(|it| is_custom(it)).filter(|_| is_tainted) else { return Ok(None) };
     let untaint = Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() };
     let daemon = pod.metadata.labels.get("app").map_or("", String::as_str);
-    let mut summary = say!(
-        "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
-    );
+    let fix = placement::fix(facts, pod, message)?.map(|(fix, _)| fix);
+    let mut summary = match &fix {
+        Some(fix) => say!("remove the taint if it is a leftover; otherwise {}", fix.summary),
+        None => say!(
+            "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
+        ),
+    };
     if daemon == "rook-ceph-mon" {
         summary = say!("{}. Rook may not apply that until this mon is back or failed over", summary);
     }
+    let tolerate = match fix {
+        // `fix --yes` may do that for a mgr.
+        Some(fix) if daemon == "rook-ceph-mgr" => fix.command,
+        Some(fix) => fix.command.correcting_setting(),
+        None => edit_cluster(facts.cluster()?),
+    };
     let remedy = Remedy::proved(summary)
         .step(Command::from(Mutation::Edit(Object::node(host), untaint)).when("if it is a leftover"))
-        .step(tolerate(facts, daemon, taint)?.when("to add the toleration"));
+        .step(tolerate.when("to add the toleration"));
     Ok(Some(Tainted {
         cause: say!("its node {} has the taint {}, which it does not tolerate", host, taint),
         remedy,
@@ -85,15 +92,10 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     }))
 }
 
-/// Several placements can apply to the other daemons, so a person must find the right one.
-fn tolerate(facts: &Facts<'_>, daemon: &str, taint: &Taint) -> Result<Command, Gap> {
-    let cluster = facts.cluster()?;
-    let Some(object) = optional(facts.ceph_cluster())?.filter(|_| daemon == "rook-ceph-mgr") else {
-        return Ok(edit_cluster(cluster));
-    };
-    let mut tolerations = object.spec.all["placement"]["mgr"]["tolerations"].as_array().cloned().unwrap_or_default();
-    tolerations.push(json!({"key": taint.key, "operator": "Exists", "effect": taint.effect}));
-    Ok(patch_spec(cluster, json!({"placement": {"mgr": {"tolerations": tolerations}}})))
+/// Whether a person has set it, and not Kubernetes or a known controller.
+pub(crate) fn is_custom(taint: &Taint) -> bool {
+    !taint.key.contains("kubernetes.io/")
+        && knowledge::all().meanings(&format!("taint {{{}: }}", taint.key), &[], &Versions::new()).is_empty()
 }
 
 /// The node that has the name which a pod selects, but no longer the label, while no other node has it.

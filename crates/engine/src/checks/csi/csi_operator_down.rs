@@ -1,18 +1,16 @@
-use serde_json::json;
-
-use crate::action::{Mutation, Object};
+use crate::action::Mutation;
 use crate::activity::goal;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::pods::status_evidence;
-use crate::checks::common::quantity::{MIB, bytes, text};
 use crate::checks::common::refusal::newest;
+use crate::checks::common::workloads::memory;
+use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::objects::ceph_csi::ClientProfile;
 use crate::objects::kube::{Deployment, Pod, condition};
-use crate::operation::Edit;
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
 use crate::status;
@@ -95,16 +93,9 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     // The Deployment itself says that no pod is ready; what could not be opened only explains less.
     let ended = |pod: &Pod| Some(status_evidence(pod, pod.statuses().find(|it| it.terminated().is_some())?));
     let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| ended(pod)).collect();
-    let remedy = if ends.iter().any(|end| end.excerpt.contains("OOMKilled")) {
-        let managers = opened.seen.iter().filter_map(|(_, pod)| pod.container("manager"));
-        let limits = managers.filter_map(|it| bytes(&text(it.resources.limits.get("memory")?)));
-        let raised = limits.map(|limit| (2.0 * limit / MIB) as u64).max().unwrap_or_default().max(512);
-        let patch = json!({"resources": {"limits": {"memory": format!("{raised}Mi")}}});
+    let remedy = if let Some(pod) = opened.seen.iter().map(|(_, pod)| *pod).find(|it| memory::is_killed(it)) {
         Remedy::proved(say!("raise the memory limit of the manager container: it is repeatedly killed at its limit"))
-            .step(
-                Mutation::Edit(Object::deployment(ns, MANAGER), Edit::Container { name: "manager".into(), patch })
-                    .into(),
-            )
+            .step(set_memory(pod, "deployment", MANAGER, "manager"))
     } else {
         Remedy::open(say!("fix what keeps its pod from becoming Ready; running drivers continue to work"))
     };

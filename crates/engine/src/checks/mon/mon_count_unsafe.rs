@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use super::{Mon, list, majority, mons, own, places, wanted_count};
+use super::{Mon, PREFIX, list, majority, mons, own, places, wanted_count};
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -8,7 +8,7 @@ use crate::checks::common::commands::patch_spec;
 use crate::checks::common::findings::grouped;
 use crate::checks::common::operator;
 use crate::facts::tables::NodeRow;
-use crate::facts::{Cluster, Facts, Gap, both};
+use crate::facts::{Cluster, Facts, Gap, both, optional};
 use crate::say;
 use crate::shell::Command;
 
@@ -56,7 +56,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let crowded = per_node.iter().filter(|(_, ids)| ids.len() > 1 && mons.len() - ids.len() < majority(mons.len()));
 
     let mut findings: Vec<Finding> = number(here, wanted, severity).into_iter().collect();
-    findings.extend((settled && mons.len() < wanted).then(|| missing(here, nodes, mons.len(), wanted, severity)));
+    if settled && mons.len() < wanted {
+        // A monitor whose Deployment cannot create its pod is down, not missing.
+        let deployments = optional(facts.fresh().mon_deployments())?.unwrap_or_default();
+        let ids = deployments
+            .iter()
+            .filter(|it| it.spec.replicas != Some(0))
+            .filter_map(|it| it.metadata.name.strip_prefix(PREFIX));
+        let has = ids.filter(|id| !id.contains('-')).count().max(mons.len());
+        findings.extend((has < wanted).then(|| missing(here, nodes, has, wanted, severity)));
+    }
     let allow = cluster.spec.mon.allow_multiple_per_node;
     findings.extend(crowded.map(|(node, ids)| together(here, allow, node, ids, mons.len(), severity)));
     Ok(Answered::judged(findings))

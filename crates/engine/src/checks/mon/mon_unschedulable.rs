@@ -13,6 +13,7 @@ use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::pods::unschedulable;
 use crate::checks::common::taints;
 use crate::checks::common::taints::Tainted;
+use crate::checks::common::workloads::placement;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::knowledge::{Failure, Step};
@@ -39,7 +40,8 @@ check! {
     /// `kubectl -n <ns> describe pod -l app=rook-ceph-mon,mon=<id>`, event FailedScheduling; `kubectl get nodes`.
     ///
     /// # Fix
-    /// Make its node available again: uncordon it if no maintenance is in progress, bring it up, remove its taint. Only
+    /// If the CephCluster's `resources` or `placement` keep it off its node, `fix` corrects them. Otherwise
+    /// make its node available again: uncordon it if no maintenance is in progress, bring it up, remove its taint. Only
     /// if the node is gone for good, delete its Node object; Rook then fails the monitor over to a free node, so there
     /// must be one. `allowMultiplePerNode` trades one fault for a worse one.
     ///
@@ -67,14 +69,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let planned = if opened.seen.is_empty() { BTreeSet::new() } else { in_maintenance(facts)? };
     let refused = opened.seen.iter().filter_map(|(row, pod)| Some((*row, *pod, unschedulable(pod)?.message.as_str())));
     let refused = facts.each(refused, |facts, (_, pod, words)| {
-        both(both(taints::named(facts, pod, words), taints::on_bound_node(facts, pod, words)), bound_node(facts, pod))
+        let taints = both(taints::named(facts, pod, words), taints::on_bound_node(facts, pod, words));
+        both(taints, both(bound_node(facts, pod), placement::fix(facts, pod, words)))
     })?;
-    let findings = refused.seen.iter().filter_map(|((row, pod, words), ((named, tainted), bound))| {
-        // Waiting does not remove a taint.
+    let findings = refused.seen.into_iter().filter_map(|((row, pod, words), ((named, tainted), (bound, fix)))| {
+        // Waiting changes no taint or setting.
         let id = row
             .daemon_id(PREFIX)
-            .filter(|_| tainted.is_some() || older(facts, pod.metadata.creation_timestamp, WAITING))?;
-        let found = finding(ns, id, pod, [*words, &**named], nodes, bound.as_ref(), tainted.as_ref());
+            .filter(|_| tainted.is_some() || fix.is_some() || older(facts, pod.metadata.creation_timestamp, WAITING))?;
+        let found = finding(ns, id, pod, [words, &named], nodes, bound.as_ref(), tainted.as_ref());
+        let found = match fix.filter(|_| tainted.is_none()) {
+            Some((fix, condition)) => fix.add_to(found, condition),
+            None => found,
+        };
         let found = found.evidence([Evidence::pod_row(row, ns)]);
         let mut blocking = found.at.iter().filter_map(Place::as_node);
         let waits =

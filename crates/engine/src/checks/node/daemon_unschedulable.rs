@@ -1,7 +1,7 @@
 use super::support::gone_host::osd_without_node;
 use super::support::old_pod::held;
 use super::support::scheduler::{Reason, decode};
-use super::support::{labels, requests, source};
+use super::support::{labels, requests};
 use super::{daemon_of, unplaced};
 use crate::action::Mutation;
 use crate::check;
@@ -12,6 +12,8 @@ use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::pods::unschedulable;
 use crate::checks::common::taints;
 use crate::checks::common::taints::Tainted;
+use crate::checks::common::workloads::placement;
+use crate::checks::common::workloads::setting::{self, Field};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, both};
 use crate::lang;
@@ -44,8 +46,8 @@ check! {
     /// `kubectl -n <ns> describe pod <pod>`, the event FailedScheduling.
     ///
     /// # Fix
-    /// Depending on the reason: bring the node back or uncordon it, add a toleration or a label according to the
-    /// CephCluster's `placement`, free or add memory and CPU, bind the PVC. If the old pod of the same Deployment is in
+    /// If a request, a node affinity or selector, or a missing toleration keeps it off every node, `fix` corrects that where it
+    /// is set. Otherwise: bring the node back or uncordon it, label it, free or add memory and CPU, bind the PVC. If the old pod of the same Deployment is in
     /// the way, scale its ReplicaSet down, and have the Deployment replace its pods with the Recreate strategy. The
     /// ceph-csi-operator has done so for the CSI controllers since 0.4.1.
     ///
@@ -77,6 +79,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let unmet = if asks_for_labels && bound.is_none() { labels::unmet(facts, pod)? } else { None };
             let too_large = if reason.field == "resources" { requests::unmet(facts, pod)? } else { None };
             let held = held(facts, row, pod, &words.message)?;
+            let is_own_setting = held.is_none() && tainted.is_none() && !waits;
+            let fix = if is_own_setting { placement::fix(facts, pod, &words.message)? } else { None };
             let (reason, commands, more) = match (held, tainted) {
                 (Some(held), _) => (held.reason, held.commands, held.evidence),
                 (None, Some(Tainted { cause, remedy, evidence })) => {
@@ -88,9 +92,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                     (reason, commands, Vec::new())
                 }
             };
-            let set_in = where_set(facts, reason.field, pod)?;
+            let set_in = if fix.is_some() { None } else { where_set(facts, reason.field, pod)? };
             let waiting = Waiting { row, pod, words, reason, set_in, commands };
             let found = finding(facts, waiting, &named, nodes)?.evidence(more);
+            let found = match fix {
+                Some((fix, condition)) => fix.add_to(found, condition),
+                None => found,
+            };
             // Without its job, no disk on a node becomes an OSD; with no jobs, the cluster has none. A job waiting for its
             // PVC has no disk yet, which OSD012 reports.
             let waits_for_pvc = words.message.to_lowercase().contains("persistentvolumeclaim");
@@ -127,7 +135,7 @@ struct Waiting<'s> {
 /// The commands that would let a pod have a node, each if that is what is wanted.
 fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[NodeRow]) -> Result<Vec<Command>, Gap> {
     if ["affinity", "tolerations", "resources"].contains(&reason.field) {
-        let edit = source::of_placement(facts, pod)?;
+        let edit = setting::editor(facts, pod, Field::NodeAffinity)?;
         return Ok(edit.map(|edit| edit.when(format!("to change its {}", reason.field))).into_iter().collect());
     }
     let wanted = wanted_nodes(bound_node(facts, pod)?.as_ref(), words, nodes);

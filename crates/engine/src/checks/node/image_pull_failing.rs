@@ -1,10 +1,11 @@
 use std::collections::BTreeMap;
 
-use super::support::source;
 use super::{VERSION_JOBS, daemon_of, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::known::remedy_of;
+use crate::checks::common::workloads::image;
+use crate::checks::common::workloads::setting::{self, Field};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
 use crate::knowledge::Step;
@@ -31,7 +32,7 @@ check! {
     ///
     /// # Fix
     /// Correct the image where it is set (`spec.cephVersion.image`, the operator's ConfigMap), the registry or its
-    /// credentials. Do not edit the Deployment: Rook overwrites it. Never go below the Ceph version that is running.
+    /// credentials. `fix` rolls back an image of Rook, Ceph or CSI that has run nowhere. Do not edit the Deployment: Rook overwrites it. Never go below the Ceph version that is running.
     ///
     /// # References
     /// Kubernetes: Concepts, Images; Rook: Upgrade/ceph-upgrade, "Ceph images".
@@ -67,7 +68,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             pod.containers().find(|(_, status)| status.is_some_and(|status| STATUS.contains(&status.waiting_reason())));
         if let Some((container, Some(status))) = waiting {
             let message = status.state.waiting.as_ref().map_or("", |waiting| waiting.message.as_str());
-            images.entry(&container.image).or_default().push(Stuck { row, pod, message, events });
+            images.entry(&container.image).or_default().push(Stuck {
+                row,
+                pod,
+                container: &container.name,
+                message,
+                events,
+            });
         }
     }
     let findings = images.iter().map(|(image, stuck)| finding(facts, image, stuck)).collect::<Result<_, _>>()?;
@@ -77,6 +84,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 struct Stuck<'s> {
     row: &'s PodRow,
     pod: &'s Pod,
+    container: &'s str,
     message: &'s str,
     events: &'s [Event],
 }
@@ -107,8 +115,12 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
     let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
     let summary = say!("image {} cannot be pulled: {}", image, cause(&why));
+    let back = stuck.iter().find_map(|it| image::roll_back(facts, it.pod, image).transpose()).transpose()?;
     let steps = match (decoded, stuck.first()) {
-        (Some(failure), Some(it)) if failure.name == MISNAMED => source::of_image(facts, it.pod, image)?,
+        (Some(failure), Some(it)) if failure.name == MISNAMED => {
+            let editor = setting::editor(facts, it.pod, Field::Image(it.container))?.filter(|_| back.is_none());
+            Vec::from_iter(editor.map(|it| it.when("to correct the image")))
+        }
         (Some(failure), first) => {
             let node = first.map(|it| ("node".to_owned(), it.row.node.clone()));
             remedy_of(failure, &node.into_iter().collect()).steps
@@ -118,8 +130,13 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
         }
         (None, None) => Vec::new(),
     };
-    let back = stuck.iter().find_map(|it| source::roll_back(facts, it.pod, image).transpose()).transpose()?;
     let remedy = Remedy::guided(fix).steps(back).steps(steps);
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
-    Ok(Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence))
+    let finding = Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence);
+    // While a registry is down, the previous image may be missing on a node too, and the new one be right.
+    let misnamed = stuck.first().filter(|_| decoded.is_some_and(|it| it.name == MISNAMED));
+    Ok(match misnamed.map_or(Ok(None), |it| image::fix(facts, it.pod, it.container))? {
+        Some(fix) => fix.add_to(finding, image::CONDITION),
+        None => finding,
+    })
 }

@@ -2,7 +2,6 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::support::source::nested;
 use super::{daemon_of, restarted_lately, rook_pods};
 use crate::action::{Mutation, Object};
 use crate::check;
@@ -10,6 +9,9 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::common::changed_options;
 use crate::checks::common::multus::change_daemon_set;
 use crate::checks::common::quantity::{MIB, bytes, text};
+use crate::checks::common::workloads::component::{Component, Home, sidecar_key};
+use crate::checks::common::workloads::memory::{self, Raise};
+use crate::checks::common::workloads::{Fix, Origin, Workload};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Kind, both, kinds};
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Pod, Terminated};
@@ -24,7 +26,8 @@ check! {
     /// A Rook or Multus container was OOMKilled, or its memory limit is too low.
     ///
     /// # What it looks at
-    /// Containers of Rook pods and of Multus whose last termination was OOMKilled, and limits in the CephCluster's
+    /// Containers of Rook pods and of Multus whose last termination was OOMKilled, or exit code 137 under a limit of less
+    /// than an eighth of the usual one; and limits in the CephCluster's
     /// `resources` below what a daemon needs to work at all: mon 1 GiB, mgr 512 MiB, OSD 2 GiB, prepare job 50 MiB. The
     /// 50 MiB that Multus ships with is reported as informational.
     ///
@@ -37,11 +40,10 @@ check! {
     /// `kubectl -n <ns> get pod <pod> -o jsonpath='{.status.containerStatuses[*].lastState}'`.
     ///
     /// # Fix
-    /// Raise the limit in the resource that Rook creates the pods from: `spec.resources.<daemon>` in the CephCluster,
-    /// `spec.metadataServer.resources` in a CephFilesystem, `spec.gateway.resources` in a CephObjectStore; a change in
-    /// a Deployment would not last. `kubectl rookdoctor fix NODE009` doubles a limit that has proved too small for a
-    /// mgr, an MDS, an exporter or the prepare jobs, if every host has room for it. Changing the OSDs' limit restarts
-    /// every one of them. The Multus limit is in its DaemonSet.
+    /// Raise the limit where it is set: in the CephCluster (also for a device class, device set or node), a CephFilesystem, a
+    /// CephObjectStore, a Driver or the operator's ConfigMap; a change in a Deployment that an operator writes would not last.
+    /// `kubectl rookdoctor fix NODE009` restores the limit from before the last update, takes that of healthy peers, or doubles
+    /// it. `--yes` alone does that for a mgr, an MDS, an exporter or the prepare jobs, if every host has room for it.
     ///
     /// # References
     /// Rook: CRDs/Cluster/ceph-cluster-crd, "Resource Requirements/Limits"; multus-cni issues 1346 and 1383.
@@ -67,23 +69,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         facts.each(suspects, |facts, row| facts.pod(&row.ns, &row.name)),
         facts.each([()], |facts, ()| facts.ceph_cluster()),
     )?;
-    let resources = cluster.seen.first().map(|(_, cluster)| &cluster.spec.resources);
-    let home = facts.cluster()?;
-    let setting = |pod: &Pod, container: &str| -> Option<Setting> {
-        let setting = Setting::of(home, resources, pod, container)?;
-        if container == "osd"
-            && let Some((_, object)) = cluster.seen.first()
-        {
-            let limit = text(pod.container(container)?.resources.limits.get("memory")?);
-            if !is_source_of_osd_limit(object, setting.path.last()?, &limit) {
-                return None;
-            }
-        }
-        Some(setting)
-    };
     let all = || killed.seen.iter().flat_map(|(row, pod)| Killed::of(row, pod));
     let osd = all().find(|killed| killed.container.name == "osd").and_then(|killed| bytes(&killed.limit()));
-    let found = ooms(all(), setting).into_iter().map(|found| match found.detail.as_deref() {
+    let found = ooms(facts, all())?.into_iter().map(|found| match found.detail.as_deref() {
         Some("osd") => changed_options::blamed(facts, "OOMKilled", found.summary.clone(), osd, found),
         _ => Ok(found),
     });
@@ -130,7 +118,7 @@ fn multus<'s>(facts: &Facts<'s>) -> Result<Each<&'s DaemonSet, &'s [PodRow]>, Ga
 
 /// Whether its last end is young enough to matter.
 fn may_be_killed(row: &PodRow) -> bool {
-    restarted_lately(row) || row.status.ends_with("OOMKilled")
+    restarted_lately(row) || ["OOMKilled", "StartError"].iter().any(|it| row.status.ends_with(it))
 }
 
 /// A container that was killed for memory.
@@ -146,7 +134,7 @@ impl<'s> Killed<'s> {
     fn of(row: &'s PodRow, pod: &'s Pod) -> impl Iterator<Item = Self> {
         pod.containers().filter_map(move |(container, status)| {
             let status = status?;
-            let end = status.terminated().filter(|end| end.reason == "OOMKilled")?;
+            let end = memory::kill(pod, container, status)?;
             Some(Self { row, pod, container, status, end })
         })
     }
@@ -174,28 +162,37 @@ impl<'s> Killed<'s> {
 
     fn evidence(&self) -> Evidence {
         let field = format!("last state of container {}", self.container.name);
-        Evidence::field(&ObjectRef::pod(self.pod), field, "OOMKilled").at(self.end.finished_at)
+        let Terminated { reason, exit_code, finished_at, .. } = self.end;
+        let state = if self.is_reported() { reason.clone() } else { format!("{reason}, exit code {exit_code}") };
+        Evidence::field(&ObjectRef::pod(self.pod), field, state).at(*finished_at)
+    }
+
+    fn is_reported(&self) -> bool {
+        self.end.reason == "OOMKilled"
     }
 }
 
-fn ooms<'s>(
-    killed: impl IntoIterator<Item = Killed<'s>>,
-    setting: impl Fn(&Pod, &str) -> Option<Setting>,
-) -> Vec<Finding> {
+fn ooms<'s>(facts: &Facts<'_>, killed: impl IntoIterator<Item = Killed<'s>>) -> Result<Vec<Finding>, Gap> {
     let mut settings: BTreeMap<_, Vec<Killed<'s>>> = BTreeMap::new();
     for killed in killed {
         settings.entry(killed.setting()).or_default().push(killed);
     }
-    settings.values().filter_map(|killed| oom(killed, &setting)).collect()
+    let raised = facts.each(settings.values().filter_map(|it| it.split_first()), |facts, (first, _)| {
+        memory::raise(facts, first.pod, &first.container.name)
+    })?;
+    Ok(raised.seen.into_iter().map(|((first, others), raise)| oom(first, others, raise)).collect())
 }
 
-fn oom(killed: &[Killed<'_>], setting: impl Fn(&Pod, &str) -> Option<Setting>) -> Option<Finding> {
-    let (first, others) = killed.split_first()?;
+fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Finding {
+    let killed = || [first].into_iter().chain(others);
     let Killed { row, pod, container, .. } = first;
     let limit = first.limit();
     let (name, pod_name) = (&container.name, &row.name);
     let limit_said = if limit.is_empty() { say!("none") } else { say!("{}", limit) };
     let summary = match others.len() {
+        _ if !first.is_reported() => {
+            say!("container {} of pod {} is killed at its memory limit of {}", name, pod_name, limit)
+        }
         0 => say!("container {} of pod {} was OOMKilled (limit {})", name, pod_name, limit_said),
         more => say!(
             "container {} of pod {} and {} more like it were OOMKilled (limit {})",
@@ -205,27 +202,65 @@ fn oom(killed: &[Killed<'_>], setting: impl Fn(&Pod, &str) -> Option<Setting>) -
             limit_said
         ),
     };
-    let remedy = if is_of_multus(&row.name) {
-        more_memory(pod, &container.name)
-    } else {
-        let by_hand = || {
-            Remedy::guided(say!(
-                "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node is low on memory. An OSD's limit may be set for its device class, device set or node"
-            ))
-        };
-        let raised = bytes(&limit).map(|limit| raised(&container.name, limit));
-        let setting = setting(pod, &container.name).zip(raised);
-        setting.map_or_else(by_hand, |(setting, raised)| setting.remedy(&raised))
+    let setting = match &raise {
+        Some(Raise::Needed { fix, is_set: true }) => Some(fix.evidence.clone()),
+        Some(Raise::Pending(setting)) => Some(setting.clone()),
+        _ => None,
     };
-    let serves = killed.iter().all(|killed| killed.status.ready);
-    let severity = if serves { Severity::Warning } else { Severity::Critical };
-    let finding = Finding::new(severity, ObjectRef::pod(pod), summary, remedy)
+    let remedy = match raise {
+        _ if is_of_multus(&row.name) => more_memory(pod, name),
+        Some(Raise::Needed { fix, is_set }) => remedy(first, *fix, is_set),
+        Some(Raise::Pending(Evidence { field, excerpt, .. })) => {
+            Remedy::proved(say!("{} is {} already: the pod gets that limit when its update reaches it", field, excerpt))
+        }
+        None => Remedy::guided(say!(
+            "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node is low on memory. An OSD's limit may be set for its device class, device set or node"
+        )),
+    };
+    let severity = if killed().all(|it| it.status.ready) { Severity::Warning } else { Severity::Critical };
+    Finding::new(severity, ObjectRef::pod(pod), summary, remedy)
         .also(others.iter().map(|other| ObjectRef::pod(other.pod)))
-        .detail(&container.name)
-        .at(killed.iter().flat_map(Killed::places))
-        .since(killed.iter().filter_map(|killed| killed.end.finished_at).min())
-        .evidence(killed.iter().map(Killed::evidence));
-    Some(finding)
+        .detail(name)
+        .at(killed().flat_map(Killed::places))
+        .since(killed().filter_map(|it| it.end.finished_at).min())
+        .lacks(setting.as_ref().map(|_| &[][..]))
+        .evidence(killed().map(Killed::evidence))
+        .evidence(setting)
+}
+
+fn remedy(Killed { pod, container, .. }: &Killed<'_>, fix: Fix, is_set: bool) -> Remedy {
+    let component = Workload::of_pod(pod).map(|it| it.component);
+    let home = component.map(|it| it.home);
+    let summary = match home {
+        Some(Home::Cluster { .. } | Home::Resource { .. }) if fix.origin == Origin::Computed => {
+            say!("{}, if every host has room for it: Rook then restarts these daemons, one at a time", fix.summary)
+        }
+        _ => fix.summary,
+    };
+    let is_auto = component.is_some_and(|it| it.is_mild)
+        && sidecar_key(&container.name).is_none()
+        && fix.command.writes().len() == 1;
+    // Under a usual limit, a message may show why it needs more.
+    let remedy =
+        if is_set && memory::is_tiny(pod, container) { Remedy::proved(summary) } else { Remedy::guided(summary) };
+    let remedy = or_less_cache(remedy.step(fix.command), pod, &container.name);
+    if is_auto { remedy.auto() } else { remedy }
+}
+
+/// An MDS takes more than its cache, at times twice as much, and Rook lets the cache grow with the limit.
+fn or_less_cache(mut remedy: Remedy, pod: &Pod, container: &str) -> Remedy {
+    let Some(filesystem) = pod.metadata.labels.get("rook_file_system").filter(|_| container == "mds") else {
+        return remedy;
+    };
+    if !remedy.is_proved {
+        remedy.summary = say!(
+            "{}. Rook gives half of the limit to the MDS cache; if the limit is already large, lower that share with cacheMemoryLimitFactor instead (Rook 1.18.5 and later)",
+            remedy.summary
+        );
+    }
+    let object = Object::new(kinds::FILESYSTEM.kind, &pod.metadata.namespace, filesystem);
+    let patch = Mutation::patch(object, json!({"spec": {"metadataServer": {"cacheMemoryLimitFactor": 0.25}}}));
+    remedy.step(Command::from(patch).when("or, for a smaller cache"))
 }
 
 /// Location of a daemon's resource settings: the resource that Rook creates its pods from.
@@ -249,77 +284,30 @@ impl Setting {
         pod: &Pod,
         container: &str,
     ) -> Option<Self> {
+        let component = Workload::of_pod(pod).filter(|_| sidecar_key(container).is_none())?.component;
         let label = |key: &str| pod.metadata.labels.get(key).map_or("", String::as_str);
-        let app = label("app");
-        let of_cluster = |key: &str, is_mild: bool| Self {
-            kind: kinds::CEPH_CLUSTER,
-            ns: cluster.ns.clone(),
-            name: cluster.name.clone(),
-            path: vec!["resources".to_owned(), key.to_owned()],
-            label: format!("app={app}"),
-            is_mild,
-        };
-        let of_resource = |kind: Kind, key: &str, below: &str, is_mild: bool| {
-            let (ns, name, path) = (cluster.ns.clone(), label(key).to_owned(), [below, "resources"]);
-            let path = path.map(str::to_owned).to_vec();
-            (!name.is_empty()).then(|| Self { kind, ns, label: format!("app={app},{key}={name}"), name, path, is_mild })
-        };
-        match (app, container) {
-            ("rook-ceph-mon", "mon") => Some(of_cluster("mon", false)),
-            ("rook-ceph-mgr", "mgr") => Some(of_cluster("mgr", true)),
-            ("rook-ceph-exporter", "ceph-exporter") => Some(of_cluster("exporter", true)),
-            // Rook gives all containers of the job the same.
-            ("rook-ceph-osd-prepare", _) => Some(of_cluster("prepareosd", true)),
-            ("rook-ceph-osd", "osd") => {
-                let of_class = format!("osd-{}", label("device-class"));
-                let is_set = resources.is_some_and(|resources| resources.contains_key(&of_class));
-                Some(of_cluster(if is_set { &of_class } else { "osd" }, false))
+        let app = format!("app={}", label("app"));
+        let (kind, name, path, label) = match component.home {
+            Home::Cluster { resources: key, .. } => {
+                let of_class = format!("{key}-{}", label("device-class"));
+                let key =
+                    if resources.is_some_and(|it| it.contains_key(&of_class)) { of_class } else { key.to_owned() };
+                (kinds::CEPH_CLUSTER, cluster.name.as_str(), vec!["resources".to_owned(), key], app)
             }
-            ("rook-ceph-mds", "mds") => of_resource(kinds::FILESYSTEM, "rook_file_system", "metadataServer", true),
-            ("rook-ceph-rgw", "rgw") => of_resource(kinds::OBJECT_STORE, "rook_object_store", "gateway", false),
-            _ => None,
-        }
+            Home::Resource { kind, label: key, section } if !label(key).is_empty() => (
+                kind,
+                label(key),
+                vec![section.to_owned(), "resources".to_owned()],
+                format!("{app},{key}={}", label(key)),
+            ),
+            _ => return None,
+        };
+        Some(Self { kind, ns: cluster.ns.clone(), name: name.to_owned(), path, label, is_mild: component.is_mild })
     }
 
     /// `spec.resources.mgr.limits.memory`
     pub fn field(&self) -> String {
         format!("spec.{}.limits.memory", self.path.join("."))
-    }
-
-    fn remedy(&self, limit: &str) -> Remedy {
-        let object = ObjectRef::new(self.kind, &self.ns, &self.name);
-        let remedy = if self.path.iter().any(|key| key.starts_with("osd")) {
-            Remedy::guided(say!(
-                "raise {} in {}, for example to {}, if every host has room for it: Rook then restarts all these OSDs, one at a time",
-                self.field(),
-                object,
-                limit
-            ))
-        } else {
-            Remedy::guided(say!(
-                "raise {} in {}, for example to {}, if its hosts have room for it: Rook then restarts these daemons, one at a time",
-                self.field(),
-                object,
-                limit
-            ))
-        };
-        let remedy = remedy.step(self.patch(nested(&self.path, json!({"limits": {"memory": limit}}))));
-        let remedy = if self.kind == kinds::FILESYSTEM { self.or_less_cache(remedy) } else { remedy };
-        if self.is_mild { remedy.auto() } else { remedy }
-    }
-
-    fn patch(&self, spec: Value) -> Command {
-        Mutation::patch(Object::new(self.kind.kind, &self.ns, &self.name), json!({"spec": spec})).into()
-    }
-
-    /// An MDS takes more than its cache, at times twice as much, and Rook lets the cache grow with the limit.
-    fn or_less_cache(&self, remedy: Remedy) -> Remedy {
-        let summary = say!(
-            "{}. Rook gives half of the limit to the MDS cache; if the limit is already large, lower that share with cacheMemoryLimitFactor instead (Rook 1.18.5 and later)",
-            remedy.summary
-        );
-        let patch = self.patch(json!({"metadataServer": {"cacheMemoryLimitFactor": 0.25}}));
-        Remedy { summary, ..remedy }.step(patch.when("or, for a smaller cache"))
     }
 }
 
@@ -340,9 +328,7 @@ pub(crate) fn is_source_of_osd_limit(cluster: &CephCluster, key: &str, limit: &s
 
 /// Twice the limit that was too small, and no less than what the daemon needs to work at all.
 pub fn raised(container: &str, limit: f64) -> String {
-    let key = if container == "provision" { "prepareosd" } else { container };
-    let least = MINIMUM.iter().find(|(daemon, _)| *daemon == key).map_or(0.0, |(_, least)| *least);
-    format!("{}Mi", (2.0 * limit / MIB).max(least).ceil() as u64)
+    memory::raised(Component::with_container(container), container, limit)
 }
 
 /// Gives a container of a DaemonSet more memory.
@@ -359,14 +345,9 @@ pub(crate) fn more_memory(pod: &Pod, name: &str) -> Remedy {
     change_daemon_set(remedy, pod, set_memory(pod, "daemonset", owner, name))
 }
 
-/// The command that gives a container twice the limit that was too small, and no less than what the issues of
-/// Multus found to do.
+/// The command that raises the limit of a container in its own workload.
 pub(crate) fn set_memory(pod: &Pod, kind: &str, owner: &str, name: &str) -> Command {
-    const LEAST: u64 = 256;
-    let container = pod.spec.containers.iter().find(|container| container.name == name);
-    let limit = container.and_then(|it| bytes(&text(it.resources.limits.get("memory")?)));
-    let limit = limit.map_or(LEAST, |limit| (2.0 * limit / MIB) as u64).max(LEAST);
-    let patch = json!({"resources": {"limits": {"memory": format!("{limit}Mi")}}});
+    let patch = json!({"resources": {"limits": {"memory": memory::raised_in(pod, name)}}});
     Mutation::Edit(Object::new(kind, &pod.metadata.namespace, owner), Edit::Container { name: name.into(), patch })
         .into()
 }

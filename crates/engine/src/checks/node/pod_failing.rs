@@ -5,6 +5,8 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::failed;
 use crate::checks::common::pods::is_lost;
+use crate::checks::common::workloads::memory;
+use crate::components::boots::restarted_lately;
 use crate::components::daemons::all_pods;
 use crate::facts::Select;
 use crate::facts::tables::PodRow;
@@ -53,10 +55,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let suspects = facts.each(all().filter(|row| is_forgotten(row) && !is_left(row)), |facts, row| {
         match status(facts, &Subject::pod(row)).settled()? {
             Err(unknown) if row.has_started_within(time::POD_START) => Err(Gap::Unknown(unknown)),
-            read => Ok(read.is_ok_and(|it| it.phase == Phase::InProgress)),
+            read => Ok(read.is_ok_and(|it| it.phase == Phase::InProgress) || is_killed_exporter(facts, row)?),
         }
     })?;
-    for (row, _) in suspects.seen.into_iter().filter(|(_, is_in_progress)| !is_in_progress) {
+    for (row, _) in suspects.seen.into_iter().filter(|(_, is_excused)| !is_excused) {
         failing.entry(workload(row)).or_default().push(row);
     }
     let mut findings: Vec<Finding> = failing.into_values().filter_map(finding).collect();
@@ -64,6 +66,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (pods, jobs) = both(failed_pods(&facts.fresh(), &mut gaps), jobs_without_pods(&facts.fresh(), &mut gaps))?;
     findings.extend(pods.into_iter().chain(failed::findings(facts, jobs, &mut gaps)?));
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// NODE009 reports these.
+fn is_killed_exporter(facts: &Facts<'_>, row: &PodRow) -> Result<bool, Gap> {
+    let is_exporter = row.name.starts_with("rook-ceph-exporter-") && restarted_lately(row);
+    let pod = if is_exporter { optional(facts.pod(&row.ns, &row.name))? } else { None };
+    Ok(pod.is_some_and(memory::is_killed))
 }
 
 /// A pod that has exited for good has a successor, or its Job has failed; and one on a lost node has no state of its own.

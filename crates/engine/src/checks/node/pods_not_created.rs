@@ -6,6 +6,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::known::{named_by, remedy_of};
 use crate::checks::common::webhooks::{failed_webhook, webhook_object};
+use crate::checks::common::workloads::{Fix, Workload, priority};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::knowledge::Step;
 use crate::lang;
@@ -65,9 +66,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     refused
         .values_mut()
         .for_each(|all| all.sort_by_key(|it| (is_minor(&it.owner.name), daemon(&it.owner.name).is_none())));
-    let findings = refused.values().filter_map(|refused| finding(facts, refused));
-    let findings: Result<Vec<Finding>, Gap> = findings.map(|finding| other_chart::explain(facts, finding)).collect();
+    let findings = refused.values().filter_map(|refused| Some((refused, finding(facts, refused)?)));
+    let explained = findings.map(|(refused, it)| other_chart::explain(facts, with_priority_class(facts, refused, it)?));
+    let findings: Result<Vec<Finding>, Gap> = explained.collect();
     Ok(Answered::judged(findings?).blind(owners.blind))
+}
+
+/// One fix for all owners, as each may have the class from a setting of its own.
+fn with_priority_class(facts: &Facts<'_>, refused: &[Refused<'_>], finding: Finding) -> Result<Finding, Gap> {
+    let lacking = refused.iter().filter(|it| it.event.message.contains("PriorityClass"));
+    let fixes = facts.each(lacking, |facts, Refused { owner, event, .. }| {
+        let workload = Workload::named(facts, &owner.kind, &owner.namespace, &owner.name)?;
+        workload.map_or(Ok(None), |it| priority::fix(facts, &it, &event.message))
+    })?;
+    let mut fixes = Vec::from_iter(fixes.seen.into_iter().filter_map(|(_, it)| it));
+    fixes.sort_by_key(|it| (it.evidence.from.clone(), it.evidence.field.clone(), it.origin));
+    fixes.dedup_by(|one, other| one.evidence == other.evidence);
+    Ok(match fixes.into_iter().reduce(Fix::and) {
+        Some(fix) => fix.add_to(finding, "or, to name another class"),
+        None => finding,
+    })
 }
 
 /// An owner whose pods the API server refuses.

@@ -4,13 +4,13 @@ use jiff::SignedDuration;
 use serde_json::json;
 
 use super::support::externally_killed;
-use super::support::source::nested;
 use super::{daemon_of, restarted_lately, rook_pods};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::OPERATOR;
+use crate::checks::common::workloads::setting::nested;
 use crate::components::daemons::deployment_name;
 use crate::facts::kinds;
 use crate::facts::tables::PodRow;

@@ -11,5 +11,4 @@ pub(crate) mod requests;
 pub(crate) mod scheduler;
 pub(crate) mod slow_mons;
 pub(crate) mod slow_osds;
-pub(crate) mod source;
 pub(crate) mod unreachable;

@@ -1,19 +1,15 @@
-use serde_json::json;
-
-use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::failures::innermost;
 use crate::checks::common::known::{named_by, remedy_of};
 use crate::checks::common::operator::{OPERATOR, operator_object, operator_pod};
+use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
 use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
-use crate::operation::Edit;
 use crate::say;
-use crate::shell::Command;
 use crate::state::State;
 use crate::time;
 
@@ -101,12 +97,10 @@ fn finding(
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let killed = end.is_some_and(|end| end.reason == "OOMKilled");
     let (why, remedy, lacks) = if killed {
-        let patch = json!({"resources": {"limits": {"memory": "1Gi"}}});
-        let raise = Mutation::Edit(Object::deployment(ns, OPERATOR), Edit::Container { name: OPERATOR.into(), patch });
         (
             say!("it was OOMKilled"),
             Remedy::guided(say!("give it more memory, or remove the limit"))
-                .step(Command::from(raise).when("if its limit is lower")),
+                .step(set_memory(pod, "deployment", OPERATOR, OPERATOR).when("if it has a limit")),
             Some(&[State::PodLives][..]),
         )
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {

@@ -14,7 +14,11 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     let Some((first, rest)) = rollback.steps().split_first() else { return own };
     let is_same =
         |it: &Command| it.text == first.text || (!it.operations().is_empty() && it.operations() == first.operations());
-    if let Some(at) = own.steps.iter().position(is_same) {
+    // The rollback has the recorded value, and takes the place of a step that would correct the setting.
+    let is_editor = |it: &Command| it.edited().is_some() || it.corrects_setting();
+    if let Some(at) =
+        own.steps.iter().position(|it| is_same(it) && !is_editor(it) && !(it.acts_now() && sets_memory_limit(it)))
+    {
         if first.restores().is_some() && !own.steps[at].acts_now() {
             own.edit_steps(|steps| {
                 let rest = steps[at + 1..].iter().take_while(|it| it.is_continuation()).count();
@@ -24,7 +28,6 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
         }
         return own;
     }
-    let is_editor = |it: &Command| it.edited().is_some();
     let only_edits = own.steps.iter().all(|it| it.only_reads() || it.follows() || is_editor(it));
     let is_guess = own.fix != FixKind::Auto && finding.explanation.confidence < Confidence::High;
     if is_guess && is_quoted {
@@ -42,6 +45,12 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     let rest = rest.iter().cloned().map(Command::after_that);
     let steps = [first.clone().or_when("to roll back the change")].into_iter().chain(rest);
     Remedy { summary, ..own }.steps(steps.map(Command::of_history))
+}
+
+/// Such a step comes to the same value without the record of the change. The rollback keeps its own number beside it.
+fn sets_memory_limit(step: &Command) -> bool {
+    let [Operation::Edit(_, edit), ..] = step.operations() else { return false };
+    edit.fields().iter().any(|(path, _)| path.ends_with(&["limits".into(), "memory".into()]))
 }
 
 /// Without a rollback, the finding keeps the reading steps of its own remedy.

@@ -2,7 +2,7 @@ use super::*;
 use crate::action::fields;
 
 action! {
-    /// Deletes a StorageClass, whose parameters are immutable, and creates it again with other parameters.
+    /// Deletes a StorageClass, whose parameters are immutable, and creates it again with other parameters, or for a driver of Ceph.
     ///
     /// **Reach.** Volumes that exist keep their parameters. No PVC of the class is provisioned for a moment.
     ///
@@ -14,6 +14,8 @@ action! {
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let Mutation::Recreate(class, patch) = write else { return None };
     let is_listed = |(path, after): &(Vec<String>, &Value)| fields::class(&class.kind, path, after, false).is_some();
-    (class.is(Resource::StorageClass) && Edit::Merge(patch.clone()).fields().iter().all(is_listed))
-        .then(|| Terms::applied(true))
+    let driver = patch.get("provisioner");
+    let is_of_ceph = driver.is_none_or(|it| it.as_str().is_some_and(|it| it.ends_with(".csi.ceph.com")));
+    (class.is(Resource::StorageClass) && is_of_ceph && Edit::Merge(patch.clone()).fields().iter().all(is_listed))
+        .then(|| Terms::applied(driver.is_none()))
 }

@@ -5,7 +5,7 @@ use crate::operation::keys;
 
 action! {
     /// Sets or removes fields of one object. The table below lists them all; a rollback has no way around it. Of the
-    /// ConfigMaps only `rook-ceph-operator-config` is changed. Rook owns the pod templates of its daemons and of the CSI
+    /// ConfigMaps only `rook-ceph-operator-config` and that of the CSI images are changed. Rook owns the pod templates of its daemons and of the CSI
     /// drivers, and another image of the operator is an upgrade. Topology labels are not changed.
     ///
     /// **Reach.** That of the field.
@@ -22,6 +22,7 @@ action! {
 }
 
 const OPERATOR_CONFIG: &str = "rook-ceph-operator-config";
+const IMAGE_SET: &str = "rook-csi-operator-image-set-configmap";
 
 /// whereabouts ignores a `range_end` outside its range, and then assigns the whole subnet.
 fn has_bad_range_end(config: &serde_json::Value) -> bool {
@@ -117,15 +118,21 @@ fn of_shared_setting(object: &Object, path: &[String], after: &Value) -> Option<
 fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool> {
     let key = |at: usize| path.get(at).map_or("", String::as_str);
     match object.kind {
+        Kind::Common(Resource::ConfigMap) if object.name == IMAGE_SET => Some(false),
         Kind::Common(Resource::ConfigMap) => (object.name == OPERATOR_CONFIG).then_some(true),
         Kind::Common(Resource::Node) if key(2).starts_with("topology.") || key(2).contains("failure-domain") => None,
         // Cordons and taints have actions of their own.
         Kind::Common(Resource::Node) => (key(0) == "metadata" || is_rollback).then_some(true),
         Kind::PersistentVolumeClaim => (key(1) == "resources").then_some(false),
-        Kind::Common(Resource::StorageClass) => (key(0) != "parameters").then_some(false),
+        Kind::Common(Resource::StorageClass) => (key(0) == "allowVolumeExpansion").then_some(false),
         Kind::Common(Resource::Deployment | Resource::DaemonSet) | Kind::StatefulSet if key(0) != "metadata" => {
             let is_of_rook = object.name.starts_with("rook-");
+            let is_placement = ["nodeSelector", "affinity", "tolerations"].contains(&key(3))
+                || (key(3) == "priorityClassName" && object.is(Resource::Deployment));
             match role::of(&object.name) {
+                _ if is_placement && !is_rollback => {
+                    [OPERATOR, "ceph-csi-controller-manager"].contains(&&*object.name).then_some(false)
+                }
                 _ if key(1) == "replicas" || (object.name == OPERATOR && key(5) != "resources") => None,
                 Role::Unknown => (key(1) == "strategy" || key(4) == "fsGroupChangePolicy").then_some(false),
                 Role::Controller | Role::NodeAgent

@@ -77,7 +77,17 @@ pub(crate) fn unmounted<'v>(pod: &Pod, message: &str, rows: &'v [VolumeRow]) -> 
 pub(crate) fn refused_pvcs<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Event, &'s StorageClass)>, Gap> {
     let (events, (pvcs, classes)) = both(facts.provision_events(), both(facts.claims(), ceph_classes(facts)))?;
     let waits = |event: &&Event| pvcs.iter().any(|row| row.name == subject(event).1 && row.status == "Pending");
-    let class = |event: &Event| classes.get(quoted_after(&event.message, "StorageClass \"")?).copied();
+    // Not every message names it. A row has no namespace, so all Pending PVCs of that name must agree.
+    let of_pvc = |event: &Event| {
+        let mut own = pvcs
+            .iter()
+            .filter(|row| row.name == subject(event).1 && row.status == "Pending")
+            .map(|row| row.storage_class.as_str());
+        own.next().filter(|first| own.all(|it| it == *first))
+    };
+    let class = |event: &Event| {
+        classes.get(quoted_after(&event.message, "StorageClass \"").or_else(|| of_pvc(event))?).copied()
+    };
     let refused: Vec<_> =
         current(facts, events).filter(waits).filter_map(|event| Some((event, class(event)?))).collect();
     let names: BTreeSet<&str> = refused.iter().map(|(event, _)| subject(event).1).collect();

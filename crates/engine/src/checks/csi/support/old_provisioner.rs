@@ -1,10 +1,14 @@
 //! StorageClasses for the FlexVolume driver, which Rook used before CSI: nothing provisions their volumes any more.
 
+use serde_json::{Map, Value, json};
+
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::csi::recreate_class;
 use crate::checks::csi::support::events::pvcs_named;
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown};
 use crate::objects::kube::{Claim, StorageClass};
+use crate::products::ceph_csi::family;
 use crate::reads::complete;
 use crate::say;
 use crate::shell::{Command, quoted};
@@ -29,13 +33,48 @@ pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unkn
     })?;
     gaps.extend(read.blind);
 
+    let classes = facts.storage_classes()?;
     let found = read.seen.iter().filter(|(_, has_failed)| *has_failed);
     Ok(found
-        .map(|((class, first), _)| finding(ns, class, first, pvcs.iter().filter(|row| waits(class, row)).count()))
+        .map(|((class, first), _)| {
+            finding(ns, (class, classes), first, pvcs.iter().filter(|row| waits(class, row)).count())
+        })
         .collect())
 }
 
-fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usize) -> Finding {
+/// Gives the class the driver and parameters of the classes for RBD on its pool, if these agree.
+fn like_peer(class: &StorageClass, classes: &[StorageClass]) -> Option<Remedy> {
+    const FS_TYPE: &str = "csi.storage.k8s.io/fstype";
+    let of_class = |keys: [&str; 2]| keys.into_iter().find_map(|key| class.parameters.get(key));
+    let (pool, cluster) = (of_class(["blockPool", "pool"])?, of_class(["clusterNamespace", "clusterName"]));
+    let mut peers = classes.iter().filter(|it| {
+        family(&it.provisioner) == Some("rbd")
+            && it.parameters.get("pool") == Some(pool)
+            && it.parameters.get("dataPool") == class.parameters.get("dataBlockPool")
+            && cluster.is_none_or(|ns| it.parameters.get("clusterID") == Some(ns))
+    });
+    let peer = peers
+        .next()
+        .filter(|first| peers.all(|it| (&it.provisioner, &it.parameters) == (&first.provisioner, &first.parameters)))?;
+    let mut parameters = Map::from_iter(class.parameters.keys().map(|key| (key.clone(), Value::Null)));
+    parameters.extend(peer.parameters.iter().map(|(key, value)| (key.clone(), json!(value))));
+    parameters.extend(of_class(["fstype", "fsType"]).map(|it| (FS_TYPE.to_owned(), json!(it))));
+    let remedy = Remedy::proved(say!(
+        "recreate the StorageClass with the driver and parameters of StorageClass {}, which uses the same pool; the pending PVCs are then provisioned. Existing volumes are not affected",
+        peer.metadata.name
+    ));
+    Some(remedy.step(recreate_class(
+        &class.metadata.name,
+        &json!({"provisioner": peer.provisioner, "parameters": parameters}),
+    )))
+}
+
+fn finding(
+    operator_ns: &str,
+    (class, classes): (&StorageClass, &[StorageClass]),
+    first: &ClaimRow,
+    count: usize,
+) -> Finding {
     let name = &class.metadata.name;
     let summary = say!(
         "PVCs stay Pending (PersistentVolumeClaim {}, {} in total): their StorageClass {} uses the FlexVolume driver {}, which Rook replaced with CSI",
@@ -45,7 +84,7 @@ fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usi
         class.provisioner
     );
     let driver = format!("{operator_ns}.rbd.csi.ceph.com");
-    let remedy = Remedy::proved(say!(
+    let by_hand = Remedy::proved(say!(
         "recreate the StorageClass for CSI driver {}, with clusterID, pool and secrets as in csi/rbd/storageclass.yaml of the installed Rook version; the pending PVCs are then provisioned. Existing volumes are not affected",
         driver
     ))
@@ -55,5 +94,5 @@ fn finding(operator_ns: &str, class: &StorageClass, first: &ClaimRow, count: usi
     )));
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
     let evidence = Evidence::field(&object, "provisioner", &class.provisioner);
-    Finding::warning(object, summary, remedy).detail("flex").evidence([evidence])
+    Finding::warning(object, summary, like_peer(class, classes).unwrap_or(by_hand)).detail("flex").evidence([evidence])
 }

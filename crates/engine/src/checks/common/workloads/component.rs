@@ -1,0 +1,107 @@
+//! The components of a cluster, and where each has its settings.
+
+use crate::facts::{Kind, kinds};
+
+pub(crate) struct Component {
+    /// The beginnings of its workloads' names. One that starts with a dot may be anywhere in a name.
+    names: &'static [&'static str],
+    /// Its main container.
+    pub container: &'static str,
+    pub home: Home,
+    /// In MiB: a limit that upstream recommends or ships, and so the least to which one is raised.
+    pub memory: u32,
+    /// Whether the cluster can do without all its pods for a moment.
+    pub is_mild: bool,
+}
+
+/// The object from which a workload is written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Home {
+    /// The keys in the CephCluster's `resources`, `placement` and `priorityClassNames`.
+    Cluster { resources: &'static str, placement: &'static str, priority: &'static str },
+    /// A section of the resource that a label of the pod names.
+    Resource { kind: Kind, label: &'static str, section: &'static str },
+    /// A section of a Driver; up to Rook 1.19, the keys of the operator's ConfigMap that have this word.
+    Csi { section: &'static str, word: &'static str },
+    /// No operator writes it.
+    Workload,
+}
+
+const fn cluster(resources: &'static str, placement: &'static str, priority: &'static str) -> Home {
+    Home::Cluster { resources, placement, priority }
+}
+
+const fn resource(kind: Kind, label: &'static str, section: &'static str) -> Home {
+    Home::Resource { kind, label, section }
+}
+
+const fn row(
+    names: &'static [&'static str],
+    container: &'static str,
+    home: Home,
+    memory: u32,
+    is_mild: bool,
+) -> Component {
+    Component { names, container, home, memory, is_mild }
+}
+
+const CONTROLLER: Home = Home::Csi { section: "controllerPlugin", word: "PROVISIONER" };
+const NODE_PLUGIN: Home = Home::Csi { section: "nodePlugin", word: "PLUGIN" };
+
+/// The first match counts.
+#[rustfmt::skip]
+const TABLE: &[Component] = &[
+    row(&["rook-ceph-operator"], "rook-ceph-operator", Home::Workload, 512, false),
+    row(&["rook-ceph-mon-"], "mon", cluster("mon", "mon", "mon"), 1024, false),
+    row(&["rook-ceph-mgr-"], "mgr", cluster("mgr", "mgr", "mgr"), 512, true),
+    row(&["rook-ceph-osd-prepare-"], "provision", cluster("prepareosd", "prepareosd", "osd"), 1200, true),
+    row(&["rook-ceph-osd-"], "osd", cluster("osd", "osd", "osd"), 2048, false),
+    row(&["rook-ceph-exporter-"], "ceph-exporter", cluster("exporter", "", "exporter"), 128, true),
+    row(&["rook-ceph-crashcollector-"], "ceph-crash", cluster("crashcollector", "", "crashcollector"), 60, false),
+    row(&["rook-ceph-detect-version"], "cmd-reporter", cluster("cmd-reporter", "mon", ""), 1024, false),
+    row(&["rook-ceph-mds-"], "mds", resource(kinds::FILESYSTEM, "rook_file_system", "metadataServer"), 4096, true),
+    row(&["rook-ceph-rgw-"], "rgw", resource(kinds::OBJECT_STORE, "rook_object_store", "gateway"), 2048, false),
+    row(&["rook-ceph-nfs-"], "nfs-ganesha", resource(kinds::NFS, "ceph_nfs", "server"), 1024, false),
+    row(&["ceph-csi-controller-manager"], "manager", Home::Workload, 512, false),
+    row(&[".csi.ceph.com-ctrlplugin", "csi-rbdplugin-provisioner", "csi-cephfsplugin-provisioner", "csi-nfsplugin-provisioner"], "", CONTROLLER, 1024, false),
+    row(&[".csi.ceph.com-nodeplugin", "csi-rbdplugin", "csi-cephfsplugin", "csi-nfsplugin"], "", NODE_PLUGIN, 1024, false),
+    row(&["kube-multus", "multus", "whereabouts"], "", Home::Workload, 256, false),
+    row(&["ovs-ovn"], "openvswitch", Home::Workload, 1000, false),
+    row(&["kube-ovn-cni"], "cni-server", Home::Workload, 1024, false),
+    row(&["kube-ovn-controller"], "kube-ovn-controller", Home::Workload, 1024, false),
+];
+
+/// The containers that have settings of their own: their key in a CephCluster's or Driver's `resources`.
+const SIDECARS: &[(&str, &str)] = &[
+    ("log-collector", "logcollector"),
+    ("watch-active", "mgr-sidecar"),
+    ("driver-registrar", "registrar"),
+    ("csi-provisioner", "provisioner"),
+    ("csi-attacher", "attacher"),
+    ("csi-resizer", "resizer"),
+    ("csi-snapshotter", "snapshotter"),
+    ("csi-addons", "addons"),
+    ("csi-omap-generator", "omapGenerator"),
+    ("liveness-prometheus", "liveness"),
+    ("log-rotator", "logRotator"),
+];
+
+impl Component {
+    pub fn of(workload: &str) -> Option<&'static Self> {
+        let is_named = |name: &&str| workload.starts_with(name) || (name.starts_with('.') && workload.contains(name));
+        TABLE.iter().find(|it| it.names.iter().any(is_named))
+    }
+
+    pub fn with_container(name: &str) -> Option<&'static Self> {
+        TABLE.iter().find(|it| it.container == name && !name.is_empty())
+    }
+
+    /// Whether Rook looks for disks on the nodes that its placement allows.
+    pub fn selects_disks(&self) -> bool {
+        matches!(self.home, Home::Cluster { priority: "osd", .. })
+    }
+}
+
+pub(crate) fn sidecar_key(container: &str) -> Option<&'static str> {
+    SIDECARS.iter().find(|(name, _)| *name == container).map(|(_, key)| *key)
+}

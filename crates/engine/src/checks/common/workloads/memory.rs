@@ -1,0 +1,104 @@
+//! A container that is killed at its memory limit.
+
+use serde_json::{Value, json};
+
+use super::component::{Component, sidecar_key};
+use super::setting::{Field, settings};
+use super::{Fix, Origin, Workload};
+use crate::check::Evidence;
+use crate::checks::common::quantity::{MIB, bytes, text};
+use crate::facts::{Facts, Gap};
+use crate::objects::kube::{Container, ContainerStatus, Pod, PodSpec, Terminated};
+use crate::say;
+
+const SIGKILL: i32 = 137;
+/// In MiB, for a sidecar and for a container of no known component.
+const ANY_CONTAINER: u32 = 256;
+const LIMIT: &[&str] = &["limits", "memory"];
+
+/// The least limit to which a container is raised, in bytes.
+fn least(component: Option<&Component>, container: &str) -> f64 {
+    f64::from(component.filter(|_| sidecar_key(container).is_none()).map_or(ANY_CONTAINER, |it| it.memory)) * MIB
+}
+
+fn component(pod: &Pod) -> Option<&'static Component> {
+    Workload::of_pod(pod).map(|it| it.component)
+}
+
+pub(crate) fn limit(container: &Container) -> Option<f64> {
+    bytes(&text(container.resources.limits.get("memory")?))
+}
+
+/// Twice the limit that was too small, and no less than the component is known to work with.
+pub(crate) fn raised(component: Option<&Component>, container: &str, limit: f64) -> String {
+    format!("{}Mi", ((2.0 * limit).max(least(component, container)) / MIB).ceil() as u64)
+}
+
+pub(crate) fn raised_in(pod: &Pod, container: &str) -> String {
+    raised(component(pod), container, pod.container(container).and_then(limit).unwrap_or_default())
+}
+
+/// Whether the limit is so low that it explains a kill, whatever the load was.
+pub(crate) fn is_tiny(pod: &Pod, container: &Container) -> bool {
+    limit(container).is_some_and(|it| it < least(component(pod), &container.name) / 8.0)
+}
+
+/// The end of a container that was killed for memory. The runtime misses some of these kills, and reports only the signal or
+/// a failed start.
+pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerStatus) -> Option<&'s Terminated> {
+    let end = status.terminated()?;
+    let is_signalled = end.exit_code == SIGKILL && end.reason == "Error" && !status.ready;
+    let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
+    (end.reason == "OOMKilled" || (is_unreported && is_tiny(pod, container))).then_some(end)
+}
+
+pub(crate) fn is_killed(pod: &Pod) -> bool {
+    pod.containers().any(|(container, status)| status.and_then(|it| kill(pod, container, it)).is_some())
+}
+
+pub(crate) enum Raise {
+    /// `is_set` if the setting has the pod's limit. If it has none, a LimitRange gave the pod one.
+    Needed { fix: Box<Fix>, is_set: bool },
+    /// The setting is higher already, and the pod has yet to be replaced.
+    Pending(Evidence),
+}
+
+/// `None` if the setting is not known, or is lower still than the pod's limit.
+pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Raise>, Gap> {
+    let Some((workload, current)) = Workload::of_pod(pod).zip(pod.container(container).and_then(limit)) else {
+        return Ok(None);
+    };
+    let all = settings(facts, &workload, Field::Resources(container))?;
+    let Some(setting) = all.iter().find(|it| !it.get(LIMIT).is_null()).or(all.last()) else { return Ok(None) };
+    let is_set = !setting.get(LIMIT).is_null();
+    let configured = bytes(&text(setting.get(LIMIT)));
+    if is_set && configured != Some(current) {
+        return Ok((configured > Some(current)).then(|| Raise::Pending(setting.evidence(LIMIT))));
+    }
+    let known = workload.known_good(facts, |spec: &PodSpec, origin| {
+        let other = spec.containers.iter().chain(&spec.init_containers).find(|it| it.name == container)?;
+        let value = other.resources.limits.get("memory");
+        let is_enough = match limit(other) {
+            Some(limit) => limit > current && limit >= least(Some(workload.component), container) / 8.0,
+            // `fix --yes` raises the limits of these, and must not remove one.
+            None => is_set && origin == Origin::Previous && !workload.component.is_mild,
+        };
+        let request = other.resources.requests.get("memory").filter(|_| origin == Origin::Previous);
+        is_enough.then(|| (value.cloned().unwrap_or_default(), request.cloned().unwrap_or_default()))
+    })?;
+    let ((value, request), origin) =
+        known.unwrap_or(((raised_in(pod, container).into(), Value::Null), Origin::Computed));
+    let (field, object) = (setting.field(LIMIT), setting.object());
+    let summary = match &value {
+        Value::Null => say!("remove {} from {}", field, object),
+        value => say!("raise {} in {} to {}", field, object, text(value)),
+    };
+    let mut patch = json!({"limits": {"memory": value}});
+    // With the same request too, the pods that the update has not reached need no restart.
+    let amount = |it: &Value| bytes(&text(it));
+    if origin == Origin::Previous && amount(&request) != amount(setting.get(&["requests", "memory"])) {
+        patch["requests"] = json!({"memory": request});
+    }
+    let fix = Fix::of_patch(facts, &workload, (setting, LIMIT), (patch, origin), summary)?;
+    Ok(fix.map(|fix| Raise::Needed { fix: Box::new(fix), is_set }))
+}

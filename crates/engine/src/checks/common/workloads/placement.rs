@@ -1,0 +1,246 @@
+//! A pod that no node takes, because of its requests, its node affinity or selector, or a taint.
+
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+
+use super::setting::{Field, Setting, settings};
+use super::{Fix, Origin, Workload};
+use crate::checks::common::hostnames::bound_node;
+use crate::checks::common::pods::meant_for;
+use crate::checks::common::quantity::{bytes, text};
+use crate::checks::common::taints::{is_custom, is_tolerated};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, optional};
+use crate::hazard::Hazard;
+use crate::lang::listed;
+use crate::objects::kube::{LabelSelector, Node, Pod, PodSpec, Taint, Toleration};
+use crate::say;
+
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+/// What Rook's chart requests for most pods, where no other value is known.
+const DEFAULT_CPU: &str = "500m";
+
+/// The fix, and the condition on which it applies. `None` if no setting of the pod is seen to keep it off all nodes.
+pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<(Fix, &'static str)>, Gap> {
+    // Rook keeps a Job that is still active, whatever its settings say.
+    let Some(workload) = Workload::of_pod(pod).filter(|it| it.kind != "Job") else { return Ok(None) };
+    let Some(nodes) = possible_nodes(facts, pod)?.filter(|it| !it.is_empty()) else { return Ok(None) };
+    let selected = Vec::from_iter(nodes.iter().copied().filter(|it| selects(&pod.spec, it)));
+    let tolerated = Vec::from_iter(selected.iter().copied().filter(|it| untolerated(it, &pod.spec).next().is_none()));
+    Ok(match () {
+        () if selected.is_empty() => match selector(facts, &workload, &nodes)? {
+            None => affinity(facts, &workload, &nodes)?,
+            fix => fix,
+        }
+        .map(|it| (it, "to correct the rule")),
+        () if tolerated.is_empty() => toleration(facts, &workload, &selected)?.map(|it| (it, "to add the toleration")),
+        () => request(facts, &workload, &tolerated, message)?.map(|it| (it, "to lower the request")),
+    })
+}
+
+/// The node that a pod is pinned to, or else all. `None` unless each was read.
+fn possible_nodes<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Option<Vec<&'s Node>>, Gap> {
+    let facts = facts.fresh();
+    let pinned = bound_node(&facts, pod)?.map(|it| it.name).or(meant_for(pod).map(str::to_owned));
+    let rows = optional(facts.nodes())?.unwrap_or_default().iter();
+    let rows = Vec::from_iter(rows.filter(|it| pinned.as_ref().is_none_or(|name| it.name == *name)));
+    if rows.len() > OPEN_AT_MOST {
+        return Ok(None);
+    }
+    let read = facts.each(rows, |facts, row| facts.object::<Node>("", &row.name))?;
+    Ok(read.seen.into_iter().map(|(_, it)| it).collect::<Option<_>>().filter(|_| read.blind.is_empty()))
+}
+
+fn terms(node_affinity: &Value) -> &[Value] {
+    node_affinity[REQUIRED]["nodeSelectorTerms"].as_array().map_or(&[], Vec::as_slice)
+}
+
+/// A term that cannot be evaluated may match.
+fn any_matches(terms: &[Value], node: &Node) -> bool {
+    let matches = |term: &Value| {
+        let Ok(term) = LabelSelector::deserialize(term) else { return true };
+        term.match_expressions.iter().any(|it| ["Gt", "Lt"].contains(&&*it.operator))
+            || term.matches(&node.metadata.labels)
+    };
+    terms.is_empty() || terms.iter().any(matches)
+}
+
+fn has_labels(spec: &PodSpec, node: &Node) -> bool {
+    spec.node_selector.iter().all(|(key, value)| node.metadata.labels.get(key) == Some(value))
+}
+
+fn selects(spec: &PodSpec, node: &Node) -> bool {
+    has_labels(spec, node) && any_matches(terms(&spec.affinity["nodeAffinity"]), node)
+}
+
+fn untolerated<'n>(node: &'n Node, spec: &PodSpec) -> impl Iterator<Item = &'n Taint> {
+    node.spec.taints.iter().filter(|it| !is_tolerated(it, &spec.tolerations))
+}
+
+fn selector(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+    let is_missing =
+        |(key, value): &(&String, &String)| nodes.iter().all(|it| it.metadata.labels.get(*key) != Some(value));
+    let Some((key, value)) = workload.spec.node_selector.iter().find(is_missing) else { return Ok(None) };
+    let Some(setting) = settings(facts, workload, Field::NodeSelector)?.pop().filter(|it| it.value[key] == **value)
+    else {
+        return Ok(None);
+    };
+    let right = match workload.previous(facts)?.filter(|old| nodes.iter().any(|it| selects(old, it))) {
+        Some(old) => (old.node_selector.get(key).cloned().into(), Origin::Previous),
+        None => (Value::Null, Origin::Computed),
+    };
+    Fix::new(facts, workload, (&setting, &[key]), right)
+}
+
+fn expressions(terms: &[Value]) -> Vec<&Value> {
+    terms.iter().filter_map(|it| it["matchExpressions"].as_array()).flatten().collect()
+}
+
+fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+    let fits = |terms: &[Value]| nodes.iter().any(|it| has_labels(workload.spec, it) && any_matches(terms, it));
+    let current = terms(&workload.spec.affinity["nodeAffinity"]);
+    let is_culprit = |it: &Setting| {
+        let own = terms(&it.value);
+        nodes.iter().all(|it| !any_matches(own, it))
+            && expressions(own).iter().all(|it| expressions(current).contains(it))
+    };
+    let Some(setting) = settings(facts, workload, Field::NodeAffinity)?.into_iter().find(is_culprit) else {
+        return Ok(None);
+    };
+    let (own, previous) = (terms(&setting.value), workload.previous(facts)?);
+    let (right, origin) = match previous.as_ref().map(|it| terms(&it.affinity["nodeAffinity"])).filter(|it| fits(it)) {
+        Some(old) if own == current => (old.to_vec(), Origin::Previous),
+        // Rook has merged the rules of several settings into one term.
+        Some(old) if own.len() == 1 && old.len() <= 1 => {
+            let (before, now) = (expressions(old), expressions(current));
+            let kept = expressions(own).into_iter().filter(|it| before.contains(it));
+            (one_term(kept.chain(before.iter().copied().filter(|it| !now.contains(it)))), Origin::Previous)
+        }
+        _ if own.len() == 1 => {
+            (one_term(expressions(own).into_iter().filter(|it| fits(&one_term([*it])))), Origin::Computed)
+        }
+        _ => return Ok(None),
+    };
+    // Without the rule, Rook would look for disks on nodes that it was meant to leave alone.
+    let selects_disks = workload.component.selects_disks() || setting.path.iter().any(|it| it == "all");
+    if !fits(&right) || (origin == Origin::Computed && selects_disks) {
+        return Ok(None);
+    }
+    let (field, object) = (setting.field(&[]), setting.object());
+    let has_other_rules = setting.value.as_object().is_some_and(|it| it.len() > 1);
+    let (patch, summary) = match (&right[..], has_other_rules) {
+        ([], false) => (Value::Null, say!("remove {} from {}", field, object)),
+        ([], true) => (json!({REQUIRED: null}), say!("remove the required rule from {} in {}", field, object)),
+        _ => (
+            json!({REQUIRED: {"nodeSelectorTerms": right}}),
+            say!("let {} in {} require {}", field, object, query(&right)),
+        ),
+    };
+    let fix = Fix::of_patch(facts, workload, (&setting, &[]), (patch, origin), summary)?;
+    Ok(fix.map(|mut it| {
+        it.evidence.excerpt = query(own);
+        it
+    }))
+}
+
+fn one_term<'v>(expressions: impl IntoIterator<Item = &'v Value>) -> Vec<Value> {
+    let all = Vec::from_iter(expressions);
+    Vec::from_iter((!all.is_empty()).then(|| json!({"matchExpressions": all})))
+}
+
+/// `role in (storage)`
+fn query(terms: &[Value]) -> String {
+    Vec::from_iter(terms.iter().filter_map(|it| Some(LabelSelector::deserialize(it).ok()?.query()))).join("; ")
+}
+
+fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+    // The taints of Kubernetes and of known controllers show another fault, or a node that is not meant for storage.
+    let mut candidates = nodes.iter().filter(|it| untolerated(it, workload.spec).all(is_custom));
+    let previous = workload.previous(facts)?;
+    let was_tolerated = |node: &&&Node| previous.as_ref().is_some_and(|old| untolerated(node, old).next().is_none());
+    let (node, origin) = match (candidates.clone().find(was_tolerated), candidates.next()) {
+        (Some(node), _) => (node, Origin::Previous),
+        (None, Some(node)) => (node, Origin::Computed),
+        (None, None) => return Ok(None),
+    };
+    let (all, taints) =
+        (settings(facts, workload, Field::Tolerations)?, Vec::from_iter(untolerated(node, workload.spec)));
+    let configured =
+        Vec::from_iter(all.iter().flat_map(|it| Vec::<Toleration>::deserialize(&it.value).unwrap_or_default()));
+    // The pod may be older than its settings.
+    let Some(setting) = all.into_iter().next().filter(|_| !taints.iter().any(|it| is_tolerated(it, &configured)))
+    else {
+        return Ok(None);
+    };
+    let mut tolerations = setting.value.as_array().cloned().unwrap_or_default();
+    tolerations.extend(taints.iter().map(|taint| {
+        let old =
+            previous.iter().flat_map(|it| &it.tolerations).find(|it| it.covers(taint) && origin == Origin::Previous);
+        let fields =
+            old.map_or([&*taint.key, "Exists", "", &taint.effect], |it| [&it.key, &it.operator, &it.value, &it.effect]);
+        let set = ["key", "operator", "value", "effect"].into_iter().zip(fields).filter(|(_, it)| !it.is_empty());
+        Value::from(Map::from_iter(set.map(|(key, value)| (key.to_owned(), value.into()))))
+    }));
+    let names = listed(taints.iter().map(ToString::to_string));
+    let summary = say!("add a toleration for {} to {} in {}", names, setting.field(&[]), setting.object());
+    let Some(mut fix) = Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)? else {
+        return Ok(None);
+    };
+    if origin == Origin::Computed && workload.component.selects_disks() && !is_only_on_osd_nodes(facts, &taints)? {
+        fix.command = fix.command.with_hazard(Hazard::NewOsds);
+    }
+    Ok(Some(fix))
+}
+
+/// Whether no node would get its first OSD if these taints were tolerated.
+fn is_only_on_osd_nodes(facts: &Facts<'_>, taints: &[&Taint]) -> Result<bool, Gap> {
+    let facts = facts.fresh();
+    let Some((rows, osds)) = optional(facts.nodes())?.zip(optional(facts.osd_pods())?) else { return Ok(false) };
+    let others = facts.each(rows.iter().filter(|row| osds.iter().all(|it| it.node != row.name)), |facts, row| {
+        facts.object::<Node>("", &row.name)
+    })?;
+    let has_taint = |node: &Node| node.spec.taints.iter().any(|own| taints.iter().any(|it| it.key == own.key));
+    // The node of the pending OSD may be among them.
+    let tainted = others.seen.iter().filter(|(_, node)| node.is_some_and(has_taint)).count();
+    let pending = osds.iter().filter(|it| it.node.is_empty()).count().min(1);
+    Ok(others.blind.is_empty() && tainted <= pending)
+}
+
+fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message: &str) -> Result<Option<Fix>, Gap> {
+    let amount = |it: &Value| bytes(&text(it));
+    let lacking = ["memory", "cpu"].into_iter().filter(|it| message.contains(&format!("Insufficient {it}")));
+    for resource in lacking {
+        let sizes: Option<Vec<f64>> = nodes.iter().map(|it| amount(it.status.allocatable.get(resource)?)).collect();
+        let requests = workload
+            .spec
+            .containers
+            .iter()
+            .filter_map(|it| Some((&it.name, amount(it.resources.requests.get(resource)?)?)));
+        let largest = requests.max_by(|one, other| one.1.total_cmp(&other.1));
+        let Some(((container, current), room)) = largest.zip(sizes.and_then(|it| it.into_iter().reduce(f64::max)))
+        else {
+            continue;
+        };
+        let all = settings(facts, workload, Field::Resources(container))?;
+        // A request that is not set is the limit.
+        let places = all.iter().flat_map(|it| ["requests", "limits"].map(|key| (it, [key, resource])));
+        let set = places.into_iter().find(|(it, field)| !it.get(field).is_null());
+        let Some((setting, field)) = set.filter(|(it, field)| amount(it.get(field)) == Some(current)) else { continue };
+        let known = workload.known_good(facts, |spec, origin| {
+            let resources = &spec.containers.iter().find(|it| it.name == *container)?.resources;
+            let value = if field[0] == "limits" { &resources.limits } else { &resources.requests }.get(resource);
+            let needs = value.or(resources.limits.get(resource)).map_or(Some(0.0), amount)?;
+            // Without a request of its own, the pod would get the limit that is set now.
+            let falls_back = value.is_none() && field[0] == "requests" && !setting.get(&["limits", resource]).is_null();
+            // Healthy peers may be on larger nodes, so they show only that an impossible request is a mistake.
+            (needs < current && needs <= room && !falls_back && (origin == Origin::Previous || current > room))
+                .then(|| value.cloned().unwrap_or_default())
+        })?;
+        let default =
+            if resource == "cpu" { DEFAULT_CPU.to_owned() } else { format!("{}Mi", workload.component.memory) };
+        let computed = (current > room && bytes(&default) <= Some(room)).then(|| (default.into(), Origin::Computed));
+        if let Some(right) = known.or(computed) {
+            return Fix::new(facts, workload, (setting, &field), right);
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,288 @@
+//! Every component with every fault of a setting. A cell changes a good value into a bad one, as an edit and its rollout would,
+//! and expects a fix that restores the good one where it was changed.
+
+use rookdoctor::check::Confidence;
+use rookdoctor::diagnosis::{Diagnosis, Placed};
+use rookdoctor::facts::archive::Tree;
+use rookdoctor_knowledge::action::Mutation;
+use rookdoctor_knowledge::operation::Edit;
+use rookdoctor_scenarios::happens::edit::{add, edit, everywhere, matches};
+use serde_json::{Value, json};
+
+use crate::fixes::{Fixture, after, tree};
+use crate::support;
+
+const NEW: &str = "healthy-hostnet-120";
+const OLD: &str = "healthy-classic-podnet";
+const REVISION: &str = "deployment.kubernetes.io/revision";
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Fault {
+    OomKilled,
+    Exit137,
+    Request,
+    Affinity,
+    Taint,
+    PriorityClass,
+}
+
+use Fault::*;
+
+const ALL: &[Fault] = &[OomKilled, Exit137, Request, Affinity, Taint, PriorityClass];
+const MEMORY: &[Fault] = &[OomKilled, Exit137];
+
+/// The places are those of Rook's and the ceph-csi-operator's CRDs.
+struct Component {
+    base: &'static str,
+    /// The beginning of its workload's name.
+    workload: &'static str,
+    container: &'static str,
+    /// The end of a file's path, and an object's name in it.
+    source: (&'static str, &'static str),
+    /// The pointers to its resources, node affinity, tolerations and PriorityClass.
+    fields: [&'static str; 4],
+    faults: &'static [Fault],
+}
+
+const CLUSTER: (&str, &str) = ("/cephclusters.yaml", "*");
+const DRIVER: (&str, &str) = ("/drivers.yaml", "rook-system.rbd.csi.ceph.com");
+const POD: [&str; 4] = [
+    "/spec/template/spec/containers/0/resources",
+    "/spec/template/spec/affinity/nodeAffinity",
+    "/spec/template/spec/tolerations",
+    "/spec/template/spec/priorityClassName",
+];
+
+#[rustfmt::skip]
+const COMPONENTS: &[Component] = &[
+    Component { base: NEW, workload: "rook-ceph-operator", container: "rook-ceph-operator", source: ("/deployments.yaml", "rook-ceph-operator"), fields: POD, faults: ALL },
+    Component { base: NEW, workload: "ceph-csi-controller-manager", container: "manager", source: ("/deployments.yaml", "ceph-csi-controller-manager"), fields: POD, faults: ALL },
+    Component { base: OLD, workload: "rook-ceph-mon-b", container: "mon", source: CLUSTER, faults: ALL,
+        fields: ["/spec/resources/mon", "/spec/placement/mon/nodeAffinity", "/spec/placement/mon/tolerations", "/spec/priorityClassNames/mon"] },
+    Component { base: OLD, workload: "rook-ceph-mgr-b", container: "mgr", source: CLUSTER, faults: ALL,
+        fields: ["/spec/resources/mgr", "/spec/placement/all/nodeAffinity", "/spec/placement/mgr/tolerations", "/spec/priorityClassNames/mgr"] },
+    Component { base: OLD, workload: "rook-ceph-osd-1", container: "osd", source: CLUSTER, faults: ALL,
+        fields: ["/spec/resources/osd", "/spec/placement/osd/nodeAffinity", "/spec/placement/osd/tolerations", "/spec/priorityClassNames/osd"] },
+    Component { base: OLD, workload: "rook-ceph-osd-1", container: "osd", source: CLUSTER, faults: &[OomKilled, Request], fields: ["/spec/storage/nodes/0/resources", "", "", ""] },
+    Component { base: OLD, workload: "rook-ceph-osd-1", container: "log-collector", source: CLUSTER, faults: MEMORY, fields: ["/spec/resources/logcollector", "", "", ""] },
+    Component { base: OLD, workload: "rook-ceph-exporter-birch-w1", container: "ceph-exporter", source: CLUSTER, faults: &[OomKilled, Exit137, Request, PriorityClass],
+        fields: ["/spec/resources/exporter", "", "", "/spec/priorityClassNames/exporter"] },
+    Component { base: OLD, workload: "rook-ceph-mds-shared-b", container: "mds", source: ("/cephfilesystems.yaml", "shared"), faults: ALL,
+        fields: ["/spec/metadataServer/resources", "/spec/metadataServer/placement/nodeAffinity", "/spec/metadataServer/placement/tolerations", "/spec/metadataServer/priorityClassName"] },
+    Component { base: OLD, workload: "rook-ceph-rgw-objects-a", container: "rgw", source: ("/cephobjectstores.yaml", "objects"), faults: ALL,
+        fields: ["/spec/gateway/resources", "/spec/gateway/placement/nodeAffinity", "/spec/gateway/placement/tolerations", "/spec/gateway/priorityClassName"] },
+    Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-ctrlplugin", container: "csi-provisioner", source: DRIVER, faults: ALL,
+        fields: ["/spec/controllerPlugin/resources/provisioner", "/spec/controllerPlugin/affinity/nodeAffinity", "/spec/controllerPlugin/tolerations", "/spec/controllerPlugin/priorityClassName"] },
+    Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-nodeplugin", container: "csi-rbdplugin", source: DRIVER, faults: MEMORY, fields: ["/spec/nodePlugin/resources/plugin", "", "", ""] },
+];
+
+fn requiring(key: &str, value: &str) -> Value {
+    let term = json!({"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]});
+    json!({"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}})
+}
+
+impl Fault {
+    /// Its index in `fields`, and its good and bad value.
+    fn values(self) -> (usize, [Value; 2]) {
+        match self {
+            OomKilled | Exit137 => (0, ["3Gi", "6Mi"].map(|it| json!({"limits": {"memory": it}}))),
+            Request => (0, ["100m", "100"].map(|it| json!({"requests": {"cpu": it}}))),
+            Affinity => (1, ["linux", "linx"].map(|it| requiring("kubernetes.io/os", it))),
+            Taint => (2, [json!([{"key": "dedicated", "operator": "Exists"}]), json!([])]),
+            PriorityClass => (3, ["system-cluster-critical", "storage-high"].map(Value::from)),
+        }
+    }
+}
+
+fn set(object: &mut Value, pointer: &str, value: &Value) {
+    let field = pointer.split('/').skip(1).fold(object, |it, key| match key.parse::<usize>() {
+        Ok(index) => &mut it[index],
+        Err(_) => &mut it[key],
+    });
+    *field = value.clone();
+}
+
+/// The first object of this name in the files that end so.
+fn find(tree: &Tree, (end, name): (&str, &str)) -> (String, Value) {
+    let mut objects = everywhere(tree, end)
+        .into_iter()
+        .flat_map(|path| tree.file(&path).unwrap().objects().unwrap().into_iter().map(move |it| (path.clone(), it)));
+    objects
+        .find(|(_, it)| matches(name, it["metadata"]["name"].as_str().unwrap()))
+        .unwrap_or_else(|| panic!("no {name} in {end}"))
+}
+
+fn change(tree: &mut Tree, object: (&str, &str), mut change: impl FnMut(&mut Value)) {
+    let (path, _) = find(tree, object);
+    edit(tree, &path, object.1, |it| {
+        change(it);
+        true
+    })
+    .unwrap();
+}
+
+impl Component {
+    fn set_in_pod(&self, spec: &mut Value, field: usize, value: &Value) {
+        let container =
+            spec["containers"].as_array().unwrap().iter().position(|it| it["name"] == self.container).unwrap();
+        set(spec, &POD[field].replace("/spec/template/spec", "").replace("/0/", &format!("/{container}/")), value);
+    }
+
+    fn broken(&self, fault: Fault) -> Tree {
+        let (mut tree, (field, [good, bad])) = (tree(self.base), fault.values());
+        let (pods, is_daemon_set) = (format!("{}-*", self.workload), self.workload.ends_with("nodeplugin"));
+        let (pods_file, pod) = find(&tree, ("/core/pods.yaml", &pods));
+        // A DaemonSet's update stops at its first pod.
+        let broken = if is_daemon_set { pod["metadata"]["name"].as_str().unwrap() } else { &pods };
+        change(&mut tree, ("/core/pods.yaml", &pods), |it| self.set_in_pod(&mut it["spec"], field, &good));
+        change(&mut tree, ("/core/pods.yaml", broken), |it| self.set_in_pod(&mut it["spec"], field, &bad));
+        change(
+            &mut tree,
+            (if is_daemon_set { "/daemonsets.yaml" } else { "/deployments.yaml" }, self.workload),
+            |it| {
+                self.set_in_pod(&mut it["spec"]["template"]["spec"], field, &bad);
+                it["metadata"]["annotations"][REVISION] = "8".into();
+                it["status"]["readyReplicas"] = 0.into();
+            },
+        );
+        let replica_set = pod["metadata"]["ownerReferences"][0]["name"].as_str().unwrap();
+        if !is_daemon_set {
+            let (path, mut old) = find(&tree, ("/replicasets.yaml", replica_set));
+            // The examples' ReplicaSets have shortened templates.
+            let spec = find(&tree, ("/deployments.yaml", self.workload)).1["spec"]["template"]["spec"].take();
+            old["spec"]["template"]["spec"] = spec.clone();
+            change(&mut tree, ("/replicasets.yaml", replica_set), |it| {
+                it["spec"]["template"]["spec"] = spec.clone();
+                it["metadata"]["annotations"][REVISION] = "8".into();
+                it["status"]["replicas"] = u8::from(fault != PriorityClass).into();
+            });
+            self.set_in_pod(&mut old["spec"]["template"]["spec"], field, &good);
+            old["metadata"]["annotations"][REVISION] = "7".into();
+            old["metadata"]["name"] = format!("{}-5d9c7b6f4", self.workload).into();
+            old["metadata"]["creationTimestamp"] = "2023-01-01T00:00:00Z".into();
+            (old["spec"]["replicas"], old["status"]) = (0.into(), json!({"replicas": 0}));
+            add(&mut tree, &path, &[old]).unwrap();
+        }
+        change(&mut tree, self.source, |it| {
+            if self.fields[field].contains("/nodes/") {
+                it["spec"]["storage"]["nodes"] = json!([{"name": pod["spec"]["nodeName"]}]);
+            }
+            set(it, self.fields[field], &bad);
+        });
+        let crash = |reason| json!({"crash": {"pod": broken, "container": self.container, "since": "6m", "exit": 137, "reason": reason}});
+        let pending = |why: &str| json!({"unschedulable": {"pod": broken, "since": "6m", "message": format!("0/4 nodes are available: {why}.")}});
+        let verb = match fault {
+            OomKilled => crash("OOMKilled"),
+            Exit137 => crash("Error"),
+            Request => pending("4 Insufficient cpu"),
+            Affinity => pending("4 node(s) didn't match Pod's node affinity/selector"),
+            Taint => {
+                for path in
+                    Vec::from_iter(tree.below("cluster-scoped-resources/core/nodes/").map(|(it, _)| it.to_owned()))
+                {
+                    let taint = json!({"key": "dedicated", "value": "storage", "effect": "NoSchedule"});
+                    edit(&mut tree, &path, "*", |it| {
+                        it["spec"]["taints"] = json!([taint]);
+                        true
+                    })
+                    .unwrap();
+                }
+                pending("4 node(s) had untolerated taint {dedicated: storage}")
+            }
+            PriorityClass => {
+                edit(&mut tree, &pods_file, broken, |_| false).unwrap();
+                let about = format!("ReplicaSet/{}/{replica_set}", pod["metadata"]["namespace"].as_str().unwrap());
+                let message = format!(
+                    "Error creating: pods \"{replica_set}-\" is forbidden: no PriorityClass with name storage-high was found"
+                );
+                json!({"event": {"about": about, "reason": "FailedCreate", "message": message, "since": "6m", "last": "20s", "count": 12}})
+            }
+        };
+        let down = match self.container {
+            "mon" => Some(json!({"mon_down": ["b"]})),
+            "osd" => Some(json!({"osd_down": [1]})),
+            _ => None,
+        };
+        after(tree, [verb].into_iter().chain(down).collect())
+    }
+
+    /// The root cause and the number of its step that gives the source the good value.
+    fn fix<'d>(&self, fault: Fault, tree: &Tree, diagnosis: &'d Diagnosis) -> Option<(&'d Placed, usize)> {
+        let ((_, source), (field, [good, _])) = (find(tree, self.source), fault.values());
+        let restores = |write: &Mutation| {
+            let Mutation::Edit(object, edit) = write else { return false };
+            let mut after = source.clone();
+            match edit {
+                Edit::Merge(patch) => json_patch::merge(&mut after, patch),
+                Edit::JsonPatch(patch) => drop(json_patch::patch(
+                    &mut after,
+                    &serde_json::from_value::<json_patch::Patch>(patch.clone()).unwrap(),
+                )),
+                Edit::Container { patch, .. } => {
+                    json_patch::merge(&mut after["spec"]["template"]["spec"]["containers"][0], patch)
+                }
+                _ => {}
+            }
+            source["metadata"]["name"] == object.name && after.pointer(self.fields[field]) == Some(&good)
+        };
+        diagnosis.roots.iter().map(|&at| &diagnosis.findings[at]).find_map(|root| {
+            Some((root, 1 + root.finding.remedy.steps.iter().position(|it| it.writes().iter().any(restores))?))
+        })
+    }
+}
+
+/// The complaints about all cells.
+fn complaints(of: impl Fn(&Component, Fault) -> Option<String> + Sync) -> Vec<String> {
+    let cells = Vec::from_iter(COMPONENTS.iter().flat_map(|it| it.faults.iter().map(move |fault| (it, *fault))));
+    let named = |&(it, fault): &(&Component, Fault)| {
+        Some(format!("{} {} {fault:?}: {}", it.workload, it.container, of(it, fault)?))
+    };
+    support::in_parallel(&cells, named).into_iter().flatten().collect()
+}
+
+#[test]
+fn every_cell_has_one_root_cause_that_restores_its_setting() {
+    let complaints = complaints(|component, fault| {
+        let tree = component.broken(fault);
+        let diagnosis = support::run(&support::bundle(tree.clone()));
+        let confidence = component.fix(fault, &tree, &diagnosis).map(|(root, _)| root.finding.explanation.confidence);
+        // A taint on every node also keeps the node plugins off them.
+        let is_alone = diagnosis.roots.len() == 1 || fault == Taint;
+        (confidence != Some(Confidence::High) || !is_alone)
+            .then(|| format!("{confidence:?}\n{}", support::outline(&diagnosis)))
+    });
+    assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn setting_that_has_been_corrected_is_not_changed_again() {
+    let complaints = complaints(|component, fault| {
+        let (mut tree, (field, [good, _])) = (component.broken(fault), fault.values());
+        change(&mut tree, component.source, |it| set(it, component.fields[field], &good));
+        let diagnosis = support::run(&support::bundle(tree.clone()));
+        let (name, roots) = (&find(&tree, component.source).1["metadata"]["name"], diagnosis.roots.iter());
+        let mut steps = roots.flat_map(|&at| &diagnosis.findings[at].finding.remedy.steps);
+        let patches = |write: &Mutation| matches!(write, Mutation::Edit(object, _) if *name == object.name);
+        steps.find(|it| it.writes().iter().any(patches)).map(|it| it.text.clone())
+    });
+    assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn every_cell_has_a_plan_that_yes_alone_applies_only_to_a_mild_limit() {
+    let complaints = complaints(|component, fault| {
+        let tree = component.broken(fault);
+        let diagnosis = support::run(&support::bundle(tree.clone()));
+        let Some((root, number)) = component.fix(fault, &tree, &diagnosis) else { return Some("no fix".to_owned()) };
+        let proposal = Fixture::serve(tree).proposals(&format!("{} --set choice={number}", root.id)).remove(0);
+        let is_attended =
+            proposal["hazards"].as_array().is_some_and(|all| all.iter().any(|it| it["accept"] == "unattended"));
+        let is_mild =
+            matches!((component.container, fault), ("mgr" | "ceph-exporter", OomKilled | Exit137) | ("mgr", Taint));
+        (proposal["kind"] != "Plan" || !(is_attended || is_mild))
+            .then(|| format!("{} {}", proposal["whyByHand"], proposal["hazards"]))
+    });
+    assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
