@@ -94,6 +94,10 @@ impl Fault {
     }
 }
 
+fn progressing(reason: &str) -> Value {
+    json!([{"type": "Progressing", "status": "True", "reason": reason}])
+}
+
 fn set(object: &mut Value, pointer: &str, value: &Value) {
     let field = pointer.split('/').skip(1).fold(object, |it, key| match key.parse::<usize>() {
         Ok(index) => &mut it[index],
@@ -143,6 +147,7 @@ impl Component {
                 self.set_in_pod(&mut it["spec"]["template"]["spec"], field, &bad);
                 it["metadata"]["annotations"][REVISION] = "8".into();
                 it["status"]["readyReplicas"] = 0.into();
+                it["status"]["conditions"] = progressing("ReplicaSetUpdated");
             },
         );
         let replica_set = pod["metadata"]["ownerReferences"][0]["name"].as_str().unwrap();
@@ -285,4 +290,33 @@ fn every_cell_has_a_plan_that_yes_alone_applies_only_to_a_mild_limit() {
             .then(|| format!("{} {}", proposal["whyByHand"], proposal["hazards"]))
     });
     assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+fn component(container: &str) -> &'static Component {
+    COMPONENTS.iter().find(|it| it.container == container).unwrap()
+}
+
+#[test]
+fn placement_that_has_worked_for_weeks_is_not_rolled_back() {
+    let osd = component("osd");
+    let mut tree = osd.broken(Affinity);
+    change(&mut tree, ("/deployments.yaml", osd.workload), |it| {
+        it["status"]["conditions"] = progressing("NewReplicaSetAvailable")
+    });
+    let diagnosis = support::run(&support::bundle(tree));
+    let found = diagnosis.findings.iter().find(|it| it.check.code == "NODE008").unwrap();
+    assert!(!found.finding.remedy.commands.concat().contains("nodeAffinity"), "{:?}", found.finding.remedy.commands);
+}
+
+#[test]
+fn exit_code_137_after_the_grace_period_may_be_a_failed_probe() {
+    let mds = component("mds");
+    let mut tree = mds.broken(Exit137);
+    change(&mut tree, ("/core/pods.yaml", &format!("{}-*", mds.workload)), |it| {
+        it["spec"]["containers"][0]["livenessProbe"] = json!({"exec": {"command": ["true"]}});
+        let status =
+            it["status"]["containerStatuses"].as_array_mut().unwrap().iter_mut().find(|it| it["name"] == "mds");
+        status.unwrap()["lastState"]["terminated"]["startedAt"] = "2024-07-09T07:40:00Z".into();
+    });
+    assert!(support::run(&support::bundle(tree)).findings.iter().all(|it| it.check.code != "NODE009"));
 }

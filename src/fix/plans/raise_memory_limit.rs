@@ -8,7 +8,7 @@
 use rookdoctor_knowledge::action::Mutation;
 use serde_json::Value;
 
-use crate::check::{Finding, Text};
+use crate::check::{Finding, FixKind, Text};
 use crate::checks::common::quantity::{bytes, text};
 use crate::checks::node::memory_limit_too_small::Setting;
 use crate::facts::{Facts, Gap, both, kinds};
@@ -67,7 +67,9 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         ))),
         Some(_) => {
             let edit = match finding.remedy.steps.first().map(|it| it.writes()) {
-                Some([Mutation::Edit(_, edit)]) => new_limit(edit).zip(applied(whole.clone(), edit)),
+                Some([Mutation::Edit(_, edit)]) if finding.remedy.fix == FixKind::Auto => {
+                    new_limit(edit).zip(applied(whole.clone(), edit))
+                }
                 _ => None,
             };
             let Some((new, after)) = edit else { return Ok(Proposal::Guided(say!("this needs human judgment"))) };

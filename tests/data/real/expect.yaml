@@ -41,7 +41,7 @@ no-device-mapper:
   never: [placement groups of the new pool]
 power-cycle: {truth: 'node2 is powered off, and its pods still show as Running.', roots: [NODE001], confidence: high, never: [although the pod is running]}
 cni-binary-removed: {truth: 'node3 lacks the macvlan plugin, and the pod of osd.2 is 50 seconds old.', roots: [NET014], says: [macvlan]}
-multus-oom: {truth: 'Multus on node2 is killed at its memory limit. The runtime reports Error, not OOMKilled.', roots: [NODE009], confidence: high, says: [killed at its memory limit]}
+multus-oom: {truth: 'Multus on node2 is killed at its memory limit. The runtime reports Error, not OOMKilled.', roots: [NET003], confidence: medium, reason: killed-at-memory-limit}
 # With ceph-csi 3.12.2 and the ceph-csi-operator 1.0.4.
 healthy-with-volumes: {truth: 'Healthy, after several CSI faults. A pod writes to a CephFS volume.', roots: []}
 csi-too-old: {truth: 'This ceph-csi wants adminID, which Rook no longer writes.', roots: [CSI008], says: [adminID], remedy: too old}

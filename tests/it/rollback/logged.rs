@@ -99,10 +99,14 @@ fn a_terminal_asks_once() {
 #[test]
 fn a_script_keeps_the_fix_of_a_confirmed_cause() {
     let fixture = Fixture::serve(capture("helm-mgr-memory"));
-    let steps = |flags: &str| {
-        fixture.run(&format!("fix NODE009 --dry-run -o json{flags}")).json()["steps"][0]["commands"].to_string()
-    };
-    assert!(steps("").contains("512Mi") && steps(" --set accept=logged-value").contains("1Gi"));
+    let plan = |flags: &str| fixture.run(&format!("fix NODE009 --dry-run -o json{flags}")).json();
+    let [own, rollback] = ["", " --set accept=logged-value"].map(plan);
+    assert!(
+        [&own, &rollback].iter().all(|it| it["steps"][0]["commands"].to_string().contains("1Gi")),
+        "{own} {rollback}"
+    );
+    let needs_log = |plan: &Value| plan["hazards"].to_string().contains("logged-value");
+    assert!(!needs_log(&own) && needs_log(&rollback), "{own} {rollback}");
 }
 
 #[test]

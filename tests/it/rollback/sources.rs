@@ -73,7 +73,7 @@ fn a_list_is_not_restored_without_the_fields_that_the_diff_left_out() {
     ];
     let spec = json!({"placement": {"all": {"tolerations": tolerations}}});
     let advice = Advice::of(logged(capture("taint-mon"), 40, (CLUSTERS, spec), &lines));
-    advice.assert_no_rollback("tolerations: ? → ", r#""tolerations""#);
+    advice.assert_no_rollback("tolerations: ? → ", r#""all":{"tolerations""#);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::commands::edit_cluster;
 use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::bound_to;
-use crate::checks::common::workloads::placement;
+use crate::checks::common::workloads::placement::{self, Obstacle};
 use crate::facts::{Facts, Gap, Select, Why, optional};
 use crate::knowledge::{self, Versions};
 use crate::objects::kube::{Node, Pod, Taint, Toleration};
@@ -66,7 +66,7 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     let Some(taint) = taints.find(|it| is_custom(it)).filter(|_| is_tainted) else { return Ok(None) };
     let untaint = Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() };
     let daemon = pod.metadata.labels.get("app").map_or("", String::as_str);
-    let fix = placement::fix(facts, pod, message)?.map(|(fix, _)| fix);
+    let fix = placement::fix(facts, pod, message)?.filter(|(_, it)| *it == Obstacle::Taint).map(|(fix, _)| fix);
     let mut summary = match &fix {
         Some(fix) => say!("remove the taint if it is a leftover; otherwise {}", fix.summary),
         None => say!(

@@ -14,16 +14,17 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::Value;
 
-use self::component::Component;
+use self::component::{Component, Home};
 use self::setting::Setting;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, FixKind, Text};
 use crate::checks::common::quantity::text;
 use crate::components::revisions::{last_update, reversible_update};
 use crate::facts::{Facts, Gap, kinds, optional};
-use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, PodSpec};
+use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, PodSpec, condition};
 use crate::say;
 use crate::shell::Command;
+use crate::time;
 
 /// At most this many healthy pods of the same component are compared.
 const PEERS: usize = 3;
@@ -88,20 +89,29 @@ impl<'s> Workload<'s> {
         self.labels.get(key).map_or("", String::as_str)
     }
 
-    /// Its pod spec before the last update.
+    /// Its pod spec before the last update, unless that update has worked for long: then something else has changed.
     fn previous(&self, facts: &Facts<'s>) -> Result<Option<PodSpec>, Gap> {
         let facts = facts.fresh();
         let owner = match self.kind {
-            "Deployment" => {
-                readable(facts.object::<Deployment>(self.ns, self.name))?.map(|it| (kinds::DEPLOYMENT, &it.metadata))
-            }
-            "DaemonSet" => {
-                readable(facts.object::<DaemonSet>(self.ns, self.name))?.map(|it| (kinds::DAEMON_SET, &it.metadata))
-            }
+            "Deployment" => readable(facts.object::<Deployment>(self.ns, self.name))?.map(|it| {
+                let rollout = condition(&it.status.conditions, "Progressing");
+                (kinds::DEPLOYMENT, &it.metadata, rollout.is_some_and(|it| it.reason != "NewReplicaSetAvailable"))
+            }),
+            "DaemonSet" => readable(facts.object::<DaemonSet>(self.ns, self.name))?.map(|it| {
+                (
+                    kinds::DAEMON_SET,
+                    &it.metadata,
+                    it.status.updated_number_scheduled < it.status.desired_number_scheduled,
+                )
+            }),
             _ => None,
         };
-        let update = readable(owner.map_or(Ok(None), |(kind, meta)| last_update(&facts, kind, meta)))?;
-        Ok(update.and_then(|[old, _]| PodSpec::deserialize(&old.template["spec"]).ok()))
+        let Some((kind, meta, is_unfinished)) = owner else { return Ok(None) };
+        let update = readable(last_update(&facts, kind, meta))?;
+        let suspect = update.filter(|[_, new]| {
+            is_unfinished || time::is_within(&facts, new.metadata.creation_timestamp, time::ROLLOUT)
+        });
+        Ok(suspect.and_then(|[old, _]| PodSpec::deserialize(&old.template["spec"]).ok()))
     }
 
     /// The specs of the healthy pods of its component.
@@ -110,7 +120,11 @@ impl<'s> Workload<'s> {
         let rows = if kinds::is_name(app) { optional(facts.pods_where(self.ns, &format!("app={app}")))? } else { None };
         let healthy = rows.into_iter().flatten().filter(|it| it.is_well() && it.restarts == 0).take(PEERS);
         let pods = facts.each(healthy, |facts, row| facts.pod(&row.ns, &row.name))?;
-        Ok(pods.seen.into_iter().map(|(_, pod)| &pod.spec).collect())
+        let is_of_same_resource = |pod: &&Pod| match self.component.home {
+            Home::Resource { label, .. } => pod.metadata.labels.get(label) == self.labels.get(label),
+            _ => true,
+        };
+        Ok(pods.seen.into_iter().map(|(_, pod)| pod).filter(is_of_same_resource).map(|it| &it.spec).collect())
     }
 
     /// The first value that `pick` accepts: from before the last update, or else from a peer.

@@ -48,7 +48,7 @@ check! {
     /// # References
     /// Rook: Storage-Configuration/Advanced/ceph-mon-health, "Failing over a Monitor"; mon/health.go.
     "MON006" "mon-unschedulable" Mon,
-    needs: [Discovery, CephClusters, MonPods, Nodes, Objects],
+    needs: [MonPods, Nodes, Objects],
     breaks: MonRuns,
 }
 
@@ -79,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             .filter(|_| tainted.is_some() || fix.is_some() || older(facts, pod.metadata.creation_timestamp, WAITING))?;
         let found = finding(ns, id, pod, [words, &named], nodes, bound.as_ref(), tainted.as_ref());
         let found = match fix.filter(|_| tainted.is_none()) {
-            Some((fix, condition)) => fix.add_to(found, condition),
+            Some((fix, obstacle)) => fix.add_to(found, obstacle.condition()),
             None => found,
         };
         let found = found.evidence([Evidence::pod_row(row, ns)]);

@@ -96,7 +96,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let waiting = Waiting { row, pod, words, reason, set_in, commands };
             let found = finding(facts, waiting, &named, nodes)?.evidence(more);
             let found = match fix {
-                Some((fix, condition)) => fix.add_to(found, condition),
+                Some((fix, obstacle)) => fix.add_to(found, obstacle.condition()),
                 None => found,
             };
             // Without its job, no disk on a node becomes an OSD; with no jobs, the cluster has none. A job waiting for its

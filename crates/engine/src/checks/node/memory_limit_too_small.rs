@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{daemon_of, restarted_lately, rook_pods};
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::changed_options;
 use crate::checks::common::multus::change_daemon_set;
 use crate::checks::common::quantity::{MIB, bytes, text};
@@ -85,7 +85,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             killed.seen.iter().filter(|(_, pod)| pod.statuses().any(is_it)).filter_map(|(row, _)| daemon_of(row)),
         )
     };
-    for finding in cluster.seen.iter().flat_map(|(_, cluster)| too_small(cluster)) {
+    for mut finding in cluster.seen.iter().flat_map(|(_, cluster)| too_small(cluster)) {
+        // One setting gets one new value. A kill that was not reported as such is only further evidence.
+        if let Some(at) = findings.iter().position(|it| finding.evidence.iter().all(|own| it.evidence.contains(own))) {
+            finding.remedy = Remedy { fix: FixKind::Guided, ..findings[at].remedy.clone() };
+            if !all().any(|it| it.is_reported() && findings[at].objects.contains(&ObjectRef::pod(it.pod))) {
+                let kill = findings.remove(at);
+                finding = finding.at(kill.at).evidence(kill.evidence.into_iter().take(1));
+            }
+        }
         let daemons = finding.detail.as_deref().map(sigkilled).unwrap_or_default();
         findings.push(finding.at(daemons));
     }
@@ -135,7 +143,8 @@ impl<'s> Killed<'s> {
         pod.containers().filter_map(move |(container, status)| {
             let status = status?;
             let end = memory::kill(pod, container, status)?;
-            Some(Self { row, pod, container, status, end })
+            // NET003 reports the other kills of Multus.
+            Some(Self { row, pod, container, status, end }).filter(|it| it.is_reported() || !is_of_multus(&row.name))
         })
     }
 
@@ -177,10 +186,16 @@ fn ooms<'s>(facts: &Facts<'_>, killed: impl IntoIterator<Item = Killed<'s>>) -> 
     for killed in killed {
         settings.entry(killed.setting()).or_default().push(killed);
     }
+    settings.values_mut().for_each(|all| all.sort_by_key(|it| !it.is_reported()));
     let raised = facts.each(settings.values().filter_map(|it| it.split_first()), |facts, (first, _)| {
         memory::raise(facts, first.pod, &first.container.name)
     })?;
-    Ok(raised.seen.into_iter().map(|((first, others), raise)| oom(first, others, raise)).collect())
+    // Without a report of the kill only the setting shows the fault, and that has been corrected.
+    let current = raised
+        .seen
+        .into_iter()
+        .filter(|((first, _), it)| first.is_reported() || !matches!(it, Some(Raise::Pending(_))));
+    Ok(current.map(|((first, others), raise)| oom(first, others, raise)).collect())
 }
 
 fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Finding {
@@ -228,7 +243,7 @@ fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Findi
         .evidence(setting)
 }
 
-fn remedy(Killed { pod, container, .. }: &Killed<'_>, fix: Fix, is_set: bool) -> Remedy {
+fn remedy(killed @ Killed { pod, container, .. }: &Killed<'_>, fix: Fix, is_set: bool) -> Remedy {
     let component = Workload::of_pod(pod).map(|it| it.component);
     let home = component.map(|it| it.home);
     let summary = match home {
@@ -239,6 +254,7 @@ fn remedy(Killed { pod, container, .. }: &Killed<'_>, fix: Fix, is_set: bool) ->
     };
     let is_auto = component.is_some_and(|it| it.is_mild)
         && sidecar_key(&container.name).is_none()
+        && killed.is_reported()
         && fix.command.writes().len() == 1;
     // Under a usual limit, a message may show why it needs more.
     let remedy =

@@ -98,6 +98,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     rows.retain(|row| !row.last().is_some_and(|line| is_reported(line)));
     let ranked = rows.into_iter().map(|row| Ok((Standing::of(&aside, &index, row[row.len() - 1])?, row)));
     let ranked: Vec<(Standing, Vec<&LogLine>)> = ranked.collect::<Result<_, Gap>>()?;
+    if ranked.iter().any(|(it, _)| *it == Standing::Undecided) {
+        let fact = Fact::Log { ns: pod.ns.clone(), pod: pod.name.clone(), container: OPERATOR.into(), previous: false };
+        gaps.push(Unknown { fact, why: Why::not_retried() });
+    }
     let standing = ranked.iter().map(|(it, _)| *it).min().filter(|it| *it != Standing::EndedLongAgo);
     let mut rows = Vec::from_iter(ranked.into_iter().filter(|(it, _)| Some(*it) == standing).map(|(_, row)| row));
     // The earliest error may be the cause of the others.
@@ -112,8 +116,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     );
     let object = operator_object(facts)?;
     let finding = if standing == Some(Standing::Undecided) {
-        let fact = Fact::Log { ns: ns.clone(), pod: pod.name.clone(), container: OPERATOR.into(), previous: false };
-        gaps.push(Unknown { fact, why: Why::not_retried() });
         let summary = say!("{}; it has not been seen to succeed since", summary);
         Finding::info(object, summary, Remedy::advice(say!("look whether what the error names works now")))
     } else if older(facts, last.at, RETRIED) {
@@ -134,9 +136,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Standing {
     Failing,
-    JustEnded,
     /// It is not being retried, and nothing shows how the next attempt would end.
     Undecided,
+    JustEnded,
     EndedLongAgo,
 }
 

@@ -1,5 +1,6 @@
 //! A container that is killed at its memory limit.
 
+use jiff::SignedDuration;
 use serde_json::{Value, json};
 
 use super::component::{Component, sidecar_key};
@@ -7,7 +8,7 @@ use super::setting::{Field, settings};
 use super::{Fix, Origin, Workload};
 use crate::check::Evidence;
 use crate::checks::common::quantity::{MIB, bytes, text};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, kinds};
 use crate::objects::kube::{Container, ContainerStatus, Pod, PodSpec, Terminated};
 use crate::say;
 
@@ -47,7 +48,13 @@ pub(crate) fn is_tiny(pod: &Pod, container: &Container) -> bool {
 /// a failed start.
 pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerStatus) -> Option<&'s Terminated> {
     let end = status.terminated()?;
-    let is_signalled = end.exit_code == SIGKILL && end.reason == "Error" && !status.ready;
+    // After a failed probe the kubelet sends SIGKILL too, but only when the grace period is over.
+    let grace = SignedDuration::from_secs(pod.spec.termination_grace_period_seconds.unwrap_or(30));
+    let is_early = end.finished_at.zip(end.started_at).is_some_and(|(end, start)| end.duration_since(start) <= grace);
+    let is_signalled = end.exit_code == SIGKILL
+        && end.reason == "Error"
+        && !status.ready
+        && (is_early || container.liveness_probe.is_none());
     let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
     (end.reason == "OOMKilled" || (is_unreported && is_tiny(pod, container))).then_some(end)
 }
@@ -71,17 +78,23 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     let all = settings(facts, &workload, Field::Resources(container))?;
     let Some(setting) = all.iter().find(|it| !it.get(LIMIT).is_null()).or(all.last()) else { return Ok(None) };
     let is_set = !setting.get(LIMIT).is_null();
+    // A Driver's resources would replace all those that it has from the OperatorConfig.
+    if !is_set && setting.kind == kinds::DRIVER {
+        return Ok(None);
+    }
     let configured = bytes(&text(setting.get(LIMIT)));
     if is_set && configured != Some(current) {
         return Ok((configured > Some(current)).then(|| Raise::Pending(setting.evidence(LIMIT))));
     }
+    // `fix --yes` raises the limits of the mild components, and does nothing else to them.
+    let restores_all =
+        is_set && !workload.component.is_mild && pod.container(container).is_some_and(|it| is_tiny(pod, it));
     let known = workload.known_good(facts, |spec: &PodSpec, origin| {
         let other = spec.containers.iter().chain(&spec.init_containers).find(|it| it.name == container)?;
         let value = other.resources.limits.get("memory");
         let is_enough = match limit(other) {
             Some(limit) => limit > current && limit >= least(Some(workload.component), container) / 8.0,
-            // `fix --yes` raises the limits of these, and must not remove one.
-            None => is_set && origin == Origin::Previous && !workload.component.is_mild,
+            None => restores_all && origin == Origin::Previous,
         };
         let request = other.resources.requests.get("memory").filter(|_| origin == Origin::Previous);
         is_enough.then(|| (value.cloned().unwrap_or_default(), request.cloned().unwrap_or_default()))
@@ -89,14 +102,15 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     let ((value, request), origin) =
         known.unwrap_or(((raised_in(pod, container).into(), Value::Null), Origin::Computed));
     let (field, object) = (setting.field(LIMIT), setting.object());
-    let summary = match &value {
+    let mut summary = match &value {
         Value::Null => say!("remove {} from {}", field, object),
         value => say!("raise {} in {} to {}", field, object, text(value)),
     };
     let mut patch = json!({"limits": {"memory": value}});
     // With the same request too, the pods that the update has not reached need no restart.
     let amount = |it: &Value| bytes(&text(it));
-    if origin == Origin::Previous && amount(&request) != amount(setting.get(&["requests", "memory"])) {
+    if restores_all && origin == Origin::Previous && amount(&request) != amount(setting.get(&["requests", "memory"])) {
+        summary = say!("{} and restore its request", summary);
         patch["requests"] = json!({"memory": request});
     }
     let fix = Fix::of_patch(facts, &workload, (setting, LIMIT), (patch, origin), summary)?;

@@ -9,7 +9,7 @@ use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::meant_for;
 use crate::checks::common::quantity::{bytes, text};
 use crate::checks::common::taints::{is_custom, is_tolerated};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, optional};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, PodSpec, Taint, Toleration};
@@ -19,8 +19,26 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 /// What Rook's chart requests for most pods, where no other value is known.
 const DEFAULT_CPU: &str = "500m";
 
-/// The fix, and the condition on which it applies. `None` if no setting of the pod is seen to keep it off all nodes.
-pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<(Fix, &'static str)>, Gap> {
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    Rule,
+    Taint,
+    Request,
+}
+
+impl Obstacle {
+    /// The condition of its fix among other steps.
+    pub fn condition(self) -> &'static str {
+        match self {
+            Self::Rule => "to correct the rule",
+            Self::Taint => "to add the toleration",
+            Self::Request => "to lower the request",
+        }
+    }
+}
+
+/// `None` if no setting of the pod is seen to keep it off all nodes.
+pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<(Fix, Obstacle)>, Gap> {
     // Rook keeps a Job that is still active, whatever its settings say.
     let Some(workload) = Workload::of_pod(pod).filter(|it| it.kind != "Job") else { return Ok(None) };
     let Some(nodes) = possible_nodes(facts, pod)?.filter(|it| !it.is_empty()) else { return Ok(None) };
@@ -31,9 +49,9 @@ pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<
             None => affinity(facts, &workload, &nodes)?,
             fix => fix,
         }
-        .map(|it| (it, "to correct the rule")),
-        () if tolerated.is_empty() => toleration(facts, &workload, &selected)?.map(|it| (it, "to add the toleration")),
-        () => request(facts, &workload, &tolerated, message)?.map(|it| (it, "to lower the request")),
+        .map(|it| (it, Obstacle::Rule)),
+        () if tolerated.is_empty() => toleration(facts, &workload, &selected)?.map(|it| (it, Obstacle::Taint)),
+        () => request(facts, &workload, &tolerated, message)?.map(|it| (it, Obstacle::Request)),
     })
 }
 
@@ -115,7 +133,8 @@ fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
             let kept = expressions(own).into_iter().filter(|it| before.contains(it));
             (one_term(kept.chain(before.iter().copied().filter(|it| !now.contains(it)))), Origin::Previous)
         }
-        _ if own.len() == 1 => {
+        // The one node of a pinned pod may have lost its label.
+        _ if own.len() == 1 && workload.spec.node_selector.is_empty() && workload.kind == "Deployment" => {
             (one_term(expressions(own).into_iter().filter(|it| fits(&one_term([*it])))), Origin::Computed)
         }
         _ => return Ok(None),
@@ -136,10 +155,9 @@ fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
         ),
     };
     let fix = Fix::of_patch(facts, workload, (&setting, &[]), (patch, origin), summary)?;
-    Ok(fix.map(|mut it| {
-        it.evidence.excerpt = query(own);
-        it
-    }))
+    let Some(mut fix) = fix else { return Ok(None) };
+    fix.evidence.excerpt = query(own);
+    if selects_disks { with_disk_hazard(facts, fix) } else { Ok(fix) }.map(Some)
 }
 
 fn one_term<'v>(expressions: impl IntoIterator<Item = &'v Value>) -> Vec<Value> {
@@ -171,6 +189,11 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
     else {
         return Ok(None);
     };
+    // A Driver's list would replace the one that it has from the OperatorConfig.
+    let has_other = workload.spec.tolerations.iter().any(|it| !it.key.starts_with("node.kubernetes.io/"));
+    if setting.kind == kinds::DRIVER && setting.value.is_null() && has_other {
+        return Ok(None);
+    }
     let mut tolerations = setting.value.as_array().cloned().unwrap_or_default();
     tolerations.extend(taints.iter().map(|taint| {
         let old =
@@ -182,27 +205,23 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
     }));
     let names = listed(taints.iter().map(ToString::to_string));
     let summary = say!("add a toleration for {} to {} in {}", names, setting.field(&[]), setting.object());
-    let Some(mut fix) = Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)? else {
-        return Ok(None);
-    };
-    if origin == Origin::Computed && workload.component.selects_disks() && !is_only_on_osd_nodes(facts, &taints)? {
-        fix.command = fix.command.with_hazard(Hazard::NewOsds);
+    match Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)? {
+        Some(fix) if workload.component.selects_disks() => with_disk_hazard(facts, fix).map(Some),
+        fix => Ok(fix),
     }
-    Ok(Some(fix))
 }
 
-/// Whether no node would get its first OSD if these taints were tolerated.
-fn is_only_on_osd_nodes(facts: &Facts<'_>, taints: &[&Taint]) -> Result<bool, Gap> {
+/// With `useAllNodes`, a wider placement may give a node its first OSDs.
+fn with_disk_hazard(facts: &Facts<'_>, fix: Fix) -> Result<Fix, Gap> {
     let facts = facts.fresh();
-    let Some((rows, osds)) = optional(facts.nodes())?.zip(optional(facts.osd_pods())?) else { return Ok(false) };
-    let others = facts.each(rows.iter().filter(|row| osds.iter().all(|it| it.node != row.name)), |facts, row| {
-        facts.object::<Node>("", &row.name)
-    })?;
-    let has_taint = |node: &Node| node.spec.taints.iter().any(|own| taints.iter().any(|it| it.key == own.key));
-    // The node of the pending OSD may be among them.
-    let tainted = others.seen.iter().filter(|(_, node)| node.is_some_and(has_taint)).count();
-    let pending = osds.iter().filter(|it| it.node.is_empty()).count().min(1);
-    Ok(others.blind.is_empty() && tainted <= pending)
+    let read = optional(both(facts.ceph_cluster(), both(facts.nodes(), facts.osd_pods())))?;
+    let is_safe = read.is_some_and(|(cluster, (nodes, osds))| {
+        // The node of a pending OSD seems to have none.
+        let pending = usize::from(osds.iter().any(|it| it.node.is_empty()));
+        let unused = nodes.iter().filter(|node| osds.iter().all(|it| it.node != node.name)).count();
+        cluster.spec.all["storage"]["useAllNodes"] != true || unused <= pending
+    });
+    Ok(if is_safe { fix } else { Fix { command: fix.command.with_hazard(Hazard::NewOsds), ..fix } })
 }
 
 fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message: &str) -> Result<Option<Fix>, Gap> {
@@ -237,7 +256,9 @@ fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message:
         })?;
         let default =
             if resource == "cpu" { DEFAULT_CPU.to_owned() } else { format!("{}Mi", workload.component.memory) };
-        let computed = (current > room && bytes(&default) <= Some(room)).then(|| (default.into(), Origin::Computed));
+        // A request that works on other nodes is no mistake, and a lower limit could get the pod killed.
+        let is_mistake = current > room && field[0] == "requests" && workload.peers(facts)?.is_empty();
+        let computed = (is_mistake && bytes(&default) <= Some(room)).then(|| (default.into(), Origin::Computed));
         if let Some(right) = known.or(computed) {
             return Fix::new(facts, workload, (setting, &field), right);
         }

@@ -190,6 +190,8 @@ fn in_cluster(workload: &Workload<'_>, spec: &Value, field: Field<'_>, at: At<'_
     };
     let of_placement = |key: &str| match in_set(&["placement", key]) {
         _ if placement.is_empty() => Vec::new(),
+        // The mons of a stretch cluster do not all have the same.
+        _ if placement == "mon" && !spec["placement"]["arbiter"].is_null() => Vec::new(),
         own => vec![
             own.unwrap_or_else(|| at(&["spec", "placement", placement, key])),
             at(&["spec", "placement", "all", key]),
