@@ -73,6 +73,11 @@ fn first_error_of_a_new_resource_is_no_fault() {
     let fails =
         |age, errors: &[i64]| is_fault(logged(created(healthy(), pools, "replicapool", age), error, errors), "OPR004");
     assert_eq!([fails(10, &[3]), fails(60, &[40, 20, 3]), fails(86_400, &[3])], [false, true, true]);
+
+    let error = format!("{error}: Error EINVAL: specified pg_num_min 8 > pg_num 1");
+    let fails =
+        |age, errors: &[i64]| is_fault(logged(created(healthy(), pools, "replicapool", age), &error, errors), "OPR004");
+    assert_eq!([fails(60, &[40, 20, 3]), fails(400, &[380, 200, 3])], [false, true]);
 }
 
 #[test]

@@ -148,6 +148,11 @@ impl Component {
                 it["metadata"]["annotations"][REVISION] = "8".into();
                 it["status"]["readyReplicas"] = 0.into();
                 it["status"]["conditions"] = progressing("ReplicaSetUpdated");
+                if fault == PriorityClass {
+                    let refused = json!({"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"});
+                    it["status"]["conditions"].as_array_mut().unwrap().push(refused);
+                    it["status"]["replicas"] = 0.into();
+                }
             },
         );
         let replica_set = pod["metadata"]["ownerReferences"][0]["name"].as_str().unwrap();
@@ -319,4 +324,19 @@ fn exit_code_137_after_the_grace_period_may_be_a_failed_probe() {
         status.unwrap()["lastState"]["terminated"]["startedAt"] = "2024-07-09T07:40:00Z".into();
     });
     assert!(support::run(&support::bundle(tree)).findings.iter().all(|it| it.check.code != "NODE009"));
+}
+
+#[test]
+fn mds_that_had_no_limit_is_rolled_back_with_its_setting() {
+    let mds = component("mds");
+    let mut tree = mds.broken(OomKilled);
+    change(&mut tree, ("/replicasets.yaml", &format!("{}-5d9c7b6f4", mds.workload)), |it| {
+        mds.set_in_pod(&mut it["spec"]["template"]["spec"], 0, &json!({}));
+    });
+    let diagnosis = support::run(&support::bundle(tree));
+    let command = &diagnosis.findings[diagnosis.roots[0]].finding.remedy.steps[0].text;
+    assert!(
+        command.contains(r#"{"memory":null}"#) && command.contains("rollout undo deployment rook-ceph-mds-shared-b"),
+        "{command}"
+    );
 }

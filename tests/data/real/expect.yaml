@@ -76,6 +76,7 @@ node-off-and-still-ready: {truth: 'node4 lost power a minute ago, and is still R
 five-consumer-faults: {truth: 'A bucket at its quota, a full PVC, a user of a missing store, an unserved bucket class, and a watcher on a deleted volume.', roots: [CEPH022, CSI024, CEPH018, OPR017, CSI020]}
 osd-frozen: {truth: 'osd.0 is stopped with SIGSTOP.', roots: [NODE020], confidence: high, never: [firewall]}
 pvc-before-its-filesystem: {truth: 'A PVC was tried once before its filesystem existed.', roots: [CSI010], says: [exists now]}
+store-being-created: {truth: 'An object store and its OBC are a minute old. Ceph has refused pg_num_min twice, as the mgr is still creating the PGs.', roots: [], degraded: true}
 osd-just-listed: {truth: 'A disk was added to the CephCluster six seconds ago, and the operator has not reconciled yet.', roots: [], past: [OSD005], degraded: true}
 # Installed with Helm and Flux.
 helm-rollback: {truth: 'The release was rolled back to an image that reports an older Ceph.', roots: [IMG010], confidence: high, remedy: cephImage.tag}

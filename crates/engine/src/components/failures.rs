@@ -37,6 +37,13 @@ pub(crate) struct Said<'s> {
     pub evidence: Evidence,
 }
 
+impl Said<'_> {
+    /// How long its retries may fail without a fault. The mgr gives a new pool its PGs in steps, and until then Ceph refuses their minimum.
+    pub fn first_retries(&self) -> jiff::SignedDuration {
+        if self.words.contains("specified pg_num_min") { time::POD_START } else { time::FIRST_RETRIES }
+    }
+}
+
 /// Every event and log line that contains this text and names a resource in the cluster's namespace.
 pub(crate) fn said<'s>(facts: &Facts<'s>, events: &'s [Event], words: &str) -> Result<Vec<Said<'s>>, Gap> {
     let ns = facts.cluster()?.ns.as_str();

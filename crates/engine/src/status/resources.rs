@@ -57,9 +57,8 @@ fn reconcile_error(facts: &Facts<'_>, subject: &Subject) -> Result<Option<Option
         return Ok(None);
     };
     let activity = own.last.map(|at| message::activity(facts, Some(subject.clone()), own.words, at)).transpose()?;
-    Ok(Some(
-        (activity.unwrap_or_default() == Activity::Current).then(|| Error::standing(facts, own.evidence, own.since)),
-    ))
+    let lasts = !time::is_within(facts, own.since, own.first_retries());
+    Ok(Some((activity.unwrap_or_default() == Activity::Current).then_some(Error { evidence: own.evidence, lasts })))
 }
 
 /// The progress of the CephCluster's reconcile. Its phase is no help: the health check sets it to Ready every minute. That check can

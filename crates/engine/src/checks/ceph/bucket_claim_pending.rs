@@ -23,6 +23,7 @@ use crate::objects::rook::ObjectStore;
 use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
+use crate::time;
 
 check! {
     /// # What it finds
@@ -105,7 +106,10 @@ fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, 
         // No other provisioner will come.
         let is_unserved = class.zip(answers.as_ref()).is_some_and(|(class, served)| class.provisioner != *served);
         let lacks_store = store.is_none() && class.is_some_and(|it| !it.parameters.contains_key("endpoint"));
-        if !is_unserved && !failed.iter().any(|it| std::ptr::eq(*it, claim)) {
+        // An OBC is often applied together with its store.
+        let is_early =
+            store.is_some_and(|it| it.status.phase != "Ready" && time::is_young(facts, it.metadata.creation_timestamp));
+        if !is_unserved && (is_early || !failed.iter().any(|it| std::ptr::eq(*it, claim))) {
             continue;
         }
         let waiting = Waiting { claim, class, store, said: log.and_then(|(pod, log)| said(claim, pod, log)) };

@@ -10,7 +10,7 @@ use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::objects::ceph_csi::ClientProfile;
-use crate::objects::kube::{Deployment, Pod, condition};
+use crate::objects::kube::{Deployment, Pod, PodSpec, condition};
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
 use crate::status;
@@ -93,7 +93,11 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
     // The Deployment itself says that no pod is ready; what could not be opened only explains less.
     let ended = |pod: &Pod| Some(status_evidence(pod, pod.statuses().find(|it| it.terminated().is_some())?));
     let ends: Vec<Evidence> = opened.seen.iter().filter_map(|(_, pod)| ended(pod)).collect();
-    let remedy = if let Some(pod) = opened.seen.iter().map(|(_, pod)| *pod).find(|it| memory::is_killed(it)) {
+    let limits = |spec: &PodSpec| Vec::from_iter(spec.containers.iter().map(memory::limit));
+    let has_current_limit = |pod: &Pod| limits(&pod.spec) == limits(&manager.spec.template.spec);
+    let remedy = if let Some(pod) =
+        opened.seen.iter().map(|(_, pod)| *pod).find(|it| memory::is_killed(it) && has_current_limit(it))
+    {
         Remedy::proved(say!("raise the memory limit of the manager container: it is repeatedly killed at its limit"))
             .step(set_memory(pod, "deployment", MANAGER, "manager"))
     } else {

@@ -1,6 +1,6 @@
 use serde_json::json;
 
-use super::{Mon, PREFIX, list, majority, mons, own, places, wanted_count};
+use super::{Mon, list, majority, mons, own, places, wanted_count};
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
@@ -9,6 +9,7 @@ use crate::checks::common::findings::grouped;
 use crate::checks::common::operator;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
+use crate::objects::kube::condition;
 use crate::say;
 use crate::shell::Command;
 
@@ -59,11 +60,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if settled && mons.len() < wanted {
         // A monitor whose Deployment cannot create its pod is down, not missing.
         let deployments = optional(facts.fresh().mon_deployments())?.unwrap_or_default();
-        let ids = deployments
+        let refused = deployments
             .iter()
-            .filter(|it| it.spec.replicas != Some(0))
-            .filter_map(|it| it.metadata.name.strip_prefix(PREFIX));
-        let has = ids.filter(|id| !id.contains('-')).count().max(mons.len());
+            .filter(|it| it.status.replicas == 0 && condition(&it.status.conditions, "ReplicaFailure").is_some());
+        let has = mons.len() + refused.filter(|it| !it.metadata.name.ends_with("-canary")).count();
         findings.extend((has < wanted).then(|| missing(here, nodes, has, wanted, severity)));
     }
     let allow = cluster.spec.mon.allow_multiple_per_node;

@@ -73,7 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// Whether a new resource has only just begun to fail. Rook runs ahead of Ceph, and retries at once.
 fn is_first_try(facts: &Facts<'_>, said: &Said<'_>) -> Result<bool, Gap> {
     let subject = Subject::named(said.kind, said.ns, said.name);
-    let Some(subject) = subject.filter(|_| time::is_within(facts, said.since, time::FIRST_RETRIES)) else {
+    let Some(subject) = subject.filter(|_| time::is_within(facts, said.since, said.first_retries())) else {
         return Ok(false);
     };
     let created = optional(metadata::find(facts, &subject))?.flatten().and_then(|it| it.meta.creation_timestamp);

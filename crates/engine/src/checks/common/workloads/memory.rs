@@ -86,9 +86,9 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     if is_set && configured != Some(current) {
         return Ok((configured > Some(current)).then(|| Raise::Pending(setting.evidence(LIMIT))));
     }
-    // `fix --yes` raises the limits of the mild components, and does nothing else to them.
-    let restores_all =
-        is_set && !workload.component.is_mild && pod.container(container).is_some_and(|it| is_tiny(pod, it));
+    // `fix --yes` raises the limits of the mild components, and does nothing else to them. It applies no rollback.
+    let is_attended = !workload.component.is_mild || workload.stalled_rollback(facts)?.is_some();
+    let restores_all = is_set && is_attended && pod.container(container).is_some_and(|it| is_tiny(pod, it));
     let known = workload.known_good(facts, |spec: &PodSpec, origin| {
         let other = spec.containers.iter().chain(&spec.init_containers).find(|it| it.name == container)?;
         let value = other.resources.limits.get("memory");
