@@ -31,7 +31,8 @@ impl Pause {
                 (was != is).then(|| (pause(object.name.clone()), is))
             }
             Act::Delete { object, .. } | Act::Create { object, .. }
-                if [kinds::STORAGE_CLASS.kind, kinds::CLAIM.kind].contains(&&*object.kind) =>
+                if [kinds::STORAGE_CLASS.kind, kinds::CLAIM.kind, kinds::BUCKET_CLAIM.kind]
+                    .contains(&&*object.kind) =>
             {
                 Some((Self::Deleted(object.name.clone()), matches!(act, Act::Delete { .. })))
             }

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use similar::TextDiff;
 
 use super::hazard::Hazard;
+use super::plans::of_operations::is_request;
 use super::{Act, Condition, Object, Plan, Risk, Step};
 use crate::check::Text;
 use crate::checks::common::commands::ceph_command;
@@ -131,10 +132,14 @@ pub fn commands(act: &Act, cluster: &Cluster) -> Vec<String> {
             vec![format!("{target} --type=json -p {}", quoted(&operations))]
         }
         // Only the version that was Pending may be deleted.
-        Act::Delete { object, saved: Some(pvc) } if object.kind == kinds::CLAIM.kind => {
+        Act::Delete { object, saved: Some(pvc) } if is_request(&object.kind) => {
             let options =
                 json!({"preconditions": {"uid": object.uid, "resourceVersion": pvc["metadata"]["resourceVersion"]}});
-            let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{}", object.namespace, object.name);
+            let (api, plural) = match object.kind == kinds::CLAIM.kind {
+                true => ("api/v1", kinds::CLAIM.plural),
+                false => ("apis/objectbucket.io/v1alpha1", kinds::BUCKET_CLAIM.plural),
+            };
+            let path = format!("/{api}/namespaces/{}/{plural}/{}", object.namespace, object.name);
             vec![
                 format!("echo {} | kubectl delete --raw {path} -f -", quoted(&options.to_string())),
                 format!("kubectl {}wait {} --for=delete --timeout=30s", object.in_namespace(), object.kubectl_name()),

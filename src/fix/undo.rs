@@ -1,6 +1,7 @@
 //! The plan that takes a fix back.
 
 use super::journal::{Run, Stand};
+use super::plans::of_operations::is_request;
 use super::{Act, Object, Plan, Risk, Step, pause};
 use crate::facts::kinds;
 use crate::say;
@@ -11,13 +12,15 @@ pub fn plan(run: &Run) -> Plan {
     // Someone working on the cluster now may want to undo it.
     plan.guards.clear();
     let steps = &run.begun.plan.steps;
-    let is_kept = |object: &Object| [kinds::CLAIM.kind, kinds::POD.kind].contains(&&*object.kind);
+    let is_kept = |object: &Object| is_request(&object.kind) || object.kind == kinds::POD.kind;
     for (at, step) in steps.iter().enumerate().rev() {
         let may_be_done = matches!(run.steps[at], Stand::Done | Stand::Begun);
         // Recreating an object changes it. Any other pause that has ended leaves nothing to undo.
         let is_in_effect = match pause::end(steps, at) {
             // The new PVC may hold data, and the pod that removed a file has done its work.
             _ if matches!(&step.act, Act::Create { object, .. } if is_kept(object)) => false,
+            // Rook has created it again.
+            _ if matches!(&step.act, Act::Delete { object, .. } if object.kind == kinds::JOB.kind) => false,
             Some(end) if matches!(&step.act, Act::Delete { object, .. } if is_kept(object)) => {
                 may_be_done && !matches!(run.steps[end], Stand::Done | Stand::Already)
             }

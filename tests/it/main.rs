@@ -65,6 +65,7 @@ mod readiness;
 mod reading;
 mod real;
 mod redaction;
+mod references;
 mod registry;
 mod release;
 mod resources;

@@ -14,6 +14,7 @@ use crate::support;
 
 const NEW: &str = "healthy-hostnet-120";
 const OLD: &str = "healthy-classic-podnet";
+const OVN: &str = "healthy-multus-kubeovn";
 const REVISION: &str = "deployment.kubernetes.io/revision";
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,11 +25,15 @@ enum Fault {
     Affinity,
     Taint,
     PriorityClass,
+    Selector,
+    Image,
 }
 
 use Fault::*;
 
 const ALL: &[Fault] = &[OomKilled, Exit137, Request, Affinity, Taint, PriorityClass];
+const OF_OPERATOR: &[Fault] = &[OomKilled, Exit137, Request, Affinity, Taint, PriorityClass, Selector];
+const OF_AGENT: &[Fault] = &[Request, PriorityClass, Image];
 const MEMORY: &[Fault] = &[OomKilled, Exit137];
 
 /// The places are those of Rook's and the ceph-csi-operator's CRDs.
@@ -39,41 +44,57 @@ struct Component {
     container: &'static str,
     /// The end of a file's path, and an object's name in it.
     source: (&'static str, &'static str),
-    /// The pointers to its resources, node affinity, tolerations and PriorityClass.
-    fields: [&'static str; 4],
+    /// The pointers to its resources, node affinity, tolerations, PriorityClass, node selector and image.
+    fields: &'static [&'static str],
     faults: &'static [Fault],
 }
 
 const CLUSTER: (&str, &str) = ("/cephclusters.yaml", "*");
 const DRIVER: (&str, &str) = ("/drivers.yaml", "rook-system.rbd.csi.ceph.com");
-const POD: [&str; 4] = [
+const POD: &[&str] = &[
     "/spec/template/spec/containers/0/resources",
     "/spec/template/spec/affinity/nodeAffinity",
     "/spec/template/spec/tolerations",
     "/spec/template/spec/priorityClassName",
+    "/spec/template/spec/nodeSelector",
+    "/spec/template/spec/containers/0/image",
 ];
 
 #[rustfmt::skip]
 const COMPONENTS: &[Component] = &[
-    Component { base: NEW, workload: "rook-ceph-operator", container: "rook-ceph-operator", source: ("/deployments.yaml", "rook-ceph-operator"), fields: POD, faults: ALL },
-    Component { base: NEW, workload: "ceph-csi-controller-manager", container: "manager", source: ("/deployments.yaml", "ceph-csi-controller-manager"), fields: POD, faults: ALL },
+    Component { base: NEW, workload: "rook-ceph-operator", container: "rook-ceph-operator", source: ("/deployments.yaml", "rook-ceph-operator"), fields: POD, faults: OF_OPERATOR },
+    Component { base: NEW, workload: "ceph-csi-controller-manager", container: "manager", source: ("/deployments.yaml", "ceph-csi-controller-manager"), fields: POD, faults: OF_OPERATOR },
+    Component { base: NEW, workload: "ceph-csi-controller-manager", container: "manager", source: ("/deployments.yaml", "ceph-csi-controller-manager"), fields: POD, faults: &[Image] },
     Component { base: OLD, workload: "rook-ceph-mon-b", container: "mon", source: CLUSTER, faults: ALL,
-        fields: ["/spec/resources/mon", "/spec/placement/mon/nodeAffinity", "/spec/placement/mon/tolerations", "/spec/priorityClassNames/mon"] },
+        fields: &["/spec/resources/mon", "/spec/placement/mon/nodeAffinity", "/spec/placement/mon/tolerations", "/spec/priorityClassNames/mon"] },
     Component { base: OLD, workload: "rook-ceph-mgr-b", container: "mgr", source: CLUSTER, faults: ALL,
-        fields: ["/spec/resources/mgr", "/spec/placement/all/nodeAffinity", "/spec/placement/mgr/tolerations", "/spec/priorityClassNames/mgr"] },
+        fields: &["/spec/resources/mgr", "/spec/placement/all/nodeAffinity", "/spec/placement/mgr/tolerations", "/spec/priorityClassNames/mgr"] },
     Component { base: OLD, workload: "rook-ceph-osd-1", container: "osd", source: CLUSTER, faults: ALL,
-        fields: ["/spec/resources/osd", "/spec/placement/osd/nodeAffinity", "/spec/placement/osd/tolerations", "/spec/priorityClassNames/osd"] },
-    Component { base: OLD, workload: "rook-ceph-osd-1", container: "osd", source: CLUSTER, faults: &[OomKilled, Request], fields: ["/spec/storage/nodes/0/resources", "", "", ""] },
-    Component { base: OLD, workload: "rook-ceph-osd-1", container: "log-collector", source: CLUSTER, faults: MEMORY, fields: ["/spec/resources/logcollector", "", "", ""] },
+        fields: &["/spec/resources/osd", "/spec/placement/osd/nodeAffinity", "/spec/placement/osd/tolerations", "/spec/priorityClassNames/osd"] },
+    Component { base: OLD, workload: "rook-ceph-osd-1", container: "osd", source: CLUSTER, faults: &[OomKilled, Request], fields: &["/spec/storage/nodes/0/resources", "", "", ""] },
+    Component { base: OLD, workload: "rook-ceph-osd-1", container: "log-collector", source: CLUSTER, faults: MEMORY, fields: &["/spec/resources/logcollector", "", "", ""] },
     Component { base: OLD, workload: "rook-ceph-exporter-birch-w1", container: "ceph-exporter", source: CLUSTER, faults: &[OomKilled, Exit137, Request, PriorityClass],
-        fields: ["/spec/resources/exporter", "", "", "/spec/priorityClassNames/exporter"] },
+        fields: &["/spec/resources/exporter", "", "", "/spec/priorityClassNames/exporter"] },
     Component { base: OLD, workload: "rook-ceph-mds-shared-b", container: "mds", source: ("/cephfilesystems.yaml", "shared"), faults: ALL,
-        fields: ["/spec/metadataServer/resources", "/spec/metadataServer/placement/nodeAffinity", "/spec/metadataServer/placement/tolerations", "/spec/metadataServer/priorityClassName"] },
+        fields: &["/spec/metadataServer/resources", "/spec/metadataServer/placement/nodeAffinity", "/spec/metadataServer/placement/tolerations", "/spec/metadataServer/priorityClassName"] },
     Component { base: OLD, workload: "rook-ceph-rgw-objects-a", container: "rgw", source: ("/cephobjectstores.yaml", "objects"), faults: ALL,
-        fields: ["/spec/gateway/resources", "/spec/gateway/placement/nodeAffinity", "/spec/gateway/placement/tolerations", "/spec/gateway/priorityClassName"] },
+        fields: &["/spec/gateway/resources", "/spec/gateway/placement/nodeAffinity", "/spec/gateway/placement/tolerations", "/spec/gateway/priorityClassName"] },
     Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-ctrlplugin", container: "csi-provisioner", source: DRIVER, faults: ALL,
-        fields: ["/spec/controllerPlugin/resources/provisioner", "/spec/controllerPlugin/affinity/nodeAffinity", "/spec/controllerPlugin/tolerations", "/spec/controllerPlugin/priorityClassName"] },
-    Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-nodeplugin", container: "csi-rbdplugin", source: DRIVER, faults: MEMORY, fields: ["/spec/nodePlugin/resources/plugin", "", "", ""] },
+        fields: &["/spec/controllerPlugin/resources/provisioner", "/spec/controllerPlugin/affinity/nodeAffinity", "/spec/controllerPlugin/tolerations", "/spec/controllerPlugin/priorityClassName"] },
+    Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-nodeplugin", container: "csi-rbdplugin", source: DRIVER, faults: &[OomKilled, Exit137, Request], fields: &["/spec/nodePlugin/resources/plugin"] },
+    Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-nodeplugin", container: "csi-rbdplugin", source: DRIVER, faults: &[PriorityClass], fields: &["", "", "", "/spec/nodePlugin/priorityClassName"] },
+    Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-ctrlplugin", container: "csi-provisioner", source: ("/operatorconfigs.yaml", "*"), faults: ALL,
+        fields: &["/spec/driverSpecDefaults/controllerPlugin/resources/provisioner", "/spec/driverSpecDefaults/controllerPlugin/affinity/nodeAffinity",
+            "/spec/driverSpecDefaults/controllerPlugin/tolerations", "/spec/driverSpecDefaults/controllerPlugin/priorityClassName"] },
+    Component { base: NEW, workload: "rook-system.rbd.csi.ceph.com-ctrlplugin", container: "csi-provisioner", source: ("/configmaps.yaml", "rook-csi-operator-image-set-configmap"), faults: &[Image],
+        fields: &["", "", "", "", "", "/data/provisioner"] },
+    Component { base: OLD, workload: "csi-rbdplugin-provisioner", container: "csi-provisioner", source: ("/configmaps.yaml", "rook-ceph-operator-config"), faults: &[PriorityClass, Image],
+        fields: &["", "", "", "/data/CSI_PROVISIONER_PRIORITY_CLASSNAME", "", "/data/ROOK_CSI_PROVISIONER_IMAGE"] },
+    Component { base: OLD, workload: "rook-ceph-osd-1", container: "osd", source: CLUSTER, faults: &[OomKilled, Request], fields: &["/spec/storage/storageClassDeviceSets/0/resources"] },
+    Component { base: OVN, workload: "kube-multus-ds", container: "kube-multus", source: ("/daemonsets.yaml", "kube-multus-ds"), fields: POD, faults: OF_AGENT },
+    Component { base: OVN, workload: "kube-ovn-cni", container: "cni-server", source: ("/daemonsets.yaml", "kube-ovn-cni"), fields: POD, faults: OF_AGENT },
+    Component { base: OVN, workload: "kube-ovn-controller", container: "kube-ovn-controller", source: ("/deployments.yaml", "kube-ovn-controller"), fields: POD,
+        faults: &[Request, Affinity, PriorityClass, Selector, Image] },
 ];
 
 fn requiring(key: &str, value: &str) -> Value {
@@ -82,6 +103,18 @@ fn requiring(key: &str, value: &str) -> Value {
 }
 
 impl Fault {
+    /// The bad value, which the headline must name.
+    fn culprit(self) -> &'static str {
+        match self {
+            OomKilled | Exit137 => "6Mi",
+            Request => "100",
+            Affinity | Selector => "linx",
+            Taint => "dedicated",
+            PriorityClass => "storage-high",
+            Image => "v1.2.33",
+        }
+    }
+
     /// Its index in `fields`, and its good and bad value.
     fn values(self) -> (usize, [Value; 2]) {
         match self {
@@ -90,6 +123,8 @@ impl Fault {
             Affinity => (1, ["linux", "linx"].map(|it| requiring("kubernetes.io/os", it))),
             Taint => (2, [json!([{"key": "dedicated", "operator": "Exists"}]), json!([])]),
             PriorityClass => (3, ["system-cluster-critical", "storage-high"].map(Value::from)),
+            Selector => (4, ["linux", "linx"].map(|it| json!({"kubernetes.io/os": it}))),
+            Image => (5, ["v1.2.3", "v1.2.33"].map(|it| format!("example.org/storage:{it}").into())),
         }
     }
 }
@@ -134,7 +169,10 @@ impl Component {
 
     fn broken(&self, fault: Fault) -> Tree {
         let (mut tree, (field, [good, bad])) = (tree(self.base), fault.values());
-        let (pods, is_daemon_set) = (format!("{}-*", self.workload), self.workload.ends_with("nodeplugin"));
+        let (pods, is_daemon_set) = (
+            format!("{}-*", self.workload),
+            ["nodeplugin", "-ds", "-cni"].iter().any(|it| self.workload.ends_with(it)),
+        );
         let (pods_file, pod) = find(&tree, ("/core/pods.yaml", &pods));
         // A DaemonSet's update stops at its first pod.
         let broken = if is_daemon_set { pod["metadata"]["name"].as_str().unwrap() } else { &pods };
@@ -151,7 +189,7 @@ impl Component {
                 if fault == PriorityClass {
                     let refused = json!({"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"});
                     it["status"]["conditions"].as_array_mut().unwrap().push(refused);
-                    it["status"]["replicas"] = 0.into();
+                    it["status"][if is_daemon_set { "currentNumberScheduled" } else { "replicas" }] = 0.into();
                 }
             },
         );
@@ -173,7 +211,16 @@ impl Component {
             (old["spec"]["replicas"], old["status"]) = (0.into(), json!({"replicas": 0}));
             add(&mut tree, &path, &[old]).unwrap();
         }
+        let is_of_set = self.fields[field].contains("DeviceSets");
+        change(&mut tree, ("/core/pods.yaml", broken), |it| {
+            if is_of_set {
+                it["metadata"]["labels"]["ceph.rook.io/DeviceSet"] = "set1".into();
+            }
+        });
         change(&mut tree, self.source, |it| {
+            if is_of_set {
+                it["spec"]["storage"]["storageClassDeviceSets"] = json!([{"name": "set1"}]);
+            }
             if self.fields[field].contains("/nodes/") {
                 it["spec"]["storage"]["nodes"] = json!([{"name": pod["spec"]["nodeName"]}]);
             }
@@ -185,7 +232,11 @@ impl Component {
             OomKilled => crash("OOMKilled"),
             Exit137 => crash("Error"),
             Request => pending("4 Insufficient cpu"),
-            Affinity => pending("4 node(s) didn't match Pod's node affinity/selector"),
+            Image => {
+                let message = r#"failed to resolve reference "example.org/storage:v1.2.33": example.org/storage:v1.2.33: not found"#;
+                json!({"wait": {"pod": broken, "container": self.container, "since": "6m", "reason": "ErrImagePull", "message": message}})
+            }
+            Affinity | Selector => pending("4 node(s) didn't match Pod's node affinity/selector"),
             Taint => {
                 for path in
                     Vec::from_iter(tree.below("cluster-scoped-resources/core/nodes/").map(|(it, _)| it.to_owned()))
@@ -201,7 +252,8 @@ impl Component {
             }
             PriorityClass => {
                 edit(&mut tree, &pods_file, broken, |_| false).unwrap();
-                let about = format!("ReplicaSet/{}/{replica_set}", pod["metadata"]["namespace"].as_str().unwrap());
+                let kind = if is_daemon_set { "DaemonSet" } else { "ReplicaSet" };
+                let about = format!("{kind}/{}/{replica_set}", pod["metadata"]["namespace"].as_str().unwrap());
                 let message = format!(
                     "Error creating: pods \"{replica_set}-\" is forbidden: no PriorityClass with name storage-high was found"
                 );
@@ -221,6 +273,9 @@ impl Component {
         let ((_, source), (field, [good, _])) = (find(tree, self.source), fault.values());
         let restores = |write: &Mutation| {
             let Mutation::Edit(object, edit) = write else { return false };
+            if source["metadata"]["name"] != object.name {
+                return false;
+            }
             let mut after = source.clone();
             match edit {
                 Edit::Merge(patch) => json_patch::merge(&mut after, patch),
@@ -233,7 +288,7 @@ impl Component {
                 }
                 _ => {}
             }
-            source["metadata"]["name"] == object.name && after.pointer(self.fields[field]) == Some(&good)
+            after.pointer(self.fields[field]) == Some(&good)
         };
         diagnosis.roots.iter().map(|&at| &diagnosis.findings[at]).find_map(|root| {
             Some((root, 1 + root.finding.remedy.steps.iter().position(|it| it.writes().iter().any(restores))?))
@@ -255,7 +310,9 @@ fn every_cell_has_one_root_cause_that_restores_its_setting() {
     let complaints = complaints(|component, fault| {
         let tree = component.broken(fault);
         let diagnosis = support::run(&support::bundle(tree.clone()));
-        let confidence = component.fix(fault, &tree, &diagnosis).map(|(root, _)| root.finding.explanation.confidence);
+        let root = component.fix(fault, &tree, &diagnosis).map(|(root, _)| &root.finding);
+        let confidence =
+            root.filter(|it| it.summary.english().contains(fault.culprit())).map(|it| it.explanation.confidence);
         // A taint on every node also keeps the node plugins off them.
         let is_alone = diagnosis.roots.len() == 1 || fault == Taint;
         (confidence != Some(Confidence::High) || !is_alone)

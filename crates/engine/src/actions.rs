@@ -13,13 +13,14 @@ use serde_json::Value;
 pub use self::preconditions::holds;
 pub use self::reconcile::operator_can_start;
 use crate::action::{self, CephShell, Mutation, Precondition, State};
-use crate::check::{FixKind, Remedy};
+use crate::check::{FixKind, Remedy, Text};
 use crate::checks::common::commands::{ceph_shell, data_shell};
 use crate::checks::common::operator::operator;
 use crate::checks::common::quantity;
 use crate::checks::img::toolbox_stale::toolbox;
 use crate::facts::{Facts, Gap, both};
 use crate::hazard::{Hazard, Replaced};
+use crate::lang::listed;
 use crate::objects::kube::Deployment;
 use crate::shell::{Command, Platform};
 use crate::{hazards, say};
@@ -56,6 +57,7 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
         (remedy.fix, remedy.changes) = (FixKind::Guided, Vec::new());
     }
     install::decide(facts, remedy);
+    let first = remedy.steps.iter().find(|it| it.acts_now()).and_then(action::preconditions).unwrap_or_default();
     let mut harm = None;
     remedy.edit_steps(|steps| {
         for step in steps.iter_mut().filter(|it| it.restores().is_none() && lowers_memory_limit(facts, it)) {
@@ -76,8 +78,21 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
         if harm == Precondition::OperatorCanStart.harm() && remedy.fix == FixKind::Auto {
             remedy.fix = FixKind::Guided;
         }
+        let harm = first.iter().find(|it| it.harm() == harm).and_then(|it| with_pods(facts, it)).unwrap_or(harm);
         remedy.summary = say!("not now, as {}. After that: {}", harm, remedy.summary);
     }
+}
+
+/// The harm of restarting a node plugin, with the pods that it would hit.
+fn with_pods(facts: &Facts<'_>, precondition: &Precondition) -> Option<Text> {
+    const NAMED: usize = 6;
+    let Precondition::MountsSurvive(scope) = precondition else { return None };
+    let pods = preconditions::pods_in_the_way(&facts.fresh(), scope).ok().filter(|it| !it.is_empty())?;
+    let names = listed(pods.iter().take(NAMED));
+    Some(match pods.len().saturating_sub(NAMED) {
+        0 => say!("{}: {}", precondition.harm(), names),
+        more => say!("{}: {} and {} more", precondition.harm(), names, more),
+    })
 }
 
 /// The spec may have a higher limit already than the pod that was killed.

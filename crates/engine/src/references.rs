@@ -1,7 +1,14 @@
-//! What names what, across Kubernetes, Rook, CSI and Ceph; and the names that resolve to nothing.
+//! What names what, across Kubernetes, Rook, CSI and Ceph; and the names that resolve to nothing, or to the wrong kind of thing.
+
+mod backends;
+mod classes;
+mod wrong;
 
 use serde_json::Value;
 
+use self::Referent::{CsiDriver, CsiSecret, Named, SnapshotClass};
+pub(crate) use self::classes::{BETA_CLASS, BUCKET_PROVISIONER};
+pub(crate) use self::wrong::{Flaw, Wrong, of_class, wrong};
 use crate::check::{ObjectRef, Text};
 use crate::facts::{Each, Facts, Gap, Kind, Select, Unknown, kinds};
 use crate::objects::kube::Namespace;
@@ -23,25 +30,42 @@ pub enum Target {
     DeviceClass,
 }
 
+/// The same for all fields, also those whose target the library does not name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Referent {
+    Named(Target),
+    CsiDriver,
+    /// One of the Secrets that Rook creates for CSI.
+    CsiSecret,
+    StorageClass,
+    SnapshotClass,
+}
+
+const CLASS: &[Kind] = &[kinds::STORAGE_CLASS];
 const POOL_OWNERS: &[Kind] = &[kinds::BLOCK_POOL, kinds::FILESYSTEM, kinds::OBJECT_STORE];
 
 /// The kinds that have a field, the end of the field's path, and what it names.
-const TABLE: &[(&[Kind], &str, Target)] = &[
-    (&[kinds::STORAGE_CLASS], "-secret-namespace", Target::Namespace),
-    (&[kinds::STORAGE_CLASS], "parameters.objectStoreNamespace", Target::Namespace),
-    (&[kinds::STORAGE_CLASS], "parameters.objectStoreName", Target::CephObjectStore),
-    (&[kinds::STORAGE_CLASS], "parameters.pool", Target::Pool),
-    (&[kinds::STORAGE_CLASS], "parameters.dataPool", Target::Pool),
-    (&[kinds::STORAGE_CLASS], "parameters.fsName", Target::Filesystem),
-    (POOL_OWNERS, ".failureDomain", Target::BucketType),
-    (POOL_OWNERS, ".crushRoot", Target::Bucket),
-    (POOL_OWNERS, ".deviceClass", Target::DeviceClass),
-    (&[kinds::OBJECT_STORE], "sharedPools.metadataPoolName", Target::Pool),
-    (&[kinds::OBJECT_STORE], "sharedPools.dataPoolName", Target::Pool),
-    (&[kinds::OBJECT_STORE], "spec.zone.name", Target::CephObjectZone),
-    (&[kinds::STORE_USER], "spec.store", Target::CephObjectStore),
-    (&[kinds::SUBVOLUME_GROUP], "spec.filesystemName", Target::CephFilesystem),
-    (&[kinds::RADOS_NAMESPACE], "spec.blockPoolName", Target::CephBlockPool),
+const TABLE: &[(&[Kind], &str, Referent)] = &[
+    (CLASS, "provisioner", CsiDriver),
+    (CLASS, "/provisioner-secret-name", CsiSecret),
+    (CLASS, "-secret-namespace", Named(Target::Namespace)),
+    (CLASS, "parameters.objectStoreNamespace", Named(Target::Namespace)),
+    (CLASS, "parameters.objectStoreName", Named(Target::CephObjectStore)),
+    (CLASS, "parameters.pool", Named(Target::Pool)),
+    (CLASS, "parameters.dataPool", Named(Target::Pool)),
+    (CLASS, "parameters.fsName", Named(Target::Filesystem)),
+    (&[kinds::CLAIM, kinds::BUCKET_CLAIM], "spec.storageClassName", Referent::StorageClass),
+    (&[kinds::CLAIM], BETA_CLASS, Referent::StorageClass),
+    (&[kinds::VOLUME_SNAPSHOT], "spec.volumeSnapshotClassName", SnapshotClass),
+    (POOL_OWNERS, ".failureDomain", Named(Target::BucketType)),
+    (POOL_OWNERS, ".crushRoot", Named(Target::Bucket)),
+    (POOL_OWNERS, ".deviceClass", Named(Target::DeviceClass)),
+    (&[kinds::OBJECT_STORE], "sharedPools.metadataPoolName", Named(Target::Pool)),
+    (&[kinds::OBJECT_STORE], "sharedPools.dataPoolName", Named(Target::Pool)),
+    (&[kinds::OBJECT_STORE], "spec.zone.name", Named(Target::CephObjectZone)),
+    (&[kinds::STORE_USER], "spec.store", Named(Target::CephObjectStore)),
+    (&[kinds::SUBVOLUME_GROUP], "spec.filesystemName", Named(Target::CephFilesystem)),
+    (&[kinds::RADOS_NAMESPACE], "spec.blockPoolName", Named(Target::CephBlockPool)),
 ];
 
 /// The fields with which an object selects its Ceph cluster. Anything but the namespace may mean another cluster.
@@ -71,18 +95,28 @@ impl Dangling {
     }
 }
 
-/// The kind of this object, if it has references.
+/// The kind of this object, if it has references to a [`Target`].
 pub(crate) fn kind_of(object: &ObjectRef) -> Option<Kind> {
-    TABLE.iter().flat_map(|(kinds, ..)| kinds.iter()).copied().find(|it| it.kind == object.kind)
+    let rows = TABLE.iter().filter(|(.., referent)| matches!(referent, Named(_)));
+    rows.flat_map(|(kinds, ..)| kinds.iter()).copied().find(|it| it.kind == object.kind)
 }
 
 /// The references of an object: the field, what it names, and the name.
 pub fn of(kind: Kind, object: &Value) -> Vec<(Vec<String>, Target, &str)> {
-    let fields = ["spec", "parameters"].into_iter().flat_map(|key| names(vec![key.to_owned()], &object[key]));
-    let references = fields.filter_map(|(path, name)| {
-        let field = path.join(".");
-        let (.., target) = TABLE.iter().find(|(kinds, end, _)| kinds.contains(&kind) && field.ends_with(end))?;
-        Some((path, *target, name))
+    let named = |(path, referent, name)| if let Named(target) = referent { Some((path, target, name)) } else { None };
+    all(kind, object).into_iter().filter_map(named).collect()
+}
+
+fn all(kind: Kind, object: &Value) -> Vec<(Vec<String>, Referent, &str)> {
+    let sections = ["spec", "parameters", "provisioner", "metadata"].into_iter();
+    let references = sections.flat_map(|key| strings(vec![key.to_owned()], &object[key])).filter_map(|(path, name)| {
+        let (field, is_annotation) = (path.join("."), path[0] == "metadata");
+        let is_its = |end: &str| field.ends_with(end) && is_annotation == (end == BETA_CLASS);
+        let (.., referent) = TABLE.iter().find(|(kinds, end, _)| kinds.contains(&kind) && is_its(end))?;
+        // Other provisioners than CSI drivers have a slash in their name.
+        let is_valid =
+            if *referent == CsiDriver { path.len() == 1 && name.split('/').all(is_name) } else { is_name(name) };
+        is_valid.then_some((path, *referent, name))
     });
     references.collect()
 }
@@ -119,13 +153,13 @@ fn is_name(text: &str) -> bool {
     !text.is_empty() && !text.starts_with('-') && kinds::is_name(text)
 }
 
-/// The values that can be names, each with its path.
-fn names(path: Vec<String>, value: &Value) -> Vec<(Vec<String>, &str)> {
-    let below = |key: String, child| names([path.clone(), vec![key]].concat(), child);
+/// Each with its path.
+fn strings(path: Vec<String>, value: &Value) -> Vec<(Vec<String>, &str)> {
+    let below = |key: String, child| strings([path.clone(), vec![key]].concat(), child);
     match value {
         Value::Object(fields) => fields.iter().flat_map(|(key, child)| below(key.clone(), child)).collect(),
         Value::Array(items) => items.iter().enumerate().flat_map(|(at, child)| below(at.to_string(), child)).collect(),
-        Value::String(name) if is_name(name) => vec![(path, name)],
+        Value::String(name) => vec![(path, name)],
         _ => Vec::new(),
     }
 }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::facts::live::{Live, Write, Written};
 use crate::facts::{Answer, Fact, Kind, Source, Why, kinds};
-use crate::fix::plans::of_operations::{CREATED, is_unbound};
+use crate::fix::plans::of_operations::{CREATED, is_request, is_unbound};
 use crate::fix::{Act, Object};
 
 /// The result of a change.
@@ -30,7 +30,7 @@ const FINALIZED_WITHIN: u32 = 30;
 pub(super) async fn change(live: &Live, act: &Act, dry_run: bool) -> Result<Change, String> {
     match act {
         Act::Patch { object, before, after } => patch(live, object, before, after, dry_run).await,
-        Act::Delete { object, .. } if object.kind == kinds::CLAIM.kind => delete_unbound(live, object, dry_run).await,
+        Act::Delete { object, .. } if is_request(&object.kind) => delete_unbound(live, object, dry_run).await,
         Act::Delete { object, saved: Some(_) } if object.uid.is_empty() => delete_created(live, object, dry_run).await,
         Act::Delete { object, .. } => {
             let (kind, Object { namespace: ns, name, uid, .. }) = (known(object)?, object);
@@ -75,8 +75,11 @@ async fn delete_unbound(live: &Live, object: &Object, dry_run: bool) -> Result<C
     let (kind, Object { namespace: ns, name, uid, .. }) = (known(object)?, object);
     let Some(current) = read(live, kind, object).await? else { return Ok(Change::Already) };
     let version = current["metadata"]["resourceVersion"].as_str().unwrap_or_default();
-    if current["metadata"]["uid"] != **uid || !is_unbound(&current) || version.is_empty() {
-        return Err(format!("{object} is no longer the Pending PVC that was read: nothing was changed"));
+    if current["metadata"]["uid"] != **uid || !is_unbound(kind, &current) || version.is_empty() {
+        return Err(format!(
+            "{object} is no longer the Pending {} that was read: nothing was changed",
+            if kind == kinds::CLAIM { "PVC" } else { "OBC" }
+        ));
     }
     take_away(live, object, &Write::Delete { kind, ns, name, uid, version }, dry_run).await
 }

@@ -128,7 +128,7 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
     let is_released = edit.fields().iter().any(|(path, _)| path.last().is_some_and(|it| it == DO_NOT_RECONCILE));
     let mut guards = Vec::from_iter((*edit == Edit::Scale(0) || is_released).then(|| may_stop(&target.name)).flatten());
     guards.extend((is_released && target.name.starts_with("rook-ceph-osd-")).then_some(Condition::PgsClean));
-    if kind == kinds::DRIVER {
+    if kind == kinds::DRIVER || kind == kinds::OPERATOR_CONFIG {
         plan.interrupts.push(say!("the ceph-csi-operator replaces the pods of this driver that the field belongs to"));
     }
     // Only the operator applies a change to its resources.
@@ -190,11 +190,12 @@ fn recreated(facts: &Facts<'_>, target: &action::Object, patch: &Value) -> Steps
     };
     let mut whole = read.clone();
     json_patch::merge(&mut whole, patch);
-    if whole == *read {
+    // An OBC is recreated also unchanged, as the operator does not look at it again.
+    if whole == *read && kind != kinds::BUCKET_CLAIM {
         return Ok(Ok(Vec::new()));
     }
-    if kind == kinds::CLAIM {
-        if !is_unbound(read) {
+    if is_request(kind.kind) {
+        if !is_unbound(kind, read) {
             return Ok(Err(Precondition::IsUnbound(target.clone()).harm()));
         }
         // Kubernetes has noted the provisioner of the old class there.
@@ -211,6 +212,16 @@ fn recreated(facts: &Facts<'_>, target: &action::Object, patch: &Value) -> Steps
     Ok(Ok(vec![delete(kind, read), Step::new(say!("create {}", new), Act::Create { object: new, whole })]))
 }
 
-pub(crate) fn is_unbound(pvc: &Value) -> bool {
-    pvc["status"]["phase"] == "Pending" && pvc["spec"]["volumeName"].as_str().is_none_or(str::is_empty)
+/// Whether it is a PVC or an OBC, which holds data as soon as it is bound.
+pub(crate) fn is_request(kind: &str) -> bool {
+    [kinds::CLAIM.kind, kinds::BUCKET_CLAIM.kind].contains(&kind)
+}
+
+pub(crate) fn is_unbound(kind: Kind, request: &Value) -> bool {
+    let is_unset = |it: &Value| it.as_str().is_none_or(str::is_empty);
+    let (phase, spec) = (&request["status"]["phase"], &request["spec"]);
+    match kind == kinds::CLAIM {
+        true => phase == "Pending" && is_unset(&spec["volumeName"]),
+        false => is_unset(phase) && is_unset(&spec["objectBucketName"]) && request["metadata"]["finalizers"].is_null(),
+    }
 }

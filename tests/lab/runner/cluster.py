@@ -83,13 +83,16 @@ class Cluster:
         if mon := re.search(r'mon\.(\w+) has slow ops', json.dumps(self.status())):
             self.kubectl('-n', 'rook-ceph', 'delete', 'pod', '-l', f'mon={mon[1]}', '--wait=false')
 
-    def problem(self, may_reconcile=False):
-        """The first thing that is not healthy, or None. With `may_reconcile`, a reconcile counts only if it fails."""
+    def problem(self, may_reconcile=False, ignored=()):
+        """The first thing that is not healthy, or None. With `may_reconcile`, a reconcile counts only if it fails.
+        `ignored` has the beginnings of `KIND NAME`."""
         kinds = 'nodes,deployments,daemonsets,cephclusters,cephblockpools,cephfilesystems'
         objects = self.items(kinds, '--all-namespaces')
         if not any(it['kind'] == 'CephCluster' for it in objects):
             return 'no CephCluster is seen'
         for it in objects:
+            if f"{it['kind']} {it['metadata']['name']}".startswith(ignored):
+                continue
             if not is_healthy(it) and not (may_reconcile and is_reconciling(it)):
                 return f"{it['kind']} {it['metadata']['name']} is not ready"
         status = self.status()

@@ -56,17 +56,48 @@ pub(super) fn of(facts: &Facts<'_>, plugin: &PodSpec, node: Option<&str>, driver
     }
     let nodes = nodes.iter().filter(|row| node.is_none_or(|it| row.name == it));
     let oldest = nodes.min_by_key(|row| minor(&row.kernel));
-    let in_pod = here.iter().find_map(|volume| {
+    let users =
+        facts.fresh().each(here.iter().filter(|it| is_served_by_plugin(it)), |facts, it| users(facts, it, node))?;
+    // A pod gets its sandbox only after its volumes are mounted.
+    let is_unmounted = |volume: &PersistentVolume| {
+        let own = users.seen.iter().find(|(it, _)| it.metadata.name == volume.metadata.name);
+        own.is_some_and(|(_, pods)| !pods.is_empty() && pods.iter().all(|it| waits_for_volumes(it)))
+    };
+    let in_pod = here.iter().filter(|it| !is_unmounted(it)).find_map(|volume| {
         let class = classes.iter().find(|class| class.metadata.name == volume.spec.storage_class_name);
         let why = not_by_kernel(volume, class).or_else(|| without_kernel_client(volume, driver, plugin, oldest))?;
-        let mounter = volume.spec.csi.volume_attributes.get("mounter");
-        Some(if mounter.is_some_and(|it| ["fuse", "rbd-nbd"].contains(&it.as_str())) {
-            hang(why)
-        } else {
-            Mounts::MayHang(why)
-        })
+        Some(if is_served_by_plugin(volume) { hang(why) } else { Mounts::MayHang(why) })
     });
     Ok(in_pod.unwrap_or(Mounts::Survive))
+}
+
+fn is_served_by_plugin(volume: &PersistentVolume) -> bool {
+    volume.spec.csi.volume_attributes.get("mounter").is_some_and(|it| ["fuse", "rbd-nbd"].contains(&it.as_str()))
+}
+
+fn waits_for_volumes(pod: &Pod) -> bool {
+    pod.is_starting() && !pod.has_sandbox() && pod.statuses().all(|it| it.restart_count == 0)
+}
+
+/// The pods on one node, or on all, that use a volume and have not finished.
+fn users<'s>(facts: &Facts<'s>, volume: &PersistentVolume, node: Option<&str>) -> Result<Vec<&'s Pod>, Gap> {
+    let pvc = &volume.spec.claim_ref;
+    if pvc.namespace.is_empty() {
+        return Ok(Vec::new());
+    }
+    let pods = facts.list::<Pod>(Some(&pvc.namespace), Select::all())?.iter();
+    let here = pods.filter(|it| node.is_none_or(|node| it.spec.node_name == node));
+    let unfinished = here.filter(|it| !["Succeeded", "Failed"].contains(&it.status.phase.as_str()));
+    Ok(unfinished.filter(|it| it.claims().any(|name| name == pvc.name)).collect())
+}
+
+/// The pods whose mounts would hang, as `namespace/name`.
+pub(super) fn dependent_pods(facts: &Facts<'_>, node: Option<&str>, driver: &str) -> Result<Vec<String>, Gap> {
+    let volumes = facts.list::<PersistentVolume>(None, Select::all())?.iter();
+    let served = volumes.filter(|it| it.spec.csi.driver == driver && is_served_by_plugin(it));
+    let pods = facts.each(served, |facts, it| users(facts, it, node))?.seen.into_iter().flat_map(|(_, it)| it);
+    let mounting = pods.filter(|it| !waits_for_volumes(it));
+    Ok(mounting.map(|it| format!("{}/{}", it.metadata.namespace, it.metadata.name)).collect())
 }
 
 /// The volumes of a driver that are attached to a node. None where drivers attach without saying so, and any volume

@@ -1,19 +1,23 @@
 //! Decides the preconditions of actions.
 
+use std::collections::BTreeSet;
+
 use super::capacity::{is_above_osd_use, is_above_pool_use, keeps_backfill};
 use super::fencing::has_rebooted;
 use super::mounts::{self, Mounts};
 use super::reconcile::{clusters, mons_are_known, operator_can_start};
-use crate::action::{Object, Precondition, Scope};
+use crate::action::{Kind, Object, Precondition, Scope};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::health::failing_disks;
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::operator::{chart_version, operator};
+use crate::checks::csi::support::kubelet_directory::socket;
 use crate::checks::opr::support::missing_crds;
 use crate::checks::ovn;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
-use crate::objects::kube::{Claim, CsiNode, Deployment, Namespace, Pod};
+use crate::objects::kube::{Claim, CsiNode, DaemonSet, Deployment, Namespace, Pod};
+use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::Nfs;
 use crate::products::ceph_csi::MANAGER;
 use crate::products::gitops::{Owner, Tool};
@@ -72,6 +76,9 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             let is_whole = !states.is_empty() && !states.iter().any(|it| it.has_any(&["undersized"]));
             Ok((is_whole || facts.pools()?.iter().all(|it| it.min_size >= 2)).then_some(true))
         }
+        Precondition::IsUnbound(obc) if obc.kind == Kind::ObjectBucketClaim => {
+            Ok(facts.object::<BucketClaim>(&obc.ns, &obc.name)?.filter(|it| !it.status.phase.is_empty()).map(|_| false))
+        }
         Precondition::IsUnbound(pvc) => {
             Ok(facts.object::<Claim>(&pvc.ns, &pvc.name)?.filter(|it| !it.spec.volume_name.is_empty()).map(|_| false))
         }
@@ -97,6 +104,7 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             // A node keeps listing a driver whose pod was replaced.
             Ok((nodes.blind.is_empty() && !drivers.any(|it| is_ceph_driver(&it.name))).then_some(true))
         }
+        Precondition::IsKubeletDirectory(directory) => is_kubelet_directory(facts, directory),
         Precondition::UsesPublicImages => {
             let plugins = plugins(facts)?;
             let mut containers = plugins.iter().flat_map(|it| &it.template.spec.containers);
@@ -259,13 +267,43 @@ fn network_can_stop<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bo
     osds_can_stop(facts, &osds, if osds.len() > 1 && may_share_host()? { osds.len() } else { 1 })
 }
 
-fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool>, Gap> {
-    let (node, plugins) = both(node(facts, scope), plugins(facts))?;
-    let is_restarted = |plugin: &&Plugin<'_>| match scope {
+/// The node plugins whose pods are restarted.
+fn restarted<'s>(facts: &Facts<'s>, scope: &Scope) -> Result<Vec<Plugin<'s>>, Gap> {
+    let is_restarted = |plugin: &Plugin<'_>| match scope {
         Scope::Pod(pod) => pod.name.starts_with(&plugin.metadata.name),
+        Scope::Driver(driver) => plugin.driver() == driver,
         _ => true,
     };
-    let plugins = Vec::from_iter(plugins.iter().filter(|it| it.is_node_plugin()).filter(is_restarted));
+    Ok(plugins(facts)?.into_iter().filter(|it| it.is_node_plugin() && is_restarted(it)).collect())
+}
+
+/// The pods that keep a node plugin from being restarted, as far as they were read.
+pub(super) fn pods_in_the_way<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<BTreeSet<String>, Gap> {
+    let (node, plugins) = both(node(facts, scope), restarted(facts, scope))?;
+    Ok(plugins.iter().flat_map(|it| mounts::dependent_pods(facts, node, it.driver()).unwrap_or_default()).collect())
+}
+
+/// Whether each kubelet that has registered a driver of Ceph has registered one in this directory.
+fn is_kubelet_directory(facts: &Facts<'_>, directory: &str) -> Result<Option<bool>, Gap> {
+    let nodes = facts.each(facts.nodes()?, |facts, node| facts.object::<CsiNode>("", &node.name));
+    let (nodes, daemon_sets) = both(nodes, facts.daemon_sets())?;
+    let mut of_ceph = nodes
+        .seen
+        .iter()
+        .filter_map(|(_, it)| *it)
+        .filter(|it| it.spec.drivers.iter().any(|it| is_ceph_driver(&it.name)));
+    let agree = of_ceph.all(|node| {
+        let is_registered = |it: &DaemonSet| {
+            let socket = socket(&it.spec.template.spec).unwrap_or_default();
+            node.spec.drivers.iter().any(|driver| socket.starts_with(&format!("{directory}/plugins/{}/", driver.name)))
+        };
+        daemon_sets.iter().any(is_registered)
+    });
+    Ok((nodes.blind.is_empty() && agree).then_some(true))
+}
+
+fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool>, Gap> {
+    let (node, plugins) = both(node(facts, scope), restarted(facts, scope))?;
     if plugins.is_empty() && *scope != Scope::AllNodes {
         return Ok(None);
     }
@@ -273,7 +311,8 @@ fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool
     let is_off_host =
         |row: &PodRow| nodes.iter().any(|it| it.name == row.node && !row.ip.is_empty() && it.address != row.ip);
     let mut survive = Some(true);
-    for plugin in plugins {
+    // Without a pod, there is nothing to restart.
+    for plugin in plugins.iter().filter(|it| it.wanted > 0 || pods.iter().any(|row| it.owns(row))) {
         let mut running =
             pods.iter().filter(|row| plugin.owns(row) && may_serve(row) && node.is_none_or(|it| row.node == it));
         let spec = match scope {
@@ -284,7 +323,9 @@ fn mounts_survive<'s>(facts: &Facts<'s>, scope: &'s Scope) -> Result<Option<bool
         };
         match mounts::of(facts, spec, node, plugin.driver())? {
             // Those of another node than the one that is meant say nothing.
-            Mounts::Hang(_) if node.is_some() || *scope == Scope::AllNodes => return Ok(Some(false)),
+            Mounts::Hang(_) if node.is_some() || matches!(scope, Scope::AllNodes | Scope::Driver(_)) => {
+                return Ok(Some(false));
+            }
             Mounts::Hang(_) | Mounts::MayHang(_) => survive = None,
             Mounts::Survive => {}
         }

@@ -15,6 +15,7 @@ use crate::check::ObjectRef;
 use crate::checks::common::operator::restart;
 use crate::checks::common::options::remove_from_database;
 use crate::checks::common::quantity;
+use crate::checks::common::workloads::jobs;
 use crate::facts::{Facts, Kind, kinds};
 use crate::hazard::{self, Hazard, Safeguard};
 use crate::hazards::{effective, is_running, pointer};
@@ -115,7 +116,7 @@ impl Rollback {
         }
     }
 
-    /// Adds the rollback of the resource's Deployments that its change at this time has taken down.
+    /// Adds the rollback of the resource's Deployments that its change at this time has taken down, and the deletion of its stuck Jobs.
     pub(super) fn with_deployments(self, facts: &Facts<'_>, resource: &ObjectRef, at: Timestamp) -> Self {
         let Self::Steps(mut steps) = self else { return self };
         let Some(recorded) = steps.first().and_then(Command::restores) else { return Self::Steps(steps) };
@@ -126,7 +127,9 @@ impl Rollback {
             owned.filter(|it| is_stateless_daemon(&it.name)).map(|it| undo_stalled(facts, it, at)).collect();
         // A restart of the operator at least ends its wait.
         let further = undos.unwrap_or_else(|| Vec::from_iter(facts.cluster().map(|it| restart(&it.operator_ns))));
-        steps.extend(further.into_iter().map(|it| it.after_that().restoring(recorded)));
+        let jobs = if resource.kind == kinds::CEPH_CLUSTER.kind { jobs::delete_stuck(facts) } else { Ok(Vec::new()) };
+        let jobs = jobs.ok().filter(|it| !it.is_empty()).map(Command::of);
+        steps.extend(further.into_iter().chain(jobs).map(|it| it.after_that().restoring(recorded)));
         Self::Steps(steps)
     }
 

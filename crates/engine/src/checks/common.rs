@@ -36,7 +36,6 @@ pub(crate) mod refusal;
 pub(crate) mod rollout;
 pub(crate) mod rules;
 pub(crate) mod sandbox;
-pub(crate) mod scaled;
 pub(crate) mod shared_ports;
 pub(crate) mod slow_ops;
 pub(crate) mod storage_class;

@@ -51,7 +51,7 @@ use crate::action::{Mutation, Object};
 use crate::check::{ObjectRef, Place, Remedy};
 use crate::checks::common::operator::restart;
 use crate::checks::common::standalone_csi::is_ours;
-pub(crate) use crate::checks::common::storage_class::{class_with, recreate_class};
+pub(crate) use crate::checks::common::storage_class::recreate_class;
 use crate::facts::{Facts, Gap, kinds};
 use crate::knowledge::{Failure, Step};
 use crate::objects::kube::{Container, ContainerStatus, Pod, StorageClass, condition};

@@ -149,6 +149,7 @@ kinds! {
     ROLE: kube::Role = "rbac.authorization.k8s.io" "v1" "roles" "Role" true;
     CLUSTER_ROLE: kube::ClusterRole = "rbac.authorization.k8s.io" "v1" "clusterroles" "ClusterRole" false;
     SERVICE_MONITOR: prometheus::ServiceMonitor = "monitoring.coreos.com" "v1" "servicemonitors" "ServiceMonitor" true;
+    SNAPSHOT_CLASS: snapshot::SnapshotClass = "snapshot.storage.k8s.io" "v1" "volumesnapshotclasses" "VolumeSnapshotClass" false;
 }
 
 kinds! {
@@ -236,6 +237,7 @@ pub const OPTIONAL: &[Kind] = &[
     CLIENT_PROFILE_MAPPING,
     OBJECT_BUCKET,
     SERVICE_MONITOR,
+    SNAPSHOT_CLASS,
 ];
 
 /// The kind of the object that an operation names.

@@ -40,6 +40,14 @@ pub struct SnapshotError {
     pub message: String,
 }
 
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct SnapshotClass {
+    pub metadata: Meta,
+    pub driver: String,
+}
+
 impl VolumeSnapshot {
     pub fn error(&self) -> &str {
         self.status.as_ref().map_or("", |status| status.error.message.as_str())

@@ -84,7 +84,7 @@ pub fn has_exact_default(chart: Version) -> bool {
     chart <= (1, 19, 10) || ((1, 20, 0)..=(1, 20, 6)).contains(&chart)
 }
 
-/// The keys of rook-ceph-operator-config that hold one scalar value of the operator chart.
+/// The keys of rook-ceph-operator-config that hold one value of the operator chart.
 const SETTINGS: &[(&str, &str)] = &[
     ("ROOK_LOG_LEVEL", "logLevel"),
     ("ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS", "cephCommandsTimeoutSeconds"),
@@ -111,6 +111,11 @@ const SETTINGS: &[(&str, &str)] = &[
     ("CSI_GRPC_TIMEOUT_SECONDS", "csi.grpcTimeoutInSeconds"),
     ("CSI_LOG_LEVEL", "csi.logLevel"),
     ("CSI_PROVISIONER_REPLICAS", "csi.provisionerReplicas"),
+    ("CSI_RBD_FSGROUPPOLICY", "csi.rbdFSGroupPolicy"),
+    ("CSI_CEPHFS_FSGROUPPOLICY", "csi.cephFSFSGroupPolicy"),
+    ("CSI_NFS_FSGROUPPOLICY", "csi.nfsFSGroupPolicy"),
+    ("CSI_PLUGIN_TOLERATIONS", "csi.pluginTolerations"),
+    ("CSI_PROVISIONER_TOLERATIONS", "csi.provisionerTolerations"),
     ("CSI_PLUGIN_NODE_AFFINITY", "csi.pluginNodeAffinity"),
     ("CSI_PROVISIONER_NODE_AFFINITY", "csi.provisionerNodeAffinity"),
     ("CSI_PLUGIN_PRIORITY_CLASSNAME", "csi.pluginPriorityClassName"),
@@ -203,6 +208,8 @@ pub fn values_for(
         ("ConfigMap", "rook-ceph-operator-config", ["data", key]) => {
             // A template takes the string "false" for true.
             let typed = value.as_str().and_then(|it| it.parse::<bool>().ok()).map_or(value.clone(), Value::from);
+            let list = value.as_str().filter(|_| key.ends_with("_TOLERATIONS"));
+            let typed = list.and_then(|it| serde_saphyr::from_str(it).ok()).unwrap_or(typed);
             let setting = SETTINGS.iter().find(|(of, _)| of == key);
             return Vec::from_iter(setting.map(|(_, start)| (at(Chart::Operator, None, start, &[]), typed)));
         }
@@ -216,6 +223,7 @@ pub fn values_for(
         ("Driver", _, ["spec", rest @ ..]) => {
             family(name).map(|family| at(Chart::Drivers, None, "drivers", &[&[family], rest].concat()))
         }
+        ("OperatorConfig", _, ["spec", rest @ ..]) => Some(at(Chart::Drivers, None, "operatorConfig", rest)),
         // The chart puts a toleration of its own before those of the values.
         (
             "Deployment",

@@ -25,7 +25,7 @@ pub enum Class {
     Guarded,
     /// Only the image that runs may be restored: any other is an upgrade.
     CephImage,
-    /// A mark that stops Rook. It may only be removed.
+    /// A mark that stops Rook, or overrides a field. It may only be removed.
     Marker,
 }
 
@@ -55,6 +55,7 @@ const WORKLOAD: &[Kind] = &[Common(Deployment), Common(DaemonSet)];
 const APPLICATION: &[Kind] = &[Common(Deployment), Common(DaemonSet), Kind::StatefulSet];
 const MARKED: &[Kind] = &[Common(Deployment), Common(CephCluster)];
 const CONFIG: &[Kind] = &[Common(ConfigMap)];
+const DEFAULTS: &[Kind] = &[Kind::OperatorConfig];
 const CLUSTER: &[Kind] = &[Common(CephCluster)];
 const POOL: &[Kind] = &[Common(CephBlockPool)];
 const FS: &[Kind] = &[Common(CephFilesystem)];
@@ -71,15 +72,18 @@ pub(super) const TABLE: &[Row] = &[
     (&[Common(StorageClass)], Always, Setting, Nothing, &["parameters *", "provisioner", "allowVolumeExpansion"]),
     (&[Kind::PersistentVolume], Always, Setting, Nothing, &["spec persistentVolumeReclaimPolicy"]),
     (&[Kind::PersistentVolumeClaim], Always, Setting, Nothing, &["spec resources requests storage", "spec storageClassName", "spec accessModes", "spec volumeMode"]),
+    (&[Kind::PersistentVolumeClaim], Always, Marker, Nothing, &["metadata annotations volume.beta.kubernetes.io/storage-class"]),
+    (&[Kind::VolumeSnapshot], Always, Setting, Nothing, &["spec volumeSnapshotClassName"]),
+    (&[Kind::CephObjectStoreUser], Always, Setting, Nothing, &["spec store"]),
     (&[Kind::VolumeSnapshotContent], Always, Setting, Nothing, &["spec deletionPolicy"]),
-    (&[Kind::ObjectBucketClaim], Always, Setting, Nothing, &["spec additionalConfig *axObjects", "spec additionalConfig *axSize"]),
+    (&[Kind::ObjectBucketClaim], Always, Setting, Nothing, &["spec additionalConfig *axObjects", "spec additionalConfig *axSize", "spec storageClassName"]),
     (&[Kind::NetworkAttachment], Always, Routine, Nothing, &["spec config"]),
     (&[Kind::IpPool], Always, Routine, Nothing, &["spec allocations"]),
 
     (&[Common(Deployment)], Always, Routine, Pods, &["spec replicas"]),
     (&[Common(Deployment)], Always, Setting, Pods, &["spec strategy"]),
     (MARKED, Always, Marker, CephDaemons, &["metadata labels *do-not-reconcile", "metadata labels do_not_reconcile"]),
-    (WORKLOAD, Always, Rollout, Pods, &["spec template spec priorityClassName", "spec template spec initContainers * resources"]),
+    (WORKLOAD, Always, Rollout, Pods, &["spec template spec priorityClassName", "spec template spec initContainers * resources", "spec template spec initContainers * image"]),
     (WORKLOAD, Always, Setting, Pods, &["spec template spec nodeSelector", "spec template spec affinity", "spec template spec tolerations"]),
     (WORKLOAD, Always, Rollout, Pods, &["spec template spec containers * image", "spec template spec containers * resources"]),
     (WORKLOAD, Always, Rollout, Pods, &["spec template spec containers * env * value"]),
@@ -103,7 +107,12 @@ pub(super) const TABLE: &[Row] = &[
     (&[Kind::Driver], Always, Setting, Pods, &["spec snapshotPolicy", "spec controllerPlugin replicas", "spec controllerPlugin resources", "spec controllerPlugin tolerations"]),
     (&[Kind::Driver], Always, Setting, NodePlugins, &["spec deployCsiAddons", "spec nodePlugin kubeletDirPath", "spec nodePlugin resources", "spec nodePlugin tolerations"]),
     (&[Kind::Driver], Always, Setting, Pods, &["spec controllerPlugin affinity", "spec controllerPlugin priorityClassName"]),
-    (&[Kind::Driver], Always, Setting, NodePlugins, &["spec nodePlugin affinity", "spec nodePlugin priorityClassName"]),
+    (&[Kind::Driver], Always, Setting, NodePlugins, &["spec nodePlugin affinity", "spec nodePlugin priorityClassName", "spec nodePlugin updateStrategy type"]),
+    (DEFAULTS, Always, Setting, Pods, &["spec driverSpecDefaults controllerPlugin resources", "spec driverSpecDefaults controllerPlugin tolerations"]),
+    (DEFAULTS, Always, Setting, Pods, &["spec driverSpecDefaults controllerPlugin affinity", "spec driverSpecDefaults controllerPlugin priorityClassName"]),
+    (DEFAULTS, Always, Setting, NodePlugins, &["spec driverSpecDefaults nodePlugin resources", "spec driverSpecDefaults nodePlugin tolerations"]),
+    (DEFAULTS, Always, Setting, NodePlugins, &["spec driverSpecDefaults nodePlugin affinity", "spec driverSpecDefaults nodePlugin priorityClassName"]),
+    (DEFAULTS, Always, Setting, NodePlugins, &["spec driverSpecDefaults nodePlugin kubeletDirPath"]),
 
     (CLUSTER, Always, Setting, Nothing, &["spec cleanupPolicy confirmation"]),
     (CLUSTER, Always, CephImage, CephDaemons, &["spec cephVersion image"]),

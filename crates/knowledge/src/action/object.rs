@@ -22,6 +22,9 @@ pub enum Kind {
     Driver,
     /// As kubectl takes it.
     Other(String),
+    OperatorConfig,
+    VolumeSnapshot,
+    CephObjectStoreUser,
 }
 
 /// The names that kubectl takes. The first is printed.
@@ -42,6 +45,9 @@ const NAMES: &[(Kind, &[&str])] = &[
         &["net-attach-def", "networkattachmentdefinition", "network-attachment-definitions.k8s.cni.cncf.io"],
     ),
     (Driver, &["drivers.csi.ceph.io"]),
+    (OperatorConfig, &["operatorconfigs.csi.ceph.io"]),
+    (VolumeSnapshot, &["volumesnapshot", "volumesnapshots.snapshot.storage.k8s.io"]),
+    (CephObjectStoreUser, &["cephobjectstoreuser", "cephobjectstoreusers.ceph.rook.io"]),
     (IpPool, &["ippools.whereabouts.cni.cncf.io"]),
     (IpReservation, &["overlappingrangeipreservations.whereabouts.cni.cncf.io"]),
 ];

@@ -1,6 +1,6 @@
 //! What must hold in the cluster for an action to be safe.
 
-use super::Object;
+use super::{Kind, Object};
 use crate::lang::Text;
 use crate::say;
 
@@ -45,6 +45,8 @@ pub enum Precondition {
     OvnHasLeaders,
     /// No kubelet finds a Ceph driver in the present directory.
     NoDriverIsRegistered,
+    /// The kubelets find their drivers in this directory.
+    IsKubeletDirectory(String),
     /// CSI pulls its sidecars from their public registry.
     UsesPublicImages,
     IsOnlyOperator,
@@ -58,7 +60,7 @@ pub enum Precondition {
     KeepsNodePlugins,
     /// The ceph-csi-operator runs already, or mounted volumes survive it if that replaces the node plugins.
     CsiOperatorCanStart,
-    /// The PVC has no volume at the moment of its deletion, which only `fix` can ensure.
+    /// The PVC has no volume, or the OBC no bucket, at the moment of its deletion, which only `fix` can ensure.
     IsUnbound(Object),
     /// Every pool has a `min_size` of 2 already, or no PG is undersized.
     PgsAreWhole,
@@ -93,6 +95,8 @@ pub enum Scope {
     Pod(Object),
     Node(String),
     AllNodes,
+    /// The node plugins of this CSI driver, on all nodes.
+    Driver(String),
 }
 
 impl Precondition {
@@ -132,9 +136,14 @@ impl Precondition {
             Self::IsNotBeingRepaired(filesystem) => say!("if no offline repair of {} is in progress", filesystem),
             Self::IsNotInMaintenance(_) => say!("if no maintenance or quorum restore is in progress"),
             Self::OvnHasLeaders => say!("if ovn-central has its leaders"),
-            Self::NoDriverIsRegistered => say!("if the kubelets of all nodes use that directory"),
+            Self::NoDriverIsRegistered | Self::IsKubeletDirectory(_) => {
+                say!("if the kubelets of all nodes use that directory")
+            }
             Self::UsesPublicImages => say!("if the nodes reach the public registries"),
             Self::PgsAreWhole => say!("if every PG of that pool has 2 replicas"),
+            Self::IsUnbound(obc) if obc.kind == Kind::ObjectBucketClaim => {
+                say!("if the OBC still has no phase, as a bound one loses its bucket")
+            }
             Self::IsUnbound(_) => say!("if the PVC is still Pending, as a bound one loses its data"),
             Self::KeepsNodePlugins => say!("if mounts survive when Rook reverts any edit of the CSI node plugins"),
             Self::CsiOperatorCanStart => {
@@ -183,11 +192,14 @@ impl Precondition {
             Self::IsNotBeingRepaired(filesystem) => say!("{} is being repaired", filesystem),
             Self::IsNotInMaintenance(_) => say!("someone is working on that daemon"),
             Self::OvnHasLeaders => say!("ovn-central has no leader, and the node would lose its flows"),
-            Self::NoDriverIsRegistered => say!("the other nodes would lose the driver"),
+            Self::NoDriverIsRegistered | Self::IsKubeletDirectory(_) => say!("the other nodes would lose the driver"),
             Self::UsesPublicImages => say!("the nodes cannot pull that image"),
             Self::KeepsVolumes(pod) => say!("a PVC and its data would be deleted with the pod {}", pod.name),
             Self::IsStockChart(_) => say!("Helm would delete the other objects of that release"),
             Self::PgsAreWhole => say!("PGs with one replica would become inactive"),
+            Self::IsUnbound(obc) if obc.kind == Kind::ObjectBucketClaim => {
+                say!("the OBC {} may have a bucket, whose data would be lost", obc.name)
+            }
             Self::IsUnbound(pvc) => say!("the PVC {} has a volume, whose data would be lost", pvc.name),
             Self::OsdsHaveMemoryLimit => say!("the OSDs would run their nodes out of memory"),
             Self::HasNoNfs => say!("no NFS export could be created"),

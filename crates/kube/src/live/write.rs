@@ -114,6 +114,10 @@ impl Live {
                 if !version.is_empty() {
                     body["preconditions"]["resourceVersion"] = (*version).into();
                 }
+                // By default a Job leaves its pods behind.
+                if *kind == kinds::JOB {
+                    body["propagationPolicy"] = "Background".into();
+                }
                 (body["apiVersion"], body["kind"]) = ("v1".into(), "DeleteOptions".into());
                 (Method::DELETE, self.path_of(*kind, ns, name).await, PLAIN, body)
             }

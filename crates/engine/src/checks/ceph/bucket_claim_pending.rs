@@ -6,20 +6,20 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::operation::Resource;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 use crate::checks::common::failures::innermost;
 use crate::checks::common::findings::{class_objects, name_some};
-use crate::checks::common::known::is_name;
 use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log, restart};
 use crate::checks::common::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both};
+use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both, kinds};
 use crate::lang::cause;
 use crate::objects::address::is_masked_name;
-use crate::objects::kube::{ConfigMap, Namespace, StorageClass};
+use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
+use crate::references::{self, BUCKET_PROVISIONER as PROVISIONER, Flaw, Referent, Target, Wrong};
 use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
@@ -55,9 +55,6 @@ check! {
     needs: [Discovery, StorageClasses, OperatorPods, Objects, Logs],
     breaks: Bound,
 }
-
-/// Suffix of every Rook bucket provisioner.
-const PROVISIONER: &str = "ceph.rook.io/bucket";
 
 /// The remedy recreates at most this many OBCs.
 const RECREATED: usize = 3;
@@ -97,6 +94,11 @@ fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, 
     for claim in pending {
         let name = claim.spec.storage_class_name.as_str();
         let class = classes.iter().find(|class| class.metadata.name == name);
+        if let Some(wrong) = class_for_volumes(facts, claim)? {
+            let waiting = Waiting { claim, class, store: None, said: None };
+            groups.insert((name, wrong.cause().english()), (wrong.cause(), wrong.remedy(), vec![waiting]));
+            continue;
+        }
         let lost = class.map(|it| missing_namespace(facts, it)).transpose()?.flatten();
         if lost.is_none() && class.is_some_and(|class| !is_of_cluster(class, ns)) {
             continue;
@@ -141,10 +143,20 @@ fn restore_provisioner(class: &StorageClass, obcs: &[BucketClaim], ns: &str) -> 
 
 /// The operator does not retry an OBC of a provisioner that it does not serve. Without a phase it has no bucket to lose.
 fn recreate_obc(obc: &BucketClaim) -> Command {
-    let (ns, name) = (quoted(&obc.metadata.namespace), quoted(&obc.metadata.name));
-    let unbound = quoted("select(.status.phase == null)");
-    Command::changes(format!("kubectl -n {ns} get obc {name} -o json | jq {unbound} | kubectl replace --force -f -"))
-        .after_that()
+    let object = Object::new(kinds::BUCKET_CLAIM.kind, &obc.metadata.namespace, &obc.metadata.name);
+    let unchanged = json!({"spec": {"storageClassName": obc.spec.storage_class_name}});
+    Command::from(Mutation::Recreate(object, unchanged)).after_that()
+}
+
+fn class_for_volumes(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Option<Wrong>, Gap> {
+    let (meta, class) = (&obc.metadata, &obc.spec.storage_class_name);
+    if !obc.status.phase.is_empty() || facts.storage_classes()?.iter().all(|it| it.metadata.name != *class) {
+        return Ok(None);
+    }
+    let obc =
+        json!({"metadata": {"namespace": meta.namespace, "name": meta.name}, "spec": {"storageClassName": class}});
+    let wrong = references::wrong(facts, kinds::BUCKET_CLAIM, &obc, &[Referent::StorageClass])?;
+    Ok(wrong.into_iter().find(|it| matches!(it.flaw, Flaw::WrongKind(_))))
 }
 
 pub(crate) fn unbound(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
@@ -175,21 +187,15 @@ pub(crate) fn is_of_cluster(class: &StorageClass, ns: &str) -> bool {
 
 /// The cause and remedy if a class of Rook names a namespace that does not exist, so that no cluster serves it.
 fn missing_namespace(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<(Text, Remedy)>, Gap> {
-    let (ns, name) = (&facts.cluster()?.ns, &class.metadata.name);
-    let of = class.parameters.get("objectStoreNamespace").filter(|of| *of != ns && is_name(of));
-    let Some(of) = of.filter(|_| class.provisioner.ends_with(PROVISIONER)) else { return Ok(None) };
-    let is_missing = match facts.fresh().object::<Namespace>("", of) {
+    if !class.provisioner.ends_with(PROVISIONER) {
+        return Ok(None);
+    }
+    let to = [Referent::Named(Target::Namespace)];
+    match references::wrong(facts, kinds::STORAGE_CLASS, &references::of_class(class), &to) {
         // Bundles of other tools hold only some namespaces.
-        Err(Gap::Unknown(Unknown { why: Why::NotCaptured | Why::Part, .. })) => false,
-        namespace => namespace?.is_none(),
-    };
-    Ok(is_missing.then(|| {
-        let recreate = recreate_class(name, &json!({"parameters": {"objectStoreNamespace": ns}}));
-        (
-            say!("objectStoreNamespace of StorageClass {} is {}, which does not exist", name, of),
-            Remedy::proved(say!("set {} to {}", "objectStoreNamespace", ns)).step(recreate),
-        )
-    }))
+        Err(Gap::Unknown(Unknown { why: Why::NotCaptured | Why::Part, .. })) => Ok(None),
+        wrong => Ok(wrong?.pop().map(|it| (it.cause(), it.remedy()))),
+    }
 }
 
 /// The provisioner that the operator answers to for a cluster in this namespace.
@@ -222,8 +228,8 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
                 "reclaimPolicy": "Retain",
                 "parameters": {"objectStoreName": store.name, "objectStoreNamespace": store.namespace},
             });
-            let create = format!("echo {} | kubectl create -f -", quoted(&class.to_string()));
-            remedy.step(Command::changes(create).when(format!("for buckets in {}", store.name)))
+            let create = Mutation::Create(Object::of(Resource::StorageClass, "", name), class);
+            remedy.step(Command::from(create).when(format!("for buckets in {}", store.name)))
         });
         return (say!("there is no StorageClass {}", name), remedy);
     };

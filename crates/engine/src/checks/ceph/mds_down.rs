@@ -10,6 +10,9 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::commands::{ceph, ceph_task};
 use crate::checks::common::health::unless_muted;
+use crate::checks::common::workloads::scaled;
+use crate::components::daemons::deployment_name;
+use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known};
 use crate::objects::ceph::{FsDump, HealthCheck};
 use crate::objects::rook::Filesystem;
@@ -35,7 +38,7 @@ check! {
     /// `ceph fs status`, `ceph health detail`, `kubectl -n <ns> get pods -l app=rook-ceph-mds`.
     ///
     /// # Fix
-    /// Bring the MDS pods back. If the filesystem was failed on purpose (`fs fail`), and that work is done, set its
+    /// Bring the MDS pods back; `fix` scales up a Deployment that is scaled to 0. If the filesystem was failed on purpose (`fs fail`), and that work is done, set its
     /// `joinable` flag to true again. A damaged rank needs its journal examined first; never run `ceph mds repaired`
     /// before that. Recreate the CephFilesystem if it was deleted and Ceph still has the filesystem, from its
     /// original manifest: Rook applies the pool settings in it, also the number of replicas, to the existing pools.
@@ -94,10 +97,25 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let only =
             only && trouble.codes.iter().all(|(.., text)| !text.contains("; want ") || text.contains("; want 1 more"));
         let chosen = alone && only && trouble.pods.is_empty() && trouble.laggy.is_empty();
-        Ok(if chosen { by_choice(cluster, found, filesystems) } else { found })
+        let own = filesystems.iter().filter(|it| fs.is_empty() || it.metadata.name == *fs);
+        let stopped = Vec::from_iter(own.flat_map(|it| without_pod(it, pods)));
+        let is_damaged = trouble.codes.iter().any(|(code, ..)| *code == "MDS_DAMAGE");
+        match () {
+            () if chosen => Ok(by_choice(cluster, found, filesystems)),
+            // Its MDSs may have been stopped for a repair.
+            () if is_damaged || found.remedy.is_proved => Ok(found),
+            () => scaled::explain(facts, &cluster.ns, &stopped, found),
+        }
     });
     let findings: Vec<Finding> = findings.collect::<Result<_, Gap>>()?;
     Ok(Answered::judged(findings.into_iter().chain(absent).collect()).blind(gaps))
+}
+
+/// The Deployments of its MDSs that have no pod. Rook creates two for each rank.
+fn without_pod(filesystem: &Filesystem, pods: &[PodRow]) -> Vec<String> {
+    let letters = ('a'..='z').take(2 * filesystem.spec.metadata_server.active_count);
+    let names = letters.map(|it| deployment_name("mds", &format!("{}-{it}", filesystem.metadata.name)));
+    names.filter(|name| pods.iter().all(|row| !row.is_of_deployment(name) || row.is_replaced())).collect()
 }
 
 /// Whether the admin wants no standby MDS for any filesystem, which Rook does not pass on to Ceph.

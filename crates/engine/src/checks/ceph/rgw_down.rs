@@ -9,7 +9,9 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::failures::failing_from;
 use crate::checks::common::operator::operator_object;
-use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
+use crate::checks::common::workloads::scaled::ScaledToZero;
+use crate::facts::{Facts, Gap, Select, Settled, both, kinds, optional};
+use crate::objects::kube::Deployment;
 use crate::objects::rook::{ObjectStore, ObjectZone};
 use crate::operation::Resource;
 use crate::say;
@@ -66,7 +68,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings = Vec::new();
     for store in stores {
         match services.get(store.metadata.name.as_str()) {
-            None if is_made && older(facts, store.metadata.creation_timestamp, time::RECONCILE) => {
+            None if (is_made && older(facts, store.metadata.creation_timestamp, time::RECONCILE))
+                || is_stopped(facts, store)? =>
+            {
                 findings.push(absent(facts, store)?);
             }
             Some(gateways) => findings.extend(down(facts, store, gateways)?),
@@ -74,6 +78,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+fn is_stopped(facts: &Facts<'_>, store: &ObjectStore) -> Result<bool, Gap> {
+    let (ns, name) = (&store.metadata.namespace, format!("rook-ceph-rgw-{}-a", store.metadata.name));
+    Ok(optional(facts.object::<Deployment>(ns, &name))?.flatten().and_then(ScaledToZero::of).is_some())
 }
 
 fn down(facts: &Facts<'_>, store: &ObjectStore, gateways: &Serving<'_>) -> Result<Option<Finding>, Gap> {
@@ -116,7 +125,10 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
         Finding::critical(object.clone(), summary, remedy)
     } else {
         let (remedy, replicas) = without_pod(facts, ns, &deployment)?;
-        let summary = say!("object store {} has no gateway: there is no RGW pod", name);
+        let summary = match remedy.is_proved {
+            true => say!("object store {} has no gateway: Deployment {} is scaled to 0", name, deployment),
+            false => say!("object store {} has no gateway: there is no RGW pod", name),
+        };
         Finding::critical(object.clone(), summary, remedy).evidence(replicas)
     };
     let phase = if store.status.phase.is_empty() { "none" } else { store.status.phase.as_str() };

@@ -11,8 +11,6 @@ use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::knowledge::{
     self, Condition, Failure, Fault, Product, Sentence, Subject, Versions, Words, filled, steps, version,
 };
-use crate::lang::Text;
-use crate::objects::kube::Pod;
 use crate::redact::REDACTED;
 
 /// The release of every product of which it can be known without a request of its own.
@@ -135,13 +133,6 @@ pub(crate) fn remedy_by(fix: &'static Sentence, run: &[Sentence], words: &Words)
 /// The remedy for a step that fails.
 pub(crate) fn remedy_of(failure: &'static Failure, words: &Words) -> Remedy {
     Remedy::guided(failure.cure()).steps(steps(&failure.run, words))
-}
-
-/// Where a field of a pod is set, so that its operator does not take it back.
-pub(crate) fn where_set(facts: &Facts<'_>, field: &str, pod: &Pod) -> Result<Option<Text>, Gap> {
-    let Some((kind, name)) = pod.workload().filter(|_| !field.is_empty()) else { return Ok(None) };
-    let setting = knowledge::all().setting(field, kind, name, &running(facts)?);
-    Ok(setting.map(|setting| setting.value.text(&Words::new())))
 }
 
 /// How an object that is not there is had again; None if nothing is known of it.

@@ -2,15 +2,9 @@
 
 use crate::action::{Mutation, Object};
 use crate::operation::Resource;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 /// The command that recreates a StorageClass with this change, as none of its fields can be changed. Its volumes stay.
 pub(crate) fn recreate_class(class: &str, change: &serde_json::Value) -> Command {
     Mutation::Recreate(Object::of(Resource::StorageClass, "", class), change.clone()).into()
-}
-
-/// The command that prints a StorageClass with this change.
-pub(crate) fn class_with(class: &str, change: &serde_json::Value) -> String {
-    let change = quoted(&change.to_string());
-    format!("kubectl patch storageclass {class} --type merge -p {change} --dry-run=client -o yaml")
 }

@@ -4,9 +4,12 @@
 
 pub(crate) mod component;
 pub(crate) mod image;
+pub(crate) mod jobs;
 pub(crate) mod memory;
+pub(crate) mod node_plugin;
 pub(crate) mod placement;
 pub(crate) mod priority;
+pub(crate) mod scaled;
 pub(crate) mod setting;
 
 use std::collections::BTreeMap;
@@ -14,14 +17,18 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::Value;
 
-use self::component::{Component, Home};
+use self::component::{Component, SetIn};
 use self::setting::Setting;
 use crate::action::{Mutation, Object};
-use crate::check::{Evidence, Finding, FixKind, Text};
+use crate::check::{Evidence, Finding, FixKind, Remedy, Text};
 use crate::checks::common::quantity::text;
+use crate::components::csi_plugins::Plugin;
+use crate::components::pods::unschedulable;
 use crate::components::revisions::{last_update, reversible_update};
 use crate::facts::{Facts, Gap, kinds, optional};
-use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, PodSpec, condition};
+use crate::hazard::Hazard;
+use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, PodSpec, Template, condition};
+use crate::reads::Reads;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -65,7 +72,12 @@ impl<'s> Workload<'s> {
         Some(Self { component: Component::of(name)?, kind, ns, name, labels, spec: &pod.spec })
     }
 
-    /// `None` for a Job: Rook keeps one that is still active, whatever its settings say.
+    pub fn of_plugin(plugin: &Plugin<'s>) -> Option<Self> {
+        let (Meta { namespace: ns, name, .. }, Template { metadata, spec }) = (plugin.metadata, plugin.template);
+        Some(Self { component: Component::of(name)?, kind: plugin.kind.kind, ns, name, labels: &metadata.labels, spec })
+    }
+
+    /// `None` for a Job, which has no earlier template.
     pub fn named(facts: &Facts<'s>, kind: &str, ns: &str, name: &str) -> Result<Option<Self>, Gap> {
         let facts = facts.fresh();
         let found = match kind {
@@ -93,6 +105,7 @@ impl<'s> Workload<'s> {
     fn previous(&self, facts: &Facts<'s>) -> Result<Option<PodSpec>, Gap> {
         let facts = facts.fresh();
         let owner = match self.kind {
+            "Job" => return jobs::previous(&facts, self),
             "Deployment" => readable(facts.object::<Deployment>(self.ns, self.name))?.map(|it| {
                 let rollout = condition(&it.status.conditions, "Progressing");
                 (kinds::DEPLOYMENT, &it.metadata, rollout.is_some_and(|it| it.reason != "NewReplicaSetAvailable"))
@@ -120,8 +133,8 @@ impl<'s> Workload<'s> {
         let rows = if kinds::is_name(app) { optional(facts.pods_where(self.ns, &format!("app={app}")))? } else { None };
         let healthy = rows.into_iter().flatten().filter(|it| it.is_well() && it.restarts == 0).take(PEERS);
         let pods = facts.each(healthy, |facts, row| facts.pod(&row.ns, &row.name))?;
-        let is_of_same_resource = |pod: &&Pod| match self.component.home {
-            Home::Resource { label, .. } => pod.metadata.labels.get(label) == self.labels.get(label),
+        let is_of_same_resource = |pod: &&Pod| match self.component.set_in {
+            SetIn::Resource { label, .. } => pod.metadata.labels.get(label) == self.labels.get(label),
             _ => true,
         };
         Ok(pods.seen.into_iter().map(|(_, pod)| pod).filter(is_of_same_resource).map(|it| &it.spec).collect())
@@ -167,6 +180,8 @@ pub(crate) struct Fix {
     pub command: Command,
     /// The setting, with its current value.
     pub evidence: Evidence,
+    /// The wrong value, and a sentence for a summary that does not name it.
+    culprit: (String, Text),
     pub origin: Origin,
 }
 
@@ -196,7 +211,20 @@ impl Fix {
         let Some(write) = setting.write(patch) else { return Ok(None) };
         let rollback = if origin == Origin::Previous { workload.stalled_rollback(facts)? } else { None };
         let command = Command::of([write].into_iter().chain(rollback));
-        Ok(Some(Self { summary: origin.describe(summary), command, evidence: setting.evidence(field), origin }))
+        Ok(Some(Self::of_command(origin.describe(summary), command, setting.evidence(field), origin)))
+    }
+
+    fn of_command(summary: Text, command: Command, evidence: Evidence, origin: Origin) -> Self {
+        let culprit = (evidence.excerpt.clone(), say!("{} is {}", evidence.field, evidence.excerpt));
+        Self { summary, command, evidence, culprit, origin }
+    }
+
+    fn followed_by(self, writes: impl IntoIterator<Item = Mutation>) -> Self {
+        let mut command = Command::of(self.command.writes().iter().cloned().chain(writes));
+        if let Some(hazard) = self.command.hazard().filter(|it| *it == Hazard::NewOsds) {
+            command = command.with_hazard(hazard);
+        }
+        Self { command, ..self }
     }
 
     pub fn and(self, other: Self) -> Self {
@@ -207,6 +235,13 @@ impl Fix {
             origin: self.origin.max(other.origin),
             ..self
         }
+    }
+
+    /// The finding with this fix as its last choice, for a setting that may be right.
+    pub fn offer_in(self, mut finding: Finding, condition: &str) -> Finding {
+        let summary = say!("{}. Or {}", finding.remedy.summary, self.summary);
+        finding.remedy = Remedy { summary, ..finding.remedy }.step(self.command.correcting_setting().when(condition));
+        finding
     }
 
     /// The finding with this fix in place of its editor, so that every other step keeps its number. It stays a choice unless it
@@ -227,7 +262,32 @@ impl Fix {
             Origin::Previous | Origin::Peer => say!("{}. Or, if it is intended: {}", self.summary, remedy.summary),
         };
         // No known message says more than the setting.
-        (remedy.fix, remedy.is_proved) = (FixKind::Guided, true);
+        (remedy.fix, remedy.is_proved, remedy.is_open) = (FixKind::Guided, true, false);
+        let (value, sentence) = self.culprit;
+        if !finding.summary.english().contains(&value) {
+            finding.summary = say!("{}; {}", finding.summary, sentence);
+        }
         finding.evidence([self.evidence])
     }
+}
+
+/// Adds the fix of its placement or image to each finding about a pod of the network that is down.
+pub(crate) fn explain(facts: &Facts<'_>, findings: Vec<Finding>) -> Result<Vec<Finding>, Gap> {
+    let fix_of = |facts: &Facts<'_>, finding: &Finding| {
+        let Some(object) = finding.objects.first().filter(|it| it.kind == kinds::POD.kind) else { return Ok(None) };
+        let pod = facts.pod(&object.namespace, &object.name)?;
+        if let Some(condition) = unschedulable(pod) {
+            return Ok(placement::fix(facts, pod, &condition.message)?.map(|(fix, it)| (fix, it.condition())));
+        }
+        let has_fix = finding.remedy.steps.iter().any(|it| matches!(it.writes(), [Mutation::Edit(..)]));
+        let container = pod.statuses().find(|it| image::NOT_PULLED.contains(&it.waiting_reason())).filter(|_| !has_fix);
+        Ok(container.map_or(Ok(None), |it| image::fix(facts, pod, &it.name))?.map(|it| (it, image::CONDITION)))
+    };
+    let mut reads = Reads::default();
+    let fixes = Vec::from_iter(findings.iter().map(|it| reads.take(fix_of(&facts.fresh(), it)).flatten()));
+    let explained = findings.into_iter().zip(fixes).map(|(finding, fix)| match fix {
+        Some((fix, condition)) => fix.add_to(finding, condition),
+        None => finding,
+    });
+    reads.finish(explained.collect())
 }

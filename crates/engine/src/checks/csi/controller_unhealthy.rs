@@ -6,6 +6,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::pods::is_lost;
+use crate::checks::common::workloads::scaled;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::listed;
@@ -66,6 +67,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(refused.also([driver_object(controller.driver())]));
         } else if lacks_pods || !crashing.is_empty() {
             let finding = finding(controller, of_it.len() - bad.len(), &bad, &pods.seen, nodes);
+            let stopped = Vec::from_iter((controller.wanted == 0).then(|| controller.metadata.name.clone()));
+            let finding = scaled::explain(facts, &controller.metadata.namespace, &stopped, finding)?;
             findings.push(finding.evidence(leader(facts, controller)?));
         }
         gaps.extend(pods.blind);

@@ -69,7 +69,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         users.entry(&row.attacher).or_default().attachments.push(object);
     }
     users.retain(|driver, _| !served.contains(driver) && !is_missing(ns, driver, &plugins));
-    let findings = users.iter().map(|(driver, users)| finding(driver, users, &served));
+    let findings = users.iter().map(|(driver, users)| {
+        let mut found = finding(driver, users, &served);
+        // A class that is newer than the driver has not lost it to a rename.
+        let deployed = plugins
+            .iter()
+            .filter(|it| family(it.driver()) == family(driver))
+            .map(|it| it.metadata.creation_timestamp)
+            .max();
+        let is_newer =
+            |class: &&StorageClass| deployed.flatten().is_some_and(|at| class.metadata.creation_timestamp > Some(at));
+        found.remedy.is_proved = users.attachments.is_empty() && users.classes.iter().all(is_newer);
+        found
+    });
     Ok(Answered::judged(findings.collect()))
 }
 

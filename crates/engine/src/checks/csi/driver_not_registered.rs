@@ -2,13 +2,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::events::{current, newest_by};
 use super::support::kept_away::{Reason, awaited, reason};
-use super::support::kubelet_directory::{REGISTRAR, never_asked, offered, socket, wanted};
-use super::support::settings::KUBELET_DIRECTORY;
+use super::support::kubelet_directory::{REGISTRAR, never_asked, of_peer, offered, socket, wanted};
 use super::{ceph_classes, driver_object, list_processes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::checks::common::inspections::is_unavailable;
+use crate::checks::common::workloads::node_plugin;
+use crate::checks::common::workloads::setting::Field;
 use crate::checks::csi::delete_pods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
@@ -18,6 +19,7 @@ use crate::say;
 use crate::shell::Command;
 use crate::status;
 use crate::subject::Subject;
+use crate::time;
 
 check! {
     /// # What it finds
@@ -28,7 +30,7 @@ check! {
     /// registered on a node; then that node's CSINode, which must still lack it, and the node plugin pod there. A pod
     /// that is not Ready is covered by CSI003. If there is no pod, the node's taints and labels are compared with the
     /// DaemonSet's spec; if the kubelet never called the registrar, the directory of the plugin's socket is compared
-    /// with the kubelet's own. A Ready node plugin whose CSINode lacks its driver needs no event.
+    /// with the kubelet's own, as it is if the pod waits for a missing directory. A Ready node plugin whose CSINode lacks its driver needs no event.
     ///
     /// # Why it matters
     /// No volume of this driver can be mounted on that node, although its node plugin is Ready. The kubelet discovers a
@@ -80,7 +82,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let row = rows.iter().find(|row| row.node == node && plugin.owns(row));
         let is_lost = match row {
             // It has learnt of the driver since.
-            Some(row) => !knows && row.is_well(),
+            Some(row) => !knows && (row.is_well() || lacks_directory(facts, mounts, row).is_some()),
             // A driver registered by a deleted pod stays in the list.
             None if knows
                 && status::is_in_progress(
@@ -116,10 +118,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let log = logs.seen.iter().find(|(row, _)| suspect.row == Some(*row));
         let waits =
             log.and_then(|(row, log)| Some(Evidence::log(&row.ns, &row.name, REGISTRAR, never_asked(facts, log)?)));
+        let waits = waits.or_else(|| lacks_directory(facts, mounts, suspect.row?));
         let host = suspect.host.filter(|_| waits.is_some());
         let directory = host.map_or(Ok(None), |host| wanted(facts, host, suspect.csi_node, suspect.plugin))?;
         if let (Some(waits), Some((directory, how))) = (waits.clone(), directory) {
             moved.entry(directory).or_default().push((suspect, [how, waits]));
+            continue;
+        }
+        // Only its directory makes such a pod a suspect.
+        if suspect.row.is_some_and(|row| !row.is_well() || (row.is_new() && suspect.event.is_none())) {
             continue;
         }
         let words = ["Lost connection", "PluginRegistered:false", "registration process failed", "Still connecting"];
@@ -158,6 +165,13 @@ fn refused(event: &Event) -> Option<(&str, &str)> {
     (is_ceph_driver(driver) && !node.is_empty()).then_some((node, driver))
 }
 
+/// The kubelet's report that a directory of the host is missing, for which the plugin's pod waits.
+fn lacks_directory(facts: &Facts<'_>, mounts: &[Event], row: &PodRow) -> Option<Evidence> {
+    let mut own = current(facts, mounts).filter(|it| row.is_starting() && it.is_about("Pod", &row.ns, &row.name));
+    let is_of_kubelet = |it: &Event| ["/plugins", "/pods"].iter().any(|directory| it.message.contains(directory));
+    own.find(|it| it.message.contains("hostPath type check failed") && is_of_kubelet(it)).map(Evidence::event)
+}
+
 /// The kubelets look for drivers in another directory than the one where the node plugins offer theirs.
 fn elsewhere(
     facts: &Facts<'_>,
@@ -167,7 +181,8 @@ fn elsewhere(
     let Some((first, shown)) = group.first() else { return Ok(None) };
     let drivers: BTreeSet<&str> = group.iter().map(|(suspect, _)| suspect.driver).collect();
     let nodes: BTreeSet<&str> = group.iter().map(|(suspect, _)| suspect.node).collect();
-    let change = KUBELET_DIRECTORY.change(facts, &drivers.iter().copied().collect::<Vec<_>>(), &directory.into())?;
+    let change =
+        node_plugin::set(facts, &Vec::from_iter(drivers.iter().copied()), Field::KubeletDirectory, &directory.into())?;
     let offered = offered(&first.plugin.template.spec).unwrap_or_default();
     let summary = say!(
         "the kubelet directory is {}, but {} registers the driver in {}: {} cannot find the driver, and nothing can be mounted there",
@@ -184,7 +199,7 @@ fn elsewhere(
     let path = Evidence::field(&first.plugin.object(), "--kubelet-registration-path", format!("{offered}/plugins/…"));
     let plugins: BTreeMap<_, _> = group.iter().map(|(it, _)| (it.driver, it.plugin.object())).collect();
     let more = plugins.into_values().filter(|object| *object != first.plugin.object());
-    let finding = Finding::critical(first.plugin.object(), summary, change.add_to(remedy))
+    let finding = Finding::critical(first.plugin.object(), summary, remedy.steps(change.commands))
         .also(more)
         .also(nodes.iter().map(|node| ObjectRef::new(kinds::CSI_NODE, "", node)))
         .also(drivers.into_iter().map(driver_object))
@@ -254,7 +269,8 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
         .evidence(path.map(|path| Evidence::field(&plugin.object(), "--kubelet-registration-path", path)))
 }
 
-/// Each node and driver whose plugin pod is Ready and not new, while the CSINode lacks the driver.
+/// Each node and driver whose plugin has a pod there, while the CSINode lacks the driver. A new pod counts only if no other
+/// driver shows that its directory is right.
 fn unregistered<'s, 'f: 's>(
     facts: &Facts<'f>,
     plugins: &'s [Plugin<'f>],
@@ -267,10 +283,16 @@ fn unregistered<'s, 'f: 's>(
     let mut found = Vec::new();
     for plugin in plugins.iter().filter(|it| it.is_node_plugin() && !it.driver().is_empty()) {
         let lacking = csi_nodes.iter().filter(|it| it.spec.drivers.iter().all(|known| known.name != plugin.driver()));
-        let runs_on = |node: &&str| {
-            rows.iter().any(|row| row.node == *node && plugin.owns(row) && row.is_well() && !row.is_new())
+        let daemon_sets = facts.daemon_sets()?;
+        let has_pod = |csi_node: &&CsiNode| {
+            let is_right =
+                of_peer(daemon_sets, csi_node).is_some_and(|(it, _)| Some(it) == offered(&plugin.template.spec));
+            let mut own = rows.iter().filter(|row| row.node == csi_node.metadata.name && plugin.owns(row));
+            own.any(|row| {
+                (row.is_well() && !row.is_new()) || (!is_right && !row.has_started_within(time::FIRST_RETRIES))
+            })
         };
-        found.extend(lacking.map(|it| it.metadata.name.as_str()).filter(runs_on).map(|node| (node, plugin.driver())));
+        found.extend(lacking.filter(has_pod).map(|it| (it.metadata.name.as_str(), plugin.driver())));
     }
     Ok(found)
 }

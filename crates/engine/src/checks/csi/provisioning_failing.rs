@@ -4,8 +4,7 @@ use super::support::errors::{Cause, restart_plugin};
 use super::support::events::{is_of, pvcs_named};
 use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
 use super::support::{
-    class_missing, class_unset, copied, old_provisioner, pool_tags, prebound, provisioner_unknown, rejected_key,
-    unfit_pvc, way,
+    class_missing, class_unset, copied, old_provisioner, pool_tags, prebound, rejected_key, unfit_pvc, way, wrong_class,
 };
 use super::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::activity::recovering;
@@ -30,7 +29,7 @@ check! {
     /// and whose StorageClass belongs to a Ceph
     /// CSI driver, and their events. A PVC of a class with `WaitForFirstConsumer` counts only once the scheduler has
     /// chosen a node for it. Classes of the FlexVolume driver, which CSI replaced, also count, as do classes that do
-    /// not exist or whose provisioner does not. After a change on its dependency path a PVC gets only 15 seconds.
+    /// not exist, are for buckets, or name a driver that does not exist or does not fit their parameters. After a change on its dependency path a PVC gets only 15 seconds.
     ///
     /// So does a PVC that names no StorageClass, if none is the default.
     ///
@@ -93,15 +92,19 @@ fn pending<'s>(facts: &Facts<'s>) -> Result<(Vec<Waiting<'s>>, usize, Vec<Unknow
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (rows, (pending, unopened, mut gaps)) = both(facts.claims(), pending(facts))?;
+    let misdirected = wrong_class::findings(facts, rows, &mut gaps)?;
+    let is_misdirected = |it: &Waiting<'_>| {
+        misdirected.iter().any(|found| found.objects[0] == ObjectRef::of::<StorageClass>(&it.class.metadata))
+    };
     // Claims of one driver that fail for one reason share a finding.
     let mut groups: BTreeMap<(&str, Option<Cause>), Vec<Waiting<'_>>> = BTreeMap::new();
-    for waiting in pending {
+    for waiting in pending.into_iter().filter(|it| !is_misdirected(it)) {
         let cause = failures(&waiting.events).map(|event| Cause::of(&event.message)).min();
         groups.entry((&waiting.class.provisioner, cause)).or_default().push(waiting);
     }
     let ns = &facts.cluster()?.ns;
     let mut findings = old_provisioner::findings(facts, rows, &mut gaps)?;
-    findings.extend(provisioner_unknown::findings(facts, rows, &mut gaps)?);
+    findings.extend(misdirected);
     findings.extend(class_missing::findings(facts, rows, &mut gaps)?);
     findings.extend(class_unset::finding(facts, rows, &mut gaps)?);
     findings.extend(prebound::findings(facts, rows, &mut gaps)?);

@@ -1,26 +1,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::Timestamp;
+
 use super::support::events::{current, pod_of, quoted_after, refused_pvcs, subject, volume_of};
+use super::support::pending_pvcs::{provisioner_line, unprovisioned};
 use super::{ceph_classes, recreate_class};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::commands::import_again;
 use crate::checks::common::findings::{class_objects, grouped};
 use crate::checks::common::operator::{restart, rook_version};
-use crate::facts::{Cluster, Facts, Gap, both};
-use crate::objects::kube::{Event, StorageClass};
+use crate::facts::{Cluster, Facts, Gap, both, kinds, optional};
+use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::products::version::Version;
+use crate::references::{self, Referent};
 use crate::shell::{Command, quoted};
-use crate::{plural, say};
+use crate::{plural, say, time};
 
 check! {
     /// # What it finds
-    /// A Secret that a StorageClass names is missing or lacks the expected keys.
+    /// A Secret that a StorageClass names is missing, lacks the expected keys, or is that of another driver.
     ///
     /// # What it looks at
     /// ProvisioningFailed and FailedMount events from the last fifteen minutes, for Pending PVCs and waiting pods, in
     /// which the provisioner or the kubelet reports that the Secret named by a StorageClass does not exist (which
-    /// includes one in a nonexistent namespace) or lacks the keys that CSI expects. Secrets themselves are never read.
+    /// includes one in a nonexistent namespace) or lacks the keys that CSI expects. Without such an Event, the
+    /// provisioner's log. Secrets themselves are never read.
     ///
     /// # Why it matters
     /// CSI has no key of its own: it authenticates to Ceph with the Secret that the class names for each step. Rook
@@ -55,9 +60,12 @@ enum Flaw {
     Keys,
 }
 
-/// An event, its class, and the Secret's namespace and name (empty if the message omits them).
+/// A message, its class, and the Secret's namespace and name (empty if the message omits them).
 struct Complaint<'s> {
-    event: &'s Event,
+    message: Evidence,
+    since: Option<Timestamp>,
+    /// The namespace and name of the PVC or pod.
+    waiting: (&'s str, &'s str),
     class: &'s StorageClass,
     flaw: Flaw,
     secret: (String, String),
@@ -66,15 +74,22 @@ struct Complaint<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (provisions, (mounts, classes)) = both(refused_pvcs(facts), both(facts.mount_events(), ceph_classes(facts)))?;
     let mut complaints: Vec<_> = provisions.into_iter().filter_map(|(event, class)| complaint(event, class)).collect();
+    let overdue = optional(unprovisioned(&facts.fresh()))?.unwrap_or_default().into_iter();
+    let overdue = overdue.filter(|(pvc, _)| time::older(facts, pvc.metadata.creation_timestamp, time::FIRST_RETRIES));
+    let overdue = BTreeMap::from_iter(overdue.map(|(pvc, class)| (&class.metadata.name, (pvc, class))));
+    let unexplained =
+        overdue.values().filter(|(_, class)| complaints.iter().all(|it| it.class.metadata.name != class.metadata.name));
+    let logged = facts.fresh().each(unexplained, |facts, (pvc, class)| logged(facts, pvc, class))?;
+    complaints.extend(logged.seen.into_iter().filter_map(|(_, it)| it));
     let mut refused = current(facts, mounts).filter(|event| flaw(&event.message).is_some()).peekable();
     let mut gaps = Vec::new();
     if refused.peek().is_some() {
         let volumes = facts.volumes()?;
         let class_of = |event| classes.get(volume_of(event, volumes)?.storage_class.as_str());
-        let of_ceph = refused.filter_map(|event| complaint(event, class_of(event)?));
-        let pods = facts.each(of_ceph, |facts, complaint| pod_of(facts, complaint.event))?;
+        let of_ceph = refused.filter_map(|event| Some((event, complaint(event, class_of(event)?)?)));
+        let pods = facts.each(of_ceph, |facts, (event, _)| pod_of(facts, event))?;
         let waiting = pods.seen.into_iter().filter(|(_, pod)| pod.is_some_and(|pod| pod.is_starting()));
-        complaints.extend(waiting.map(|(complaint, _)| complaint));
+        complaints.extend(waiting.map(|((_, complaint), _)| complaint));
         gaps = pods.blind;
     }
     let by_secret = grouped(complaints.into_iter().map(|it| ((it.flaw, it.secret.clone()), it)));
@@ -90,7 +105,35 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let right = classes.values().filter(|class| !is_broken(class)).find_map(|class| well_named(class, home));
         Some(finding.evidence(right.filter(|_| *flaw == Flaw::Absent && secret.0 != *home)))
     });
-    Ok(Answered::judged(findings.collect()).blind(gaps))
+    let mut findings = Vec::from_iter(findings);
+    for (_, class) in overdue.values().filter(|_| !cluster.without_rook) {
+        findings.extend(of_another_driver(facts, class)?);
+    }
+    Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// Anyone in its namespace can write the Events of a PVC, so a fix needs the provisioner's own word.
+fn logged<'s>(facts: &Facts<'s>, pvc: &'s Claim, class: &'s StorageClass) -> Result<Option<Complaint<'s>>, Gap> {
+    let [name, ns] = ["provisioner-secret-name", "provisioner-secret-namespace"].map(|it| parameter(class, it));
+    let error = format!("error getting secret {name} in namespace {ns}: secrets ");
+    let since = pvc.metadata.creation_timestamp.max(class.metadata.creation_timestamp);
+    let line = provisioner_line(facts, &class.provisioner, |line| {
+        let is_current = line.at >= since && time::is_within(facts, line.at, time::POLL_REPEAT);
+        is_current && line.text.split_once(&error).is_some_and(|(_, rest)| rest.contains("\" not found"))
+    })?;
+    let (waiting, secret) = ((&*pvc.metadata.namespace, &*pvc.metadata.name), (ns.to_owned(), name.to_owned()));
+    Ok(line.map(|message| Complaint { message, since, waiting, class, flaw: Flaw::Absent, secret }))
+}
+
+fn of_another_driver(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Finding>, Gap> {
+    let mut wrong =
+        references::wrong(facts, kinds::STORAGE_CLASS, &references::of_class(class), &[Referent::CsiSecret])?;
+    Ok(wrong.pop().map(|wrong| {
+        let mut remedy = wrong.remedy();
+        remedy.edit_steps(|steps| steps.iter_mut().for_each(|it| *it = it.clone().correcting_setting()));
+        let summary = say!("{}: its PVCs stay Pending", wrong.cause());
+        Finding::warning(wrong.object.clone(), summary, remedy).detail(&wrong.name).evidence([wrong.evidence()])
+    }))
 }
 
 fn flaw(message: &str) -> Option<Flaw> {
@@ -114,7 +157,8 @@ fn complaint<'s>(event: &'s Event, class: &'s StorageClass) -> Option<Complaint<
     let key = class.parameters.iter().find(|(key, value)| is_it(key, value)).map(|(key, _)| key.as_str());
     let ns = key.map(|key| format!("{}-namespace", key.trim_end_matches("-name")));
     let ns = ns.and_then(|key| class.parameters.get(&key)).cloned().unwrap_or_default();
-    Some(Complaint { event, class, flaw, secret: (ns, name.to_owned()) })
+    let (message, secret) = (Evidence::event(event), (ns, name.to_owned()));
+    Some(Complaint { message, since: event.first_seen(), waiting: subject(event), class, flaw, secret })
 }
 
 pub(crate) fn parameter<'c>(class: &'c StorageClass, key: &str) -> &'c str {
@@ -148,7 +192,7 @@ fn renamed(group: &[Complaint<'_>], keys: &[&str], name: &str, meant: &str) -> V
 
 /// The keys that CSI wants: those of CephFS had other names up to Rook 1.17.
 fn wanted(group: &[Complaint<'_>]) -> [&'static str; 2] {
-    let of_admin = group.iter().any(|complaint| complaint.event.message.contains(" field 'admin"));
+    let of_admin = group.iter().any(|complaint| complaint.message.excerpt.contains(" field 'admin"));
     if of_admin { ["adminID", "adminKey"] } else { ["userID", "userKey"] }
 }
 
@@ -164,7 +208,7 @@ fn finding(
     let namespace = if ns.is_empty() { home } else { ns };
     let classes = class_objects(group.iter().map(|complaint| complaint.class));
     let first = classes.first()?;
-    let pvcs: BTreeSet<(&str, &str)> = group.iter().map(|it| subject(it.event)).collect();
+    let pvcs: BTreeSet<(&str, &str)> = group.iter().map(|it| it.waiting).collect();
     let object = ObjectRef {
         api_version: "v1".into(),
         kind: "Secret".into(),
@@ -228,11 +272,11 @@ fn finding(
         ))
         .step(Command::changes(write).when("with the Ceph user, without client., and its key"))
     };
-    let newest = group.iter().max_by_key(|complaint| complaint.event.last_seen())?;
+    let newest = group.iter().max_by_key(|complaint| complaint.message.at)?;
     let finding = Finding::warning(object, summary, remedy)
-        .since(group.iter().filter_map(|complaint| complaint.event.first_seen()).min())
+        .since(group.iter().filter_map(|complaint| complaint.since).min())
         .evidence([
-            Evidence::event(newest.event),
+            newest.message.clone(),
             Evidence::field(first, "parameters", format!("{name} in namespace {namespace}")),
         ])
         .also(classes);

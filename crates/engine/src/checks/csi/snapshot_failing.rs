@@ -6,9 +6,10 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::failed;
 use crate::checks::common::findings::{about, name_some};
-use crate::facts::{Cluster, Facts, Gap, Select, Unknown, Why, both, kinds};
+use crate::facts::{Cluster, Facts, Gap, Select, Unknown, Why, both, kinds, optional};
 use crate::lang;
 use crate::objects::snapshot::VolumeSnapshot;
+use crate::references::{self, Referent, Wrong};
 use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
@@ -19,7 +20,7 @@ check! {
     ///
     /// # What it looks at
     /// VolumeSnapshots of Ceph volumes that are not ready and have had an error in their status for 15 seconds; also those that
-    /// take half an hour to be created or deleted.
+    /// take half an hour to be created or deleted. Whether their VolumeSnapshotClass exists, and is for the driver of the volume.
     ///
     /// # Why it matters
     /// Snapshot-based backups stop, usually unnoticed: the volumes themselves keep working.
@@ -49,10 +50,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if failing.is_empty() {
         return Ok(Answered::passed().blind(gaps));
     }
-    let mut others = Vec::new();
+    let (mut others, mut misdirected) = (Vec::new(), Vec::new());
+    let judged = facts.fresh().each(failing, |facts, it| Ok(optional(wrong_class(facts, it))?.flatten()))?;
+    gaps.extend(judged.blind);
     let (volumes, classes) = both(facts.volumes(), ceph_classes(facts))?;
     let mut groups: BTreeMap<(&str, Cause), Vec<&VolumeSnapshot>> = BTreeMap::new();
-    for snapshot in failing {
+    for (snapshot, wrong) in judged.seen {
+        if let Some(wrong) = wrong {
+            misdirected.push(of_wrong_class(snapshot, &wrong));
+            continue;
+        }
         let pvc = format!("{}/{}", snapshot.metadata.namespace, snapshot.spec.source.persistent_volume_claim_name);
         let row = volumes.iter().find(|row| row.claim == pvc);
         let Some(class) = row.and_then(|row| classes.get(row.storage_class.as_str())) else {
@@ -70,8 +77,24 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let cluster = facts.cluster()?;
     let findings = groups.iter().filter_map(|((driver, cause), group)| finding(cluster, driver, *cause, group));
-    let findings = findings.chain(failed::findings(facts, others, &mut gaps)?).collect();
+    let findings = findings.chain(misdirected).chain(failed::findings(facts, others, &mut gaps)?).collect();
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+fn wrong_class(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> Result<Option<Wrong>, Gap> {
+    let meta = &snapshot.metadata;
+    let whole = facts.whole(kinds::VOLUME_SNAPSHOT, &meta.namespace, &meta.name)?;
+    let Some(whole) = whole.filter(|_| meta.deletion_timestamp.is_none()) else { return Ok(None) };
+    match references::wrong(facts, kinds::VOLUME_SNAPSHOT, whole, &[Referent::SnapshotClass]) {
+        Err(Gap::NotInstalled(_)) => Ok(None),
+        wrong => Ok(wrong?.pop()),
+    }
+}
+
+fn of_wrong_class(snapshot: &VolumeSnapshot, wrong: &Wrong) -> Finding {
+    let summary = say!("a snapshot cannot be taken: {}", wrong.cause());
+    let finding = Finding::warning(wrong.object.clone(), summary, wrong.remedy()).evidence([wrong.evidence()]);
+    finding.lacks(Some(&[])).at([source(snapshot)]).since(snapshot.metadata.creation_timestamp)
 }
 
 /// Those of all namespaces. Recordings seldom hold them.

@@ -5,7 +5,6 @@ use jiff::Timestamp;
 use super::support::events::{newest_by, pod_of, subject};
 use super::support::failing_apps::{failing, last_run, unless_blind};
 use super::support::fault::Fault;
-use super::support::settings::fs_group_policy;
 use super::support::volume_fault::{Reason, Use};
 use super::support::{dead_mount, file_limits, mounts};
 use super::{ceph_classes, claim_place};
@@ -15,6 +14,8 @@ use crate::checks::common::age::is_young;
 use crate::checks::common::applications::troubles;
 use crate::checks::common::findings::{about, grouped, name_some};
 use crate::checks::common::inspections;
+use crate::checks::common::workloads::node_plugin;
+use crate::checks::common::workloads::setting::Field;
 use crate::facts::query::Mount;
 use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
 use crate::lang::cause;
@@ -281,7 +282,7 @@ fn used<'s>(facts: &Facts<'s>, pod: &'s Pod, container: &'s str, pvc: &'s Claim)
     let driver = volume.map(|volume| optional(facts.object::<CsiDriver>("", &volume.spec.csi.driver)));
     let driver = driver.transpose()?.flatten().flatten();
     let name = driver.map(|driver| driver.metadata.name.as_str());
-    let policy = name.map(|name| fs_group_policy(name).change(facts, &[name], &"File".into())).transpose()?;
+    let policy = name.map(|name| node_plugin::set(facts, &[name], Field::FsGroupPolicy, &"File".into())).transpose()?;
     Ok(Some(Use { pod, container, mount, claim: pvc, volume, driver, policy }))
 }
 

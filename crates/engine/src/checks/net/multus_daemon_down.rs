@@ -10,6 +10,7 @@ use crate::checks::common::multus::multus_pods;
 use crate::checks::common::pods::delete;
 use crate::checks::common::quantity;
 use crate::checks::common::sandbox::{Blame, Failure, failures};
+use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;
@@ -72,6 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let restarted = pods.iter().filter(|row| row.is_well() && row.restarts > 1 && row.has_just_restarted());
     let restarted = facts.each(restarted, |facts, row| facts.pod(&row.ns, &row.name))?;
     let killed = restarted.seen.iter().filter_map(|(_, pod)| killed_between_starts(facts, pod));
+    let mut findings = workloads::explain(facts, findings)?;
     findings.extend(replaced.into_iter().chain(unserved).chain(killed));
     Ok(Answered::judged(findings).blind(down.blind).blind(failures.blind).blind(unread))
 }

@@ -7,7 +7,6 @@ use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::hostnames::{BoundNode, bound_node};
-use crate::checks::common::known::where_set;
 use crate::checks::common::maintenance::in_maintenance;
 use crate::checks::common::pods::unschedulable;
 use crate::checks::common::taints;
@@ -92,7 +91,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                     (reason, commands, Vec::new())
                 }
             };
-            let set_in = if fix.is_some() { None } else { where_set(facts, reason.field, pod)? };
+            let set_in = if fix.is_some() { None } else { setting::place(facts, pod, reason.field)? };
             let waiting = Waiting { row, pod, words, reason, set_in, commands };
             let found = finding(facts, waiting, &named, nodes)?.evidence(more);
             let found = match fix {

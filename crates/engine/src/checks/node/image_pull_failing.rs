@@ -44,8 +44,6 @@ check! {
 /// Name of the failures that a different image name fixes.
 const MISNAMED: &str = "image";
 
-const STATUS: &[&str] = &["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = &facts.cluster()?.ns;
     let jobs = facts.each([ns], |facts, ns| facts.pods_where(ns, VERSION_JOBS));
@@ -54,7 +52,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // A pod's status is that of one container, and CSI sidecars crash for as long as their driver is missing.
     let may_hide_it =
         |row: &PodRow| row.name.contains("csi") && ["CrashLoopBackOff", "Error"].contains(&row.status.as_str());
-    let stuck = rows.filter(|row| STATUS.iter().any(|status| row.status.ends_with(status)) || may_hide_it(row));
+    let stuck =
+        rows.filter(|row| image::NOT_PULLED.iter().any(|status| row.status.ends_with(status)) || may_hide_it(row));
     let opened = facts.each(stuck, |facts, row| {
         let events = format!("involvedObject.name={},reason=Failed", row.name);
         // Events only give the reason; the finding holds without them.
@@ -64,8 +63,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     })?;
     let mut images: BTreeMap<&str, Vec<Stuck<'_>>> = BTreeMap::new();
     for (row, (pod, events)) in &opened.seen {
-        let waiting =
-            pod.containers().find(|(_, status)| status.is_some_and(|status| STATUS.contains(&status.waiting_reason())));
+        let waiting = pod
+            .containers()
+            .find(|(_, status)| status.is_some_and(|status| image::NOT_PULLED.contains(&status.waiting_reason())));
         if let Some((container, Some(status))) = waiting {
             let message = status.state.waiting.as_ref().map_or("", |waiting| waiting.message.as_str());
             images.entry(&container.image).or_default().push(Stuck {
@@ -134,9 +134,10 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
     let finding = Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence);
     // While a registry is down, the previous image may be missing on a node too, and the new one be right.
-    let misnamed = stuck.first().filter(|_| decoded.is_some_and(|it| it.name == MISNAMED));
-    Ok(match misnamed.map_or(Ok(None), |it| image::fix(facts, it.pod, it.container))? {
-        Some(fix) => fix.add_to(finding, image::CONDITION),
+    let is_misnamed = decoded.is_some_and(|it| it.name == MISNAMED);
+    Ok(match stuck.first().map_or(Ok(None), |it| image::fix(facts, it.pod, it.container))? {
+        Some(fix) if is_misnamed => fix.add_to(finding, image::CONDITION),
+        Some(fix) => fix.offer_in(finding, image::CONDITION),
         None => finding,
     })
 }

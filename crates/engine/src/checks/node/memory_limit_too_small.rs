@@ -9,7 +9,7 @@ use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remed
 use crate::checks::common::changed_options;
 use crate::checks::common::multus::change_daemon_set;
 use crate::checks::common::quantity::{MIB, bytes, text};
-use crate::checks::common::workloads::component::{Component, Home, sidecar_key};
+use crate::checks::common::workloads::component::{Component, SetIn, sidecar_key};
 use crate::checks::common::workloads::memory::{self, Raise};
 use crate::checks::common::workloads::{Fix, Origin, Workload};
 use crate::facts::tables::PodRow;
@@ -194,7 +194,7 @@ fn ooms<'s>(facts: &Facts<'_>, killed: impl IntoIterator<Item = Killed<'s>>) -> 
     let current = raised
         .seen
         .into_iter()
-        .filter(|((first, _), it)| first.is_reported() || !matches!(it, Some(Raise::Pending(_))));
+        .filter(|((first, _), it)| first.is_reported() || !matches!(it, Some(Raise::Pending { rollback: None, .. })));
     Ok(current.map(|((first, others), raise)| oom(first, others, raise)).collect())
 }
 
@@ -219,13 +219,21 @@ fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Findi
     };
     let setting = match &raise {
         Some(Raise::Needed { fix, is_set: true }) => Some(fix.evidence.clone()),
-        Some(Raise::Pending(setting)) => Some(setting.clone()),
+        Some(Raise::Pending { setting, .. }) => Some(setting.clone()),
         _ => None,
     };
     let remedy = match raise {
         _ if is_of_multus(&row.name) => more_memory(pod, name),
         Some(Raise::Needed { fix, is_set }) => remedy(first, *fix, is_set),
-        Some(Raise::Pending(Evidence { field, excerpt, .. })) => {
+        Some(Raise::Pending { setting: Evidence { field, excerpt, .. }, rollback: Some(rollback) }) => {
+            Remedy::proved(say!(
+                "{} is {} already, but Rook may not update a daemon that is down: roll back its Deployment",
+                field,
+                excerpt
+            ))
+            .step(rollback.into())
+        }
+        Some(Raise::Pending { setting: Evidence { field, excerpt, .. }, .. }) => {
             Remedy::proved(say!("{} is {} already: the pod gets that limit when its update reaches it", field, excerpt))
         }
         None => Remedy::guided(say!(
@@ -245,20 +253,26 @@ fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Findi
 
 fn remedy(killed @ Killed { pod, container, .. }: &Killed<'_>, fix: Fix, is_set: bool) -> Remedy {
     let component = Workload::of_pod(pod).map(|it| it.component);
-    let home = component.map(|it| it.home);
-    let summary = match home {
-        Some(Home::Cluster { .. } | Home::Resource { .. }) if fix.origin == Origin::Computed => {
+    let set_in = component.map(|it| it.set_in);
+    let summary = match set_in {
+        Some(SetIn::Cluster { .. } | SetIn::Resource { .. }) if fix.origin == Origin::Computed => {
             say!("{}, if every host has room for it: Rook then restarts these daemons, one at a time", fix.summary)
+        }
+        Some(SetIn::Cluster { .. } | SetIn::Resource { .. }) => {
+            say!("{}: Rook then restarts the daemons that have another limit", fix.summary)
         }
         _ => fix.summary,
     };
-    let is_auto = component.is_some_and(|it| it.is_mild)
+    let is_auto = component.is_some_and(|it| it.is_safe_to_restart)
         && sidecar_key(&container.name).is_none()
         && killed.is_reported()
         && fix.command.writes().len() == 1;
     // Under a usual limit, a message may show why it needs more.
-    let remedy =
-        if is_set && memory::is_tiny(pod, container) { Remedy::proved(summary) } else { Remedy::guided(summary) };
+    let remedy = if is_set && memory::is_far_too_low(pod, container) {
+        Remedy::proved(summary)
+    } else {
+        Remedy::guided(summary)
+    };
     let remedy = or_less_cache(remedy.step(fix.command), pod, &container.name);
     if is_auto { remedy.auto() } else { remedy }
 }
@@ -303,14 +317,14 @@ impl Setting {
         let component = Workload::of_pod(pod).filter(|_| sidecar_key(container).is_none())?.component;
         let label = |key: &str| pod.metadata.labels.get(key).map_or("", String::as_str);
         let app = format!("app={}", label("app"));
-        let (kind, name, path, label) = match component.home {
-            Home::Cluster { resources: key, .. } => {
+        let (kind, name, path, label) = match component.set_in {
+            SetIn::Cluster { resources: key, .. } => {
                 let of_class = format!("{key}-{}", label("device-class"));
                 let key =
                     if resources.is_some_and(|it| it.contains_key(&of_class)) { of_class } else { key.to_owned() };
                 (kinds::CEPH_CLUSTER, cluster.name.as_str(), vec!["resources".to_owned(), key], app)
             }
-            Home::Resource { kind, label: key, section } if !label(key).is_empty() => (
+            SetIn::Resource { kind, label: key, section } if !label(key).is_empty() => (
                 kind,
                 label(key),
                 vec![section.to_owned(), "resources".to_owned()],
@@ -318,28 +332,20 @@ impl Setting {
             ),
             _ => return None,
         };
-        Some(Self { kind, ns: cluster.ns.clone(), name: name.to_owned(), path, label, is_mild: component.is_mild })
+        Some(Self {
+            kind,
+            ns: cluster.ns.clone(),
+            name: name.to_owned(),
+            path,
+            label,
+            is_mild: component.is_safe_to_restart,
+        })
     }
 
     /// `spec.resources.mgr.limits.memory`
     pub fn field(&self) -> String {
         format!("spec.{}.limits.memory", self.path.join("."))
     }
-}
-
-/// Whether this key of `spec.resources` holds an OSD's limit, or is unset while no device class, device set or node has
-/// resources of its own. Otherwise a value for that key would miss this OSD, and could lower the limit of the others.
-pub(crate) fn is_source_of_osd_limit(cluster: &CephCluster, key: &str, limit: &str) -> bool {
-    let resources = &cluster.spec.resources;
-    if let Some(set) = resources.get(key).and_then(|it| it.pointer("/limits/memory")) {
-        return bytes(&text(set)) == bytes(limit);
-    }
-    let has_own = |path: &str| {
-        let entries = cluster.spec.all.pointer(path).and_then(Value::as_array);
-        entries.is_some_and(|all| all.iter().any(|it| it.pointer("/resources/limits/memory").is_some()))
-    };
-    let has_class = resources.keys().any(|it| it.starts_with("osd-"));
-    !(has_class || has_own("/storage/storageClassDeviceSets") || has_own("/storage/nodes"))
 }
 
 /// Twice the limit that was too small, and no less than what the daemon needs to work at all.

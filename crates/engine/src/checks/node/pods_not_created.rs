@@ -6,8 +6,9 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::known::{named_by, remedy_of};
 use crate::checks::common::webhooks::{failed_webhook, webhook_object};
+use crate::checks::common::workloads::component::Component;
 use crate::checks::common::workloads::{Fix, Workload, priority};
-use crate::facts::{Facts, Gap, both, kinds};
+use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::knowledge::Step;
 use crate::lang;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
@@ -16,11 +17,11 @@ use crate::{plural, say};
 
 check! {
     /// # What it finds
-    /// The API server refuses to create the pods of a Rook workload.
+    /// The API server refuses to create the pods of a workload of Rook, Multus or Kube-OVN.
     ///
     /// # What it looks at
     /// `FailedCreate` events from the last twenty minutes on Rook's ReplicaSets, DaemonSets and Jobs, in the cluster's
-    /// and the operator's namespaces, whose owner still has fewer pods than desired.
+    /// and the operator's namespaces, and on those of the network, whose owner still has fewer pods than desired.
     ///
     /// # Why it matters
     /// There is no pod to look at: nothing is Pending, nothing crashes, no log is written. The Deployment just stays at
@@ -43,12 +44,13 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let (ours, operators) = both(facts.cluster_events(), facts.operator_events())?;
+    let ((ours, operators), of_network) =
+        both(both(facts.cluster_events(), facts.operator_events()), of_network(facts))?;
     let mut newest: BTreeMap<(&str, &str, &str), &Event> = BTreeMap::new();
-    for event in ours.iter().chain(operators) {
+    for event in ours.iter().chain(operators).filter(|it| is_of_rook(&it.involved_object.name)).chain(of_network) {
         let about = &event.involved_object;
         let recent = event.last_seen().is_some_and(|at| facts.now().duration_since(at) <= time::RECONCILE_REPEAT);
-        if event.reason == "FailedCreate" && recent && is_of_rook(&about.name) {
+        if event.reason == "FailedCreate" && recent {
             let known = newest.entry((&about.kind, &about.namespace, &about.name)).or_insert(event);
             if known.last_seen() < event.last_seen() {
                 *known = event;
@@ -70,6 +72,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let explained = findings.map(|(refused, it)| other_chart::explain(facts, with_priority_class(facts, refused, it)?));
     let findings: Result<Vec<Finding>, Gap> = explained.collect();
     Ok(Answered::judged(findings?).blind(owners.blind))
+}
+
+/// The refusals of Multus and Kube-OVN. They are read only if a pod may be missing.
+fn of_network<'s>(facts: &Facts<'s>) -> Result<Vec<&'s Event>, Gap> {
+    let facts = facts.fresh();
+    let is_of_network = |name: &str| Component::of(name).is_some_and(Component::is_of_network);
+    let sets = optional(facts.daemon_sets())?.unwrap_or_default().iter().filter(|it| is_of_network(&it.metadata.name));
+    // Kube-OVN's controller is a Deployment, whose pods are not counted here.
+    let may_lack_pod = |it: &&DaemonSet| {
+        it.status.current_number_scheduled < it.status.desired_number_scheduled || it.metadata.name == "kube-ovn-cni"
+    };
+    let namespaces = Vec::from_iter(sets.filter(may_lack_pod).map(|it| &it.metadata.namespace));
+    let events = if namespaces.is_empty() { None } else { optional(facts.create_events())? };
+    let is_wanted =
+        |it: &&Event| namespaces.contains(&&it.involved_object.namespace) && is_of_network(&it.involved_object.name);
+    Ok(events.into_iter().flatten().filter(is_wanted).collect())
 }
 
 /// One fix for all owners, as each may have the class from a setting of its own.

@@ -4,7 +4,8 @@ use crate::checks::common::age::older;
 use crate::checks::common::failures::innermost;
 use crate::checks::common::known::{named_by, remedy_of};
 use crate::checks::common::operator::{OPERATOR, operator_object, operator_pod};
-use crate::checks::node::memory_limit_too_small::set_memory;
+use crate::checks::common::workloads::memory;
+use crate::checks::node::memory_limit_too_small::{more_memory, set_memory};
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
 use crate::lang::cause;
@@ -99,8 +100,11 @@ fn finding(
     let (why, remedy, lacks) = if killed {
         (
             say!("it was OOMKilled"),
-            Remedy::guided(say!("give it more memory, or remove the limit"))
-                .step(set_memory(pod, "deployment", OPERATOR, OPERATOR).when("if it has a limit")),
+            match pod.container(OPERATOR).and_then(memory::limit) {
+                Some(_) => Remedy::guided(say!("give it more memory, or remove the limit"))
+                    .step(set_memory(pod, "deployment", OPERATOR, OPERATOR).when("to raise the limit")),
+                None => more_memory(pod, OPERATOR),
+            },
             Some(&[State::PodLives][..]),
         )
     } else if let Some(failure) = words.and_then(|line| Step::OperatorStart.failure(&line.text)) {

@@ -3,7 +3,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::common::age::ago;
 use crate::checks::common::operator::{OPERATOR, operator, operator_object};
-use crate::checks::common::scaled::ScaledToZero;
+use crate::checks::common::workloads::scaled::ScaledToZero;
 use crate::checks::img::rook_versions_mixed::LABEL;
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
 use crate::objects::kube::Deployment;

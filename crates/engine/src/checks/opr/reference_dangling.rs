@@ -2,12 +2,12 @@ use serde_json::{Value, json};
 
 use super::support::other_namespace;
 use crate::activity::recovering;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Answered, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::facts::{Facts, Gap, Select, View, both, optional};
 use crate::objects::rook::{Phased, RadosNamespace, StoreUser, SubvolumeGroup};
 use crate::reads::is_unrecorded;
-use crate::references::{self, Dangling};
+use crate::references::{self, Referent, Target, Wrong};
 use crate::shell::Command;
 use crate::{check, say, time};
 
@@ -27,7 +27,7 @@ check! {
     /// `kubectl -n <ns> get cephobjectstores,cephfilesystems,cephblockpools`.
     ///
     /// # Fix
-    /// Create the missing resource. Recreating the other deletes it first, and Rook may then delete what it has in
+    /// Create the missing resource. `fix` gives an object user a store that exists. Recreating any other resource deletes it first, and Rook may then delete what it has in
     /// Ceph: only if it has never been Ready, recreate it with the right name. A resource belongs in the namespace of its CephCluster;
     /// an object user elsewhere needs `clusterNamespace`, and its namespace in `allowUsersInNamespaces` of the store.
     ///
@@ -37,6 +37,12 @@ check! {
     needs: [Discovery, Objects],
     breaks: Existence,
 }
+
+const PARENTS: &[Referent] = &[
+    Referent::Named(Target::CephObjectStore),
+    Referent::Named(Target::CephFilesystem),
+    Referent::Named(Target::CephBlockPool),
+];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
@@ -58,11 +64,11 @@ fn dangling<S: View + Phased>(facts: &Facts<'_>, spec: fn(&S) -> &Value) -> Resu
         read => optional(read)?.unwrap_or_default(),
     };
     for source in sources.iter().filter(|it| it.phase() != "Ready" && it.metadata().deletion_timestamp.is_none()) {
-        let (dangling, mut gaps) = references::dangling(facts, S::KIND, ns, &json!({"spec": spec(source)}))?;
-        if let Some(unknown) = gaps.pop() {
-            return Err(Gap::Unknown(unknown));
+        let object = json!({"metadata": {"namespace": ns, "name": source.metadata().name}, "spec": spec(source)});
+        if references::cluster_of(&object).is_some_and(|it| it != ns) {
+            continue;
         }
-        let found = dangling.iter().map(|it| finding(ObjectRef::of::<S>(source.metadata()), it));
+        let found = references::wrong(facts, S::KIND, &object, PARENTS)?.into_iter().map(|it| finding(&it));
         // Both may be applied together.
         let is_old = older(facts, source.metadata().creation_timestamp, time::FIRST_RETRIES);
         findings.extend(found.map(|it| if is_old { it } else { recovering(it) }));
@@ -70,22 +76,26 @@ fn dangling<S: View + Phased>(facts: &Facts<'_>, spec: fn(&S) -> &Value) -> Resu
     Ok(findings)
 }
 
-fn finding(object: ObjectRef, dangling: &Dangling) -> Finding {
-    let (kind, name, key) = (dangling.target.noun(), &dangling.name, dangling.path[1..].join("."));
-    let ObjectRef { namespace: ns, name: own, .. } = &object;
-    let remedy = match &dangling.nearest {
+fn finding(wrong: &Wrong) -> Finding {
+    let remedy = if wrong.steps().is_empty() { recreate(wrong) } else { wrong.remedy() };
+    Finding::warning(wrong.object.clone(), wrong.cause(), remedy).evidence([wrong.evidence()])
+}
+
+/// For a field that is immutable.
+fn recreate(wrong: &Wrong) -> Remedy {
+    let (kind, name, key) = (wrong.referent.noun(), &wrong.name, wrong.path[1..].join("."));
+    let object @ ObjectRef { namespace: ns, name: own, .. } = &wrong.object;
+    let remedy = match wrong.nearest() {
         Some(nearest) => Remedy::proved(say!("create {} {}, unless {} was meant", kind, name, nearest).then_losing(
             say!("recreating a resource deletes it first, and Rook may then delete what it has in Ceph"),
             say!("Only if it has never been Ready, recreate it with {} set to {}", key, nearest),
         )),
         None => Remedy::proved(say!("create {} {}", kind, name)),
     };
-    let remedy = remedy
+    remedy
         .step(Command::reads(format!("kubectl -n {ns} get {} {own} -o yaml > {own}.yaml", object.kind.to_lowercase())))
         .step(
             Command::destroys(format!("kubectl replace --force -f {own}.yaml"))
                 .when("if it has never been Ready, with the name corrected"),
-        );
-    let (summary, evidence) = (dangling.text(&object), Evidence::field(&object, dangling.field(), name));
-    Finding::warning(object, summary, remedy).evidence([evidence])
+        )
 }

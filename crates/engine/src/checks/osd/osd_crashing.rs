@@ -115,8 +115,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if let Some(first) = findings.first_mut() {
         *first = drains_held::explain(facts, first.clone())?;
     }
-    let object = if hungry.is_empty() { None } else { facts.ceph_cluster().settled()?.ok() };
-    findings.extend(memory_target::finding(cluster, object, &hungry));
+    findings.extend(memory_target::finding(facts, &hungry)?);
     Ok(Answered::judged(findings).blind(pods.blind))
 }
 

@@ -6,6 +6,7 @@ use crate::checks::common::agent::{by_its_owner, down, fail_everywhere, fails_ag
 use crate::checks::common::pods::{delete, last_words};
 use crate::checks::common::rollout::rollout;
 use crate::checks::common::sandbox::{Blame, Failure, failures};
+use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
@@ -64,6 +65,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         });
     }
     let (unserved, unread) = unreached(facts, pods.iter(), &refused, not_reached)?;
+    let mut findings = workloads::explain(facts, findings)?;
     findings.extend(unserved);
     Ok(Answered::judged(findings).blind(down.blind).blind(failures.blind).blind(unread))
 }

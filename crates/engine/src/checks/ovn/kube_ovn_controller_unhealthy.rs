@@ -9,6 +9,7 @@ use crate::checks::common::agent;
 use crate::checks::common::agent::{by_its_owner, each_down, fails_again, how, killed};
 use crate::checks::common::pods::delete;
 use crate::checks::common::sandbox::failures;
+use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
@@ -59,7 +60,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return absent(facts, ns);
     }
     let served = rows.iter().any(|row| row.is_well());
-    let (mut findings, gaps) = each_down(facts, rows, (CONTROLLER, LOG_ERRORS), |pod| finding(pod, served))?;
+    let (findings, gaps) = each_down(facts, rows, (CONTROLLER, LOG_ERRORS), |pod| finding(pod, served))?;
+    let mut findings = workloads::explain(facts, findings)?;
     if findings.is_empty() && served {
         findings.extend(leaderless(facts, ns, rows)?);
     }

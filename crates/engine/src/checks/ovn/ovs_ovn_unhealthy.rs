@@ -7,6 +7,7 @@ use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::checks::common::agent;
 use crate::checks::common::agent::{by_its_owner, each_down, fails_again, how, killed};
 use crate::checks::common::pods::delete;
+use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Pod;
@@ -45,7 +46,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let rows = pods(facts, namespace(facts)?, "ovs-ovn-")?;
     let errors = [OVS_FAULTS, &["|ERR|", "|EMER|"]].concat();
     let (findings, gaps) = each_down(facts, rows, ("openvswitch", &errors), finding)?;
-    Ok(Answered::judged(findings).blind(gaps))
+    Ok(Answered::judged(workloads::explain(facts, findings)?).blind(gaps))
 }
 
 fn finding(pod: &Pod) -> Finding {

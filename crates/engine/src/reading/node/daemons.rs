@@ -4,10 +4,11 @@ use super::{Inspected, Node, measured, proved};
 use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
 use crate::checks::common::node_access::Access;
 use crate::checks::common::osd_removal::Removal;
+use crate::checks::common::workloads::{Workload, memory};
 use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::checks::osd::{by_osd, env_of};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
-use crate::facts::{Gap, Inspection, both};
+use crate::facts::{Facts, Gap, Inspection, both};
 use crate::objects::kube::Pod;
 use crate::reading::candidate::{Candidate, Cause, Proximity};
 use crate::say;
@@ -136,7 +137,7 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let Some((pod, container)) = pods.seen.iter().find_map(|(_, pod)| Some((*pod, victim(pod)?))) else {
         return Ok(Inspected::default());
     };
-    let mut has_log = false;
+    let (mut has_log, raise) = (false, raise_limit(node.facts, pod, &container)?);
     let read = node.read(
         |access| access.is_privileged().then_some(Inspection::Kernel),
         |output, _| {
@@ -146,7 +147,7 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
                 |line: &&String| line.contains("oom-kill") && line.replace('_', "-").contains(&pod.metadata.uid);
             let line = output.kernel.iter().rfind(is_about)?;
             let (cause, remedy) = match line.contains("CONSTRAINT_MEMCG") {
-                true => (say!("the kernel kills it at its memory limit"), raise_limit(pod, &container)),
+                true => (say!("the kernel kills it at its memory limit"), raise.clone()),
                 false => (
                     say!("{} ran out of memory, and the kernel killed it", node.name),
                     Remedy::proved(say!("free memory on {}, and set memory requests on the pods there", node.name))
@@ -159,11 +160,11 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     if has_log || node.messages("probe failed").next().is_some() {
         return Ok(read);
     }
-    Ok(Inspected { candidates: at_limit(pod, &container).into_iter().collect(), ..read })
+    Ok(Inspected { candidates: at_limit(pod, &container, raise).into_iter().collect(), ..read })
 }
 
 /// Where the kernel's log cannot be read. Only a failed probe would make the kubelet kill it.
-fn at_limit(pod: &Pod, name: &str) -> Option<Candidate> {
+fn at_limit(pod: &Pod, name: &str, raise: Remedy) -> Option<Candidate> {
     let (container, status) = pod.containers().find(|(container, _)| container.name == name)?;
     let is_repeated = status.is_some_and(|it| it.restart_count > 0 && it.state.running.is_none());
     let limit = container
@@ -173,7 +174,7 @@ fn at_limit(pod: &Pod, name: &str) -> Option<Candidate> {
         .as_str()
         .filter(|_| is_repeated && container.liveness_probe.is_none())?;
     let cause = say!("the kernel kills it at its memory limit of {}", limit);
-    let cause = Cause::Rule { id: "killed-at-memory-limit", cause, remedy: Box::new(raise_limit(pod, name)) };
+    let cause = Cause::Rule { id: "killed-at-memory-limit", cause, remedy: Box::new(raise) };
     let excerpt = format!("exit code 137; memory limit {limit}; no liveness probe");
     let evidence = Evidence::field(&ObjectRef::pod(pod), format!("containers[{name}]"), excerpt);
     let mut candidate = Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Backend);
@@ -181,11 +182,14 @@ fn at_limit(pod: &Pod, name: &str) -> Option<Candidate> {
     Some(candidate)
 }
 
-fn raise_limit(pod: &Pod, container: &str) -> Remedy {
-    match pod.workload() {
-        Some(("DaemonSet", _)) => more_memory(pod, container),
-        _ => Remedy::advice(say!("raise the memory limit of {} in the resource that it is created from", container)),
-    }
+fn raise_limit(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Remedy, Gap> {
+    let is_of_rook = Workload::of_pod(pod).is_some_and(|it| !it.component.is_of_network());
+    let by_hand =
+        || Remedy::advice(say!("raise the memory limit of {} in the resource that it is created from", container));
+    Ok(match pod.workload() {
+        Some(("DaemonSet", _)) if !is_of_rook => more_memory(pod, container),
+        _ => memory::remedy(facts, pod, container)?.unwrap_or_else(by_hand),
+    })
 }
 
 pub(super) fn clock(node: &Node<'_, '_>) -> Result<Inspected, Gap> {

@@ -1,7 +1,8 @@
+use super::recreate_storage_class::is_ceph_provisioner;
 use super::*;
 
 action! {
-    /// Creates a ServiceAccount, a StorageClass of Ceph that was deleted, one of Rook's Services, or a binding of a role of Rook or ceph-csi to their accounts. An object
+    /// Creates a ServiceAccount, a missing StorageClass of Ceph, one of Rook's Services, or a binding of a role of Rook or ceph-csi to their accounts. An object
     /// that exists is not changed.
     ///
     /// **Reach.** A binding grants the permissions of its role.
@@ -23,7 +24,7 @@ fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let terms = match object.target()?.resource {
         Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),
         Resource::StorageClass => {
-            let is_of_ceph = whole["provisioner"].as_str()?.ends_with("csi.ceph.com");
+            let is_of_ceph = is_ceph_provisioner(whole["provisioner"].as_str()?);
             // An annotation could make it the default class.
             (is_of_ceph && whole["metadata"].get("annotations").is_none()).then(|| Terms::applied(false))
         }

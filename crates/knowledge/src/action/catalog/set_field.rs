@@ -24,6 +24,10 @@ action! {
 const OPERATOR_CONFIG: &str = "rook-ceph-operator-config";
 const IMAGE_SET: &str = "rook-csi-operator-image-set-configmap";
 
+const MULTUS: &[&str] = &["kube-multus", "multus", "whereabouts"];
+/// A change of ovs-ovn would cut off the pods of one node after another.
+const KUBE_OVN: &[&str] = &["kube-ovn-cni", "kube-ovn-controller"];
+
 /// whereabouts ignores a `range_end` outside its range, and then assigns the whole subnet.
 fn has_bad_range_end(config: &serde_json::Value) -> bool {
     let config: serde_json::Value = config.as_str().and_then(|it| serde_json::from_str(it).ok()).unwrap_or_default();
@@ -60,7 +64,11 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
             return None;
         }
     }
-    let restarts_plugins = fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
+    // With this strategy a DaemonSet replaces no pod.
+    let keeps_pods = fields.iter().any(|(path, after)| path.contains(&"updateStrategy".into()) && *after == "OnDelete");
+    let restarts_plugins =
+        !keeps_pods && fields.iter().any(|(path, _)| fields::reach(&object.kind, path) == Some(Reach::NodePlugins));
+    let plugins = if object.kind == Kind::Driver { Scope::Driver(object.name.clone()) } else { Scope::AllNodes };
     // Ceph raises `min_size` with the size, which someone may have lowered to let I/O continue.
     let restores_size =
         is_rollback && fields.iter().any(|(path, _)| path.ends_with(&["replicated".into(), "size".into()]));
@@ -68,7 +76,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     let can_reconcile = if stops_cleanup { Precondition::MonsAreKnown } else { Precondition::OperatorCanStart };
     Some(
         Terms::applied(is_applied)
-            .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(Scope::AllNodes)))
+            .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(plugins)))
             .requiring(
                 (write.starts_reconcile() && !restarts_plugins && !stops_cleanup)
                     .then_some(Precondition::KeepsNodePlugins),
@@ -104,9 +112,9 @@ fn of_capacity_limit(object: &Object, path: &[String], after: &Value) -> Option<
 /// A setting that several nodes, gateways or clusters share may be right for the others.
 fn of_shared_setting(object: &Object, path: &[String], after: &Value) -> Option<Precondition> {
     match Vec::from_iter(path.iter().map(String::as_str))[..] {
-        ["data", "ROOK_CSI_KUBELET_DIR_PATH"] | ["spec", "nodePlugin", "kubeletDirPath"] => {
-            Some(Precondition::NoDriverIsRegistered)
-        }
+        ["data", "ROOK_CSI_KUBELET_DIR_PATH"] | ["spec", .., "nodePlugin", "kubeletDirPath"] => Some(
+            after.as_str().map_or(Precondition::NoDriverIsRegistered, |it| Precondition::IsKubeletDirectory(it.into())),
+        ),
         ["data", "ROOK_CURRENT_NAMESPACE_ONLY"] if after != "true" => Some(Precondition::IsOnlyOperator),
         ["data", key] if key.ends_with("_IMAGE") => Some(Precondition::UsesPublicImages),
         ["spec", "gateway", "port" | "securePort"] => Some(Precondition::NoGatewayServes(object.clone())),
@@ -124,15 +132,22 @@ fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool
         // Cordons and taints have actions of their own.
         Kind::Common(Resource::Node) => (key(0) == "metadata" || is_rollback).then_some(true),
         Kind::PersistentVolumeClaim => (key(1) == "resources").then_some(false),
+        Kind::ObjectBucketClaim if key(1) == "storageClassName" => None,
         Kind::Common(Resource::StorageClass) => (key(0) == "allowVolumeExpansion").then_some(false),
         Kind::Common(Resource::Deployment | Resource::DaemonSet) | Kind::StatefulSet if key(0) != "metadata" => {
             let is_of_rook = object.name.starts_with("rook-");
             let is_placement = ["nodeSelector", "affinity", "tolerations"].contains(&key(3))
                 || (key(3) == "priorityClassName" && object.is(Resource::Deployment));
+            let is_named = |names: &[&str]| names.iter().any(|it| object.name.starts_with(it));
             match role::of(&object.name) {
                 _ if is_placement && !is_rollback => {
-                    [OPERATOR, "ceph-csi-controller-manager"].contains(&&*object.name).then_some(false)
+                    let is_operator = [OPERATOR, "ceph-csi-controller-manager"].contains(&&*object.name);
+                    (is_operator || is_named(MULTUS) || is_named(KUBE_OVN)).then_some(false)
                 }
+                _ if is_named(KUBE_OVN) => {
+                    (key(3) == "priorityClassName" || ["image", "resources"].contains(&key(5))).then_some(false)
+                }
+                _ if key(3) == "initContainers" && key(5) == "image" => is_named(MULTUS).then_some(false),
                 _ if key(1) == "replicas" || (object.name == OPERATOR && key(5) != "resources") => None,
                 Role::Unknown => (key(1) == "strategy" || key(4) == "fsGroupChangePolicy").then_some(false),
                 Role::Controller | Role::NodeAgent

@@ -7,16 +7,16 @@ pub(crate) struct Component {
     names: &'static [&'static str],
     /// Its main container.
     pub container: &'static str,
-    pub home: Home,
+    pub set_in: SetIn,
     /// In MiB: a limit that upstream recommends or ships, and so the least to which one is raised.
     pub memory: u32,
     /// Whether the cluster can do without all its pods for a moment.
-    pub is_mild: bool,
+    pub is_safe_to_restart: bool,
 }
 
 /// The object from which a workload is written.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Home {
+pub(crate) enum SetIn {
     /// The keys in the CephCluster's `resources`, `placement` and `priorityClassNames`.
     Cluster { resources: &'static str, placement: &'static str, priority: &'static str },
     /// A section of the resource that a label of the pod names.
@@ -27,31 +27,31 @@ pub(crate) enum Home {
     Workload,
 }
 
-const fn cluster(resources: &'static str, placement: &'static str, priority: &'static str) -> Home {
-    Home::Cluster { resources, placement, priority }
+const fn cluster(resources: &'static str, placement: &'static str, priority: &'static str) -> SetIn {
+    SetIn::Cluster { resources, placement, priority }
 }
 
-const fn resource(kind: Kind, label: &'static str, section: &'static str) -> Home {
-    Home::Resource { kind, label, section }
+const fn resource(kind: Kind, label: &'static str, section: &'static str) -> SetIn {
+    SetIn::Resource { kind, label, section }
 }
 
 const fn row(
     names: &'static [&'static str],
     container: &'static str,
-    home: Home,
+    set_in: SetIn,
     memory: u32,
-    is_mild: bool,
+    is_safe_to_restart: bool,
 ) -> Component {
-    Component { names, container, home, memory, is_mild }
+    Component { names, container, set_in, memory, is_safe_to_restart }
 }
 
-const CONTROLLER: Home = Home::Csi { section: "controllerPlugin", word: "PROVISIONER" };
-const NODE_PLUGIN: Home = Home::Csi { section: "nodePlugin", word: "PLUGIN" };
+const CONTROLLER: SetIn = SetIn::Csi { section: "controllerPlugin", word: "PROVISIONER" };
+const NODE_PLUGIN: SetIn = SetIn::Csi { section: "nodePlugin", word: "PLUGIN" };
 
 /// The first match counts.
 #[rustfmt::skip]
 const TABLE: &[Component] = &[
-    row(&["rook-ceph-operator"], "rook-ceph-operator", Home::Workload, 512, false),
+    row(&["rook-ceph-operator"], "rook-ceph-operator", SetIn::Workload, 512, false),
     row(&["rook-ceph-mon-"], "mon", cluster("mon", "mon", "mon"), 1024, false),
     row(&["rook-ceph-mgr-"], "mgr", cluster("mgr", "mgr", "mgr"), 512, true),
     row(&["rook-ceph-osd-prepare-"], "provision", cluster("prepareosd", "prepareosd", "osd"), 1200, true),
@@ -62,13 +62,13 @@ const TABLE: &[Component] = &[
     row(&["rook-ceph-mds-"], "mds", resource(kinds::FILESYSTEM, "rook_file_system", "metadataServer"), 4096, true),
     row(&["rook-ceph-rgw-"], "rgw", resource(kinds::OBJECT_STORE, "rook_object_store", "gateway"), 2048, false),
     row(&["rook-ceph-nfs-"], "nfs-ganesha", resource(kinds::NFS, "ceph_nfs", "server"), 1024, false),
-    row(&["ceph-csi-controller-manager"], "manager", Home::Workload, 512, false),
+    row(&["ceph-csi-controller-manager"], "manager", SetIn::Workload, 512, false),
     row(&[".csi.ceph.com-ctrlplugin", "csi-rbdplugin-provisioner", "csi-cephfsplugin-provisioner", "csi-nfsplugin-provisioner"], "", CONTROLLER, 1024, false),
     row(&[".csi.ceph.com-nodeplugin", "csi-rbdplugin", "csi-cephfsplugin", "csi-nfsplugin"], "", NODE_PLUGIN, 1024, false),
-    row(&["kube-multus", "multus", "whereabouts"], "", Home::Workload, 256, false),
-    row(&["ovs-ovn"], "openvswitch", Home::Workload, 1000, false),
-    row(&["kube-ovn-cni"], "cni-server", Home::Workload, 1024, false),
-    row(&["kube-ovn-controller"], "kube-ovn-controller", Home::Workload, 1024, false),
+    row(&["kube-multus", "multus", "whereabouts"], "", SetIn::Workload, 256, false),
+    row(&["ovs-ovn"], "openvswitch", SetIn::Workload, 1000, false),
+    row(&["kube-ovn-cni"], "cni-server", SetIn::Workload, 1024, false),
+    row(&["kube-ovn-controller"], "kube-ovn-controller", SetIn::Workload, 1024, false),
 ];
 
 /// The containers that have settings of their own: their key in a CephCluster's or Driver's `resources`.
@@ -96,9 +96,14 @@ impl Component {
         TABLE.iter().find(|it| it.container == name && !name.is_empty())
     }
 
+    /// Whether it belongs to the pod network or Multus.
+    pub fn is_of_network(&self) -> bool {
+        self.set_in == SetIn::Workload && !self.names.iter().any(|it| it.contains("ceph"))
+    }
+
     /// Whether Rook looks for disks on the nodes that its placement allows.
     pub fn selects_disks(&self) -> bool {
-        matches!(self.home, Home::Cluster { priority: "osd", .. })
+        matches!(self.set_in, SetIn::Cluster { priority: "osd", .. })
     }
 }
 

@@ -6,9 +6,10 @@ use serde_json::{Value, json};
 use super::component::{Component, sidecar_key};
 use super::setting::{Field, settings};
 use super::{Fix, Origin, Workload};
-use crate::check::Evidence;
+use crate::action::Mutation;
+use crate::check::{Evidence, Remedy};
 use crate::checks::common::quantity::{MIB, bytes, text};
-use crate::facts::{Facts, Gap, kinds};
+use crate::facts::{Facts, Gap};
 use crate::objects::kube::{Container, ContainerStatus, Pod, PodSpec, Terminated};
 use crate::say;
 
@@ -40,7 +41,7 @@ pub(crate) fn raised_in(pod: &Pod, container: &str) -> String {
 }
 
 /// Whether the limit is so low that it explains a kill, whatever the load was.
-pub(crate) fn is_tiny(pod: &Pod, container: &Container) -> bool {
+pub(crate) fn is_far_too_low(pod: &Pod, container: &Container) -> bool {
     limit(container).is_some_and(|it| it < least(component(pod), &container.name) / 8.0)
 }
 
@@ -56,7 +57,7 @@ pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerSt
         && !status.ready
         && (is_early || container.liveness_probe.is_none());
     let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
-    (end.reason == "OOMKilled" || (is_unreported && is_tiny(pod, container))).then_some(end)
+    (end.reason == "OOMKilled" || (is_unreported && is_far_too_low(pod, container))).then_some(end)
 }
 
 pub(crate) fn is_killed(pod: &Pod) -> bool {
@@ -66,8 +67,8 @@ pub(crate) fn is_killed(pod: &Pod) -> bool {
 pub(crate) enum Raise {
     /// `is_set` if the setting has the pod's limit. If it has none, a LimitRange gave the pod one.
     Needed { fix: Box<Fix>, is_set: bool },
-    /// The setting is higher already, and the pod has yet to be replaced.
-    Pending(Evidence),
+    /// The setting is higher already, and the pod has yet to be replaced. Rook may not do that for a daemon that is down.
+    Pending { setting: Evidence, rollback: Option<Mutation> },
 }
 
 /// `None` if the setting is not known, or is lower still than the pod's limit.
@@ -78,17 +79,18 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     let all = settings(facts, &workload, Field::Resources(container))?;
     let Some(setting) = all.iter().find(|it| !it.get(LIMIT).is_null()).or(all.last()) else { return Ok(None) };
     let is_set = !setting.get(LIMIT).is_null();
-    // A Driver's resources would replace all those that it has from the OperatorConfig.
-    if !is_set && setting.kind == kinds::DRIVER {
-        return Ok(None);
-    }
     let configured = bytes(&text(setting.get(LIMIT)));
     if is_set && configured != Some(current) {
-        return Ok((configured > Some(current)).then(|| Raise::Pending(setting.evidence(LIMIT))));
+        let (setting, rollback) = (setting.evidence(LIMIT), workload.stalled_rollback(facts)?);
+        let had_more = |old: &PodSpec| {
+            old.containers.iter().any(|it| it.name == container && limit(it).is_none_or(|it| it > current))
+        };
+        let rollback = if workload.previous(facts)?.as_ref().is_some_and(had_more) { rollback } else { None };
+        return Ok((configured > Some(current)).then_some(Raise::Pending { setting, rollback }));
     }
-    // `fix --yes` raises the limits of the mild components, and does nothing else to them. It applies no rollback.
-    let is_attended = !workload.component.is_mild || workload.stalled_rollback(facts)?.is_some();
-    let restores_all = is_set && is_attended && pod.container(container).is_some_and(|it| is_tiny(pod, it));
+    // `fix --yes` raises the limits of the components that are safe to restart, and does nothing else to them. It applies no rollback.
+    let is_attended = !workload.component.is_safe_to_restart || workload.stalled_rollback(facts)?.is_some();
+    let restores_all = is_set && is_attended && pod.container(container).is_some_and(|it| is_far_too_low(pod, it));
     let known = workload.known_good(facts, |spec: &PodSpec, origin| {
         let other = spec.containers.iter().chain(&spec.init_containers).find(|it| it.name == container)?;
         let value = other.resources.limits.get("memory");
@@ -115,4 +117,10 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     }
     let fix = Fix::of_patch(facts, &workload, (setting, LIMIT), (patch, origin), summary)?;
     Ok(fix.map(|fix| Raise::Needed { fix: Box::new(fix), is_set }))
+}
+
+/// For a check other than NODE009 that has found a limit to be too low. `None` if the setting is not known, or is corrected.
+pub(crate) fn remedy(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Remedy>, Gap> {
+    let Some(Raise::Needed { fix, .. }) = raise(facts, pod, container)? else { return Ok(None) };
+    Ok(Some(Remedy::proved(fix.summary).step(fix.command.correcting_setting())))
 }

@@ -4,12 +4,12 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::setting::{Field, Setting, settings};
-use super::{Fix, Origin, Workload};
+use super::{Fix, Origin, Workload, jobs};
 use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::meant_for;
 use crate::checks::common::quantity::{bytes, text};
 use crate::checks::common::taints::{is_custom, is_tolerated};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, optional};
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, PodSpec, Taint, Toleration};
@@ -39,26 +39,42 @@ impl Obstacle {
 
 /// `None` if no setting of the pod is seen to keep it off all nodes.
 pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<(Fix, Obstacle)>, Gap> {
-    // Rook keeps a Job that is still active, whatever its settings say.
-    let Some(workload) = Workload::of_pod(pod).filter(|it| it.kind != "Job") else { return Ok(None) };
+    let Some(workload) = Workload::of_pod(pod) else { return Ok(None) };
     let Some(nodes) = possible_nodes(facts, pod)?.filter(|it| !it.is_empty()) else { return Ok(None) };
     let selected = Vec::from_iter(nodes.iter().copied().filter(|it| selects(&pod.spec, it)));
     let tolerated = Vec::from_iter(selected.iter().copied().filter(|it| untolerated(it, &pod.spec).next().is_none()));
-    Ok(match () {
-        () if selected.is_empty() => match selector(facts, &workload, &nodes)? {
-            None => affinity(facts, &workload, &nodes)?,
-            fix => fix,
-        }
-        .map(|it| (it, Obstacle::Rule)),
+    let fix = match () {
+        () if selected.is_empty() => rule(facts, &workload, &nodes)?.map(|it| (it, Obstacle::Rule)),
         () if tolerated.is_empty() => toleration(facts, &workload, &selected)?.map(|it| (it, Obstacle::Taint)),
         () => request(facts, &workload, &tolerated, message)?.map(|it| (it, Obstacle::Request)),
-    })
+    };
+    let is_prepare = fix.is_some() && workload.kind == "Job" && workload.component.selects_disks();
+    let stuck = if is_prepare { jobs::delete_stuck(facts)? } else { Vec::new() };
+    Ok(fix.map(|(fix, obstacle)| (if is_prepare { fix.followed_by(stuck) } else { fix }, obstacle)))
 }
 
-/// The node that a pod is pinned to, or else all. `None` unless each was read.
+/// For a DaemonSet whose node affinity or selector matches no node, so that it has no pod.
+pub(crate) fn of_daemon_set(facts: &Facts<'_>, workload: &Workload<'_>) -> Result<Option<Fix>, Gap> {
+    let nodes = nodes(facts, None)?.filter(|all| !all.is_empty() && all.iter().all(|it| !selects(workload.spec, it)));
+    nodes.map_or(Ok(None), |it| rule(facts, workload, &it))
+}
+
+fn rule(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+    match selector(facts, workload, nodes)? {
+        None => affinity(facts, workload, nodes),
+        fix => Ok(fix),
+    }
+}
+
+/// The node that a pod is pinned to, or else all. The rule of a Job is for all nodes, and may be right for the others.
 fn possible_nodes<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Option<Vec<&'s Node>>, Gap> {
+    let pinned = bound_node(&facts.fresh(), pod)?.map(|it| it.name).or(meant_for(pod).map(str::to_owned));
+    nodes(facts, pinned.filter(|_| pod.workload().is_none_or(|(kind, _)| kind != "Job")))
+}
+
+/// `None` unless each was read.
+fn nodes<'s>(facts: &Facts<'s>, pinned: Option<String>) -> Result<Option<Vec<&'s Node>>, Gap> {
     let facts = facts.fresh();
-    let pinned = bound_node(&facts, pod)?.map(|it| it.name).or(meant_for(pod).map(str::to_owned));
     let rows = optional(facts.nodes())?.unwrap_or_default().iter();
     let rows = Vec::from_iter(rows.filter(|it| pinned.as_ref().is_none_or(|name| it.name == *name)));
     if rows.len() > OPEN_AT_MOST {
@@ -125,6 +141,8 @@ fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
         return Ok(None);
     };
     let (own, previous) = (terms(&setting.value), workload.previous(facts)?);
+    // This rule selects no disks: Rook starts the Jobs whatever it says.
+    let is_of_prepare = setting.path.iter().any(|it| it == "prepareosd");
     let (right, origin) = match previous.as_ref().map(|it| terms(&it.affinity["nodeAffinity"])).filter(|it| fits(it)) {
         Some(old) if own == current => (old.to_vec(), Origin::Previous),
         // Rook has merged the rules of several settings into one term.
@@ -134,14 +152,16 @@ fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
             (one_term(kept.chain(before.iter().copied().filter(|it| !now.contains(it)))), Origin::Previous)
         }
         // The one node of a pinned pod may have lost its label.
-        _ if own.len() == 1 && workload.spec.node_selector.is_empty() && workload.kind == "Deployment" => {
+        _ if own.len() == 1
+            && (is_of_prepare || (workload.spec.node_selector.is_empty() && workload.kind == "Deployment")) =>
+        {
             (one_term(expressions(own).into_iter().filter(|it| fits(&one_term([*it])))), Origin::Computed)
         }
         _ => return Ok(None),
     };
     // Without the rule, Rook would look for disks on nodes that it was meant to leave alone.
     let selects_disks = workload.component.selects_disks() || setting.path.iter().any(|it| it == "all");
-    if !fits(&right) || (origin == Origin::Computed && selects_disks) {
+    if !fits(&right) || (origin == Origin::Computed && selects_disks && !is_of_prepare) {
         return Ok(None);
     }
     let (field, object) = (setting.field(&[]), setting.object());
@@ -157,6 +177,7 @@ fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
     let fix = Fix::of_patch(facts, workload, (&setting, &[]), (patch, origin), summary)?;
     let Some(mut fix) = fix else { return Ok(None) };
     fix.evidence.excerpt = query(own);
+    fix.culprit = (query(own), say!("{} requires {}, which no node has", field, query(own)));
     if selects_disks { with_disk_hazard(facts, fix) } else { Ok(fix) }.map(Some)
 }
 
@@ -189,11 +210,6 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
     else {
         return Ok(None);
     };
-    // A Driver's list would replace the one that it has from the OperatorConfig.
-    let has_other = workload.spec.tolerations.iter().any(|it| !it.key.starts_with("node.kubernetes.io/"));
-    if setting.kind == kinds::DRIVER && setting.value.is_null() && has_other {
-        return Ok(None);
-    }
     let mut tolerations = setting.value.as_array().cloned().unwrap_or_default();
     tolerations.extend(taints.iter().map(|taint| {
         let old =
@@ -204,8 +220,10 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
         Value::from(Map::from_iter(set.map(|(key, value)| (key.to_owned(), value.into()))))
     }));
     let names = listed(taints.iter().map(ToString::to_string));
-    let summary = say!("add a toleration for {} to {} in {}", names, setting.field(&[]), setting.object());
-    match Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)? {
+    let summary = say!("add a toleration for {} to {} in {}", names.clone(), setting.field(&[]), setting.object());
+    let culprit = (taints[0].key.clone(), say!("it does not tolerate the taint {}", names));
+    let fix = Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)?;
+    match fix.map(|fix| Fix { culprit, ..fix }) {
         Some(fix) if workload.component.selects_disks() => with_disk_hazard(facts, fix).map(Some),
         fix => Ok(fix),
     }

@@ -2,25 +2,29 @@
 
 use serde_json::{Value, json};
 
-use super::component::{Home, sidecar_key};
+use super::component::{SetIn, sidecar_key};
 use super::{Workload, readable};
 use crate::action::{Mutation, Object};
-use crate::check::{Evidence, ObjectRef};
-use crate::checks::common::known::{NOT_SET, rook_tag};
+use crate::check::{Evidence, ObjectRef, Text};
+use crate::checks::common::known::{NOT_SET, rook_tag, running};
 use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG};
 use crate::checks::common::quantity::text;
-use crate::facts::{Facts, Gap, Kind, kinds};
+use crate::facts::{Facts, Gap, Kind, kinds, optional};
+use crate::knowledge::{self, Words};
 use crate::objects::kube::Pod;
 use crate::operation::Edit;
 use crate::products::version::minor;
+use crate::say;
 use crate::shell::Command;
 
 pub(super) const IMAGE_SET: &str = "rook-csi-operator-image-set-configmap";
 /// The end of a Driver's name.
 const DRIVER: &str = ".csi.ceph.com";
+/// The OperatorConfig that has the defaults of all Drivers.
+const DRIVER_DEFAULTS: &str = "ceph-csi-operator-config";
 const POD_SPEC: [&str; 3] = ["spec", "template", "spec"];
 
-/// A field of a pod. Two belong to a container.
+/// A field of a pod. Two belong to a container, and two only to a CSI node plugin.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Field<'f> {
     Resources(&'f str),
@@ -29,6 +33,8 @@ pub(crate) enum Field<'f> {
     NodeSelector,
     Tolerations,
     PriorityClass,
+    KubeletDirectory,
+    FsGroupPolicy,
 }
 
 pub(crate) struct Setting {
@@ -67,13 +73,13 @@ impl Source {
         let cluster = facts.cluster()?;
         let at =
             |kind, ns: &str, name: &str| kinds::is_name(name).then(|| Self { kind, ns: ns.into(), name: name.into() });
-        Ok(match (workload.component.home, workload.name.split_once(DRIVER)) {
-            (Home::Cluster { .. }, _) => at(kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name),
-            (Home::Resource { kind, label, .. }, _) => at(kind, workload.ns, workload.label(label)),
-            (Home::Csi { .. }, Some((driver, _))) if has_own_drivers(facts)? => {
+        Ok(match (workload.component.set_in, workload.name.split_once(DRIVER)) {
+            (SetIn::Cluster { .. }, _) => at(kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name),
+            (SetIn::Resource { kind, label, .. }, _) => at(kind, workload.ns, workload.label(label)),
+            (SetIn::Csi { .. }, Some((driver, _))) if has_own_drivers(facts)? => {
                 at(kinds::DRIVER, workload.ns, &format!("{driver}{DRIVER}"))
             }
-            (Home::Csi { .. }, _) if !facts.is_without_rook() => at(kinds::CONFIG_MAP, workload.ns, OPERATOR_CONFIG),
+            (SetIn::Csi { .. }, _) if !facts.is_without_rook() => at(kinds::CONFIG_MAP, workload.ns, OPERATOR_CONFIG),
             _ if workload.kind == "DaemonSet" => at(kinds::DAEMON_SET, workload.ns, workload.name),
             _ => at(kinds::DEPLOYMENT, workload.ns, workload.name),
         })
@@ -115,29 +121,23 @@ pub(crate) fn settings(facts: &Facts<'_>, workload: &Workload<'_>, field: Field<
     let Some(source) = source(facts, workload, field)? else { return Ok(Vec::new()) };
     let Some(object) = source.read(facts)? else { return Ok(Vec::new()) };
     let at = |path: &[&str]| source.setting(&object, path);
-    Ok(match workload.component.home {
+    Ok(match workload.component.set_in {
         _ if source.kind == kinds::CEPH_CLUSTER => in_cluster(workload, &object["spec"], field, &at),
-        Home::Resource { section, .. } => Vec::from_iter(match field {
+        SetIn::Resource { section, .. } => Vec::from_iter(match field {
             Field::Resources(_) => Some(at(&["spec", section, "resources"])),
             Field::NodeAffinity => Some(at(&["spec", section, "placement", "nodeAffinity"])),
             Field::Tolerations => Some(at(&["spec", section, "placement", "tolerations"])),
             Field::PriorityClass => Some(at(&["spec", section, "priorityClassName"])),
-            Field::NodeSelector | Field::Image(_) => None,
+            _ => None,
         }),
-        Home::Csi { word, .. } if source.name == OPERATOR_CONFIG => in_operator_config(workload, word, field, &at),
-        Home::Csi { section, .. } => Vec::from_iter(match field {
+        SetIn::Csi { word, .. } if source.name == OPERATOR_CONFIG => in_operator_config(workload, word, field, &at),
+        SetIn::Csi { section, .. } => Vec::from_iter(match field {
             Field::Image(container) if source.name == IMAGE_SET => Some(at(&["data", image_key(container)])),
+            _ if source.kind == kinds::DRIVER => in_driver(facts, workload.ns, section, field, &at)?,
             // The charts of ceph-csi write these workloads, and no action changes them.
-            _ if source.kind != kinds::DRIVER => None,
-            Field::Resources(container) => {
-                Some(at(&["spec", section, "resources", sidecar_key(container).unwrap_or("plugin")]))
-            }
-            Field::NodeAffinity => Some(at(&["spec", section, "affinity", "nodeAffinity"])),
-            Field::Tolerations => Some(at(&["spec", section, "tolerations"])),
-            Field::PriorityClass => Some(at(&["spec", section, "priorityClassName"])),
-            Field::NodeSelector | Field::Image(_) => None,
+            _ => None,
         }),
-        Home::Workload | Home::Cluster { .. } => Vec::from_iter(in_workload(workload, field, &at)),
+        SetIn::Workload | SetIn::Cluster { .. } => Vec::from_iter(in_workload(workload, field, &at)),
     })
 }
 
@@ -145,10 +145,10 @@ pub(crate) fn settings(facts: &Facts<'_>, workload: &Workload<'_>, field: Field<
 fn source(facts: &Facts<'_>, workload: &Workload<'_>, field: Field<'_>) -> Result<Option<Source>, Gap> {
     let cluster = facts.cluster()?;
     let of_cluster = Source { kind: kinds::CEPH_CLUSTER, ns: cluster.ns.clone(), name: cluster.name.clone() };
-    Ok(match (workload.component.home, field) {
-        (Home::Resource { .. }, Field::Image(_)) => Some(of_cluster),
-        (Home::Resource { .. }, Field::Resources(container)) if sidecar_key(container).is_some() => Some(of_cluster),
-        (Home::Csi { .. }, Field::Image(_)) if !facts.is_without_rook() => {
+    Ok(match (workload.component.set_in, field) {
+        (SetIn::Resource { .. }, Field::Image(_)) => Some(of_cluster),
+        (SetIn::Resource { .. }, Field::Resources(container)) if sidecar_key(container).is_some() => Some(of_cluster),
+        (SetIn::Csi { .. }, Field::Image(_)) if !facts.is_without_rook() => {
             let name = if has_own_drivers(facts)? { IMAGE_SET } else { OPERATOR_CONFIG };
             Some(Source { kind: kinds::CONFIG_MAP, ns: cluster.operator_ns.clone(), name: name.into() })
         }
@@ -173,11 +173,56 @@ pub(crate) fn editor(facts: &Facts<'_>, pod: &Pod, field: Field<'_>) -> Result<O
     })
 }
 
+/// Where a field of a pod is set, in words. The knowledge base has the fields and workloads that the table lacks.
+pub(crate) fn place(facts: &Facts<'_>, pod: &Pod, field: &str) -> Result<Option<Text>, Gap> {
+    let workload = Workload::of_pod(pod);
+    let typed = match (field, workload) {
+        ("affinity", _) => Some(Field::NodeAffinity),
+        ("tolerations", _) => Some(Field::Tolerations),
+        ("resources", Some(it)) => Some(Field::Resources(it.component.container)),
+        _ => None,
+    };
+    let all = workload.zip(typed).map_or(Ok(Vec::new()), |(it, field)| settings(facts, &it, field))?;
+    if let Some(setting) = all.iter().find(|it| !it.value.is_null()).or(all.first()) {
+        return Ok(Some(setting.place()));
+    }
+    let Some((kind, name)) = pod.workload().filter(|_| !field.is_empty()) else { return Ok(None) };
+    Ok(knowledge::all().setting(field, kind, name, &running(facts)?).map(|it| it.value.text(&Words::new())))
+}
+
 type At<'a> = &'a dyn Fn(&[&str]) -> Setting;
 
+/// A field that a Driver sets replaces the whole default of the OperatorConfig.
+fn in_driver(facts: &Facts<'_>, ns: &str, section: &str, field: Field<'_>, at: At<'_>) -> Result<Option<Setting>, Gap> {
+    let (path, below): (&[&str], &[&str]) = match field {
+        Field::Resources(container) => (&[section, "resources", sidecar_key(container).unwrap_or("plugin")], &[]),
+        Field::NodeAffinity => (&[section, "affinity"], &["nodeAffinity"]),
+        Field::Tolerations => (&[section, "tolerations"], &[]),
+        Field::PriorityClass => (&[section, "priorityClassName"], &[]),
+        Field::KubeletDirectory => (&[section, "kubeletDirPath"], &[]),
+        Field::FsGroupPolicy => (&["fsGroupPolicy"], &[]),
+        Field::NodeSelector | Field::Image(_) => return Ok(None),
+    };
+    let own = at(&[&["spec"], path, below].concat());
+    if !at(&[&["spec"], path].concat()).value.is_null() || field == Field::FsGroupPolicy {
+        return Ok(Some(own));
+    }
+    let defaults = match facts.whole(kinds::OPERATOR_CONFIG, ns, DRIVER_DEFAULTS) {
+        Err(Gap::NotInstalled(_)) => Some(None),
+        read => optional(read)?,
+    };
+    let source = Source { kind: kinds::OPERATOR_CONFIG, ns: ns.into(), name: DRIVER_DEFAULTS.into() };
+    let default = |object, below| source.setting(object, &[&["spec", "driverSpecDefaults"], path, below].concat());
+    Ok(match defaults {
+        Some(Some(object)) if !default(object, &[]).value.is_null() => Some(default(object, below)),
+        Some(_) => Some(own),
+        None => matches!(field, Field::PriorityClass | Field::KubeletDirectory).then_some(own),
+    })
+}
+
 fn in_cluster(workload: &Workload<'_>, spec: &Value, field: Field<'_>, at: At<'_>) -> Vec<Setting> {
-    let (resources, placement, priority) = match workload.component.home {
-        Home::Cluster { resources, placement, priority } => (resources, placement, priority),
+    let (resources, placement, priority) = match workload.component.set_in {
+        SetIn::Cluster { resources, placement, priority } => (resources, placement, priority),
         _ => ("", "", ""),
     };
     let item = |list: &str, name: &str| {
@@ -214,7 +259,7 @@ fn in_cluster(workload: &Workload<'_>, spec: &Value, field: Field<'_>, at: At<'_
         Field::NodeAffinity => of_placement("nodeAffinity"),
         Field::Tolerations => of_placement("tolerations"),
         Field::PriorityClass => [priority, "all"].map(|key| at(&["spec", "priorityClassNames", key])).into(),
-        Field::NodeSelector => Vec::new(),
+        Field::NodeSelector | Field::KubeletDirectory | Field::FsGroupPolicy => Vec::new(),
     }
 }
 
@@ -256,6 +301,8 @@ fn in_operator_config(workload: &Workload<'_>, word: &str, field: Field<'_>, at:
             "addons" => at(&["data", "ROOK_CSIADDONS_IMAGE"]),
             key => at(&["data", &format!("ROOK_CSI_{}_IMAGE", key.to_uppercase())]),
         }],
+        Field::KubeletDirectory => vec![at(&["data", "ROOK_CSI_KUBELET_DIR_PATH"])],
+        Field::FsGroupPolicy => vec![at(&["data", &format!("CSI_{family}_FSGROUPPOLICY")])],
         Field::NodeSelector => Vec::new(),
     }
 }
@@ -278,12 +325,17 @@ fn in_workload(workload: &Workload<'_>, field: Field<'_>, at: At<'_>) -> Option<
         Field::NodeSelector => Some(below(&["nodeSelector"])),
         Field::Tolerations => Some(below(&["tolerations"])),
         Field::PriorityClass => Some(below(&["priorityClassName"])),
+        Field::KubeletDirectory | Field::FsGroupPolicy => None,
     }
 }
 
 impl Setting {
     pub fn object(&self) -> ObjectRef {
         ObjectRef::new(self.kind, &self.ns, &self.name)
+    }
+
+    pub fn place(&self) -> Text {
+        say!("{} in {}", self.field(&[]), self.object())
     }
 
     pub fn get(&self, field: &[&str]) -> &Value {

@@ -2,31 +2,30 @@
 
 use std::collections::BTreeMap;
 
-use super::class_unset::BETA_CLASS;
 use super::pv_parameters::deleted_class;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::common::findings::{about, grouped, name_some};
+use crate::checks::csi::claim_place;
 use crate::checks::csi::support::events::pvcs_named;
-use crate::checks::csi::{ceph_classes, claim_place, class_with};
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::Claim;
+use crate::references::{self, BETA_CLASS, Flaw, Referent, Wrong};
 use crate::say;
 use crate::shell::Command;
-use crate::status::{self, Phase};
-use crate::subject::Subject;
+use crate::time;
 
 pub(crate) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
-    let (missing, ceph) = both(missing(facts, rows, gaps), ceph_classes(facts))?;
-    let ceph: Vec<&str> = ceph.into_keys().collect();
     let mut found = Vec::new();
-    for it in &missing {
+    for it in &missing(facts, rows, gaps)? {
         let count = rows.iter().filter(|row| row.status == "Pending" && row.storage_class == it.class).count();
-        let remedy = optional(recreate(&facts.fresh(), &it.class))?.flatten();
-        found.extend(finding(&it.class, &it.overdue, count, remedy.unwrap_or_else(|| replace(&it.class, &ceph))));
+        let facts = &facts.fresh();
+        let (deleted, wrong) = both(optional(recreate(facts, &it.class)), optional(reference(facts, it.overdue[0])))?;
+        let remedy = deleted.flatten().unwrap_or_else(|| replace(&it.class, wrong.flatten().as_ref()));
+        found.extend(finding(&it.class, &it.overdue, count, remedy));
     }
     Ok(found)
 }
@@ -54,15 +53,18 @@ fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) ->
     // The operator's requests have their own check.
     let ns = &facts.cluster()?.ns;
     let waits = |pvc: &&Claim| {
-        pvc.status.phase == "Pending" && pvc.metadata.namespace != *ns && pvc.spec.volume_name.is_empty()
+        pvc.status.phase == "Pending"
+            && pvc.metadata.namespace != *ns
+            && pvc.spec.volume_name.is_empty()
+            && pvc.metadata.deletion_timestamp.is_none()
     };
     let waiting = read
         .seen
         .into_iter()
         .flat_map(|((class, _), pvcs)| pvcs.iter().filter(move |it| it.spec.storage_class_name == class));
-    let waiting = waiting.filter(waits);
-    let failed = status::select(facts, Phase::Failed, waiting, |it| Subject::of::<Claim>(&it.metadata), gaps)?;
-    let by_class = grouped(failed.into_iter().map(|it| (it.spec.storage_class_name.clone(), it)));
+    // The class may be applied just after the PVC.
+    let is_overdue = |pvc: &&Claim| !time::is_within(facts, pvc.metadata.creation_timestamp, time::FIRST_RETRIES);
+    let by_class = grouped(waiting.filter(waits).filter(is_overdue).map(|it| (it.spec.storage_class_name.clone(), it)));
     Ok(by_class.into_iter().map(|(class, overdue)| Missing { class, overdue }).collect())
 }
 
@@ -98,20 +100,20 @@ fn recreate(facts: &Facts<'_>, class: &str) -> Result<Option<Remedy>, Gap> {
     }))
 }
 
-fn replace(class: &str, ceph: &[&str]) -> Remedy {
-    let remedy = if ceph.is_empty() {
-        Remedy::proved(say!("Create StorageClass {}: the PVCs are provisioned as soon as it exists", class))
-    } else {
-        Remedy::proved(say!(
+fn reference(facts: &Facts<'_>, pvc: &Claim) -> Result<Option<Wrong>, Gap> {
+    let Some(whole) = facts.whole(kinds::CLAIM, &pvc.metadata.namespace, &pvc.metadata.name)? else { return Ok(None) };
+    Ok(references::wrong(facts, kinds::CLAIM, whole, &[Referent::StorageClass])?.pop())
+}
+
+fn replace(class: &str, wrong: Option<&Wrong>) -> Remedy {
+    match wrong.filter(|it| !it.candidates.is_empty()) {
+        None => Remedy::proved(say!("Create StorageClass {}: the PVCs are provisioned as soon as it exists", class)),
+        Some(wrong @ Wrong { flaw: Flaw::Overrides(_), .. }) => wrong.remedy(),
+        Some(wrong) => Remedy::proved(say!(
             "Specify an existing StorageClass, such as {}, where the PVC is defined (chart values, manifest). Then delete the pending PVC so that it is recreated: it holds no data. If {} is the right class, install whatever provides it: the PVCs are then provisioned",
-            listed(ceph),
+            listed(wrong.names()),
             class
         ))
-    };
-    // Drop the annotations: one of them may mark it as the default.
-    let copy = serde_json::json!({"metadata": {"name": class, "annotations": null, "labels": null}});
-    ceph.iter().take(2).fold(remedy, |remedy, other| {
-        let when = format!("to serve the existing PVCs, with a copy of {other}");
-        remedy.step(Command::changes(format!("{} | kubectl create -f -", class_with(other, &copy))).when(&when))
-    })
+        .steps(wrong.steps()),
+    }
 }

@@ -12,12 +12,12 @@ use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{Claim, StorageClass};
+use crate::references::BETA_CLASS;
 use crate::shell::Command;
 use crate::{say, time};
 
 const DEFAULT: &str = "storageclass.kubernetes.io/is-default-class";
 const BETA_DEFAULT: &str = "storageclass.beta.kubernetes.io/is-default-class";
-pub(super) const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 
 pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Option<Finding>, Gap> {
     let (classes, ceph) = both(facts.storage_classes(), ceph_classes(facts))?;

@@ -9,7 +9,7 @@ use super::volume_fault::{Reason, Use};
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy};
 use crate::checks::common::csi_plugins::plugins;
-use crate::checks::common::known::where_set;
+use crate::checks::common::workloads::setting;
 use crate::checks::csi::delete_pods;
 use crate::facts::tables::{NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, LogLine, Select, Settled, Unknown, both, optional};
@@ -187,7 +187,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
     let name = &server.pod.metadata.name;
     let killed = server.status.last_state.terminated.as_ref().filter(|end| end.reason == "OOMKilled");
     let (why, fix) = if killed.is_some() {
-        let place = where_set(facts, "resources", server.pod)?;
+        let place = setting::place(facts, server.pod, "resources")?;
         let place = place.unwrap_or_else(|| say!("the resources of its workload"));
         (
             say!("its mount was served by {} in CSI plugin pod {}, which was OOMKilled", program, name),

@@ -4,16 +4,17 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::settings::TOLERATIONS;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::csi_plugins::Plugin;
 use crate::checks::common::placement::{Barred, barred};
 use crate::checks::common::pods::meant_for;
+use crate::checks::common::workloads::node_plugin;
+use crate::checks::common::workloads::setting::Field;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;
-use crate::objects::kube::{Node, Taint, Toleration};
+use crate::objects::kube::{Node, StorageClass, Taint, Toleration};
 use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
@@ -43,14 +44,23 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
     Ok(match barred(node, template) {
         Some(Barred::Taints(taints)) => {
             let wanted = tolerations(&template.tolerations, &taints);
-            let change = TOLERATIONS.change(facts, &[plugin.driver()], &wanted)?;
+            let change = node_plugin::set(facts, &[plugin.driver()], Field::Tolerations, &wanted);
+            let (change, serves_mounts) = both(change, serves_mounts(facts, plugin.driver()))?;
             let written: Vec<String> = taints.iter().map(|taint| taint.to_string()).collect();
-            let remedy = Remedy::proved(say!(
-                "let the node plugin tolerate the taint: set {}. Its pod then starts on {}, and the waiting pods get their volumes. Or remove the taint if it is not needed, or keep pods with Ceph volumes off this node. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
-                change.place,
-                name
-            ));
-            let remedy = change.add_to(remedy);
+            let remedy = match change.keeping_pods().filter(|_| serves_mounts) {
+                Some(change) => Remedy::proved(say!(
+                    "add a toleration to {}, and set its updateStrategy to OnDelete: a pod starts on {}, and those that serve ceph-fuse or rbd-nbd mounts are kept. From then on a node gets a changed plugin only when you delete its pod. Or remove the taint if it is not needed",
+                    change.place,
+                    name
+                ))
+                .steps(change.commands),
+                None => Remedy::proved(say!(
+                    "let the node plugin tolerate the taint: set {}. Its pod then starts on {}, and the waiting pods get their volumes. Or remove the taint if it is not needed, or keep pods with Ceph volumes off this node. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
+                    change.place,
+                    name
+                ))
+                .steps(change.commands),
+            };
             // The role of a node is nothing to be taken away.
             let untaint = taints.iter().filter(|taint| !taint.key.starts_with("node-role.kubernetes.io/"));
             let untaint = untaint.map(|taint| Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() });
@@ -84,6 +94,19 @@ pub(crate) fn reason(facts: &Facts<'_>, plugin: &Plugin<'_>, node: &Node) -> Res
         }),
         None => None,
     })
+}
+
+/// Whether a volume of the driver is attached that a process in a plugin's pod mounts.
+fn serves_mounts(facts: &Facts<'_>, driver: &str) -> Result<bool, Gap> {
+    let facts = facts.fresh();
+    let read = optional(both(facts.storage_classes(), both(facts.volumes(), facts.attachments())))?;
+    Ok(read.is_some_and(|(classes, (volumes, attachments))| {
+        let in_pod =
+            |it: &&StorageClass| it.parameters.get("mounter").is_some_and(|it| it == "fuse" || it == "rbd-nbd");
+        let classes = Vec::from_iter(classes.iter().filter(in_pod).map(|it| &it.metadata.name));
+        let mut attached = attachments.iter().filter(|it| it.attacher == driver);
+        attached.any(|row| volumes.iter().any(|it| it.name == row.volume && classes.contains(&&it.storage_class)))
+    }))
 }
 
 fn told(tolerations: &[Toleration]) -> String {

@@ -1,10 +1,11 @@
 //! Whether the kubelet looks for drivers where the node plugin offers its own.
 
 use crate::check::{Evidence, ObjectRef};
-use crate::checks::common::age::is_young;
 use crate::checks::common::csi_plugins::Plugin;
+use crate::checks::common::workloads::node_plugin;
 use crate::facts::{Facts, Gap, Log, LogLine};
 use crate::objects::kube::{CsiNode, DaemonSet, Node, PodSpec};
+use crate::time;
 
 pub(crate) const REGISTRAR: &str = "driver-registrar";
 
@@ -35,26 +36,38 @@ pub(crate) fn never_asked<'l>(facts: &Facts<'_>, log: &'l Log) -> Option<&'l Log
     let from = log.lines.iter().rposition(|line| line.text.contains("Registration Server started"))?;
     let (started, after) = log.lines[from..].split_first()?;
     let asked = after.iter().any(|line| line.text.contains("GetInfo call"));
-    (!asked && started.at.is_some() && !is_young(facts, started.at)).then_some(started)
+    (!asked && time::older(facts, started.at, time::FIRST_RETRIES)).then_some(started)
 }
 
-/// The directory that the kubelet of this node has instead, and how that is known: by the plugin of another driver
-/// that it did register, else by its distribution.
+/// The kubelet's directory on a node, by the plugin of another driver that it has registered.
+pub(crate) fn of_peer<'s>(daemon_sets: &'s [DaemonSet], csi_node: &CsiNode) -> Option<(&'s str, Evidence)> {
+    daemon_sets.iter().find_map(|other| {
+        let path = socket(&other.spec.template.spec)?;
+        let (directory, below) = path.split_once("/plugins/")?;
+        csi_node.spec.drivers.iter().find(|known| below.split('/').next() == Some(&known.name))?;
+        let object = ObjectRef::of::<DaemonSet>(&other.metadata);
+        Some((directory, Evidence::field(&object, "--kubelet-registration-path (registered)", path)))
+    })
+}
+
+/// The directory that the kubelet of this node has instead, and how that is known: by a peer, by its distribution, or by the
+/// plugin's last update.
 pub(crate) fn wanted(
     facts: &Facts<'_>,
     node: &Node,
     csi_node: &CsiNode,
     plugin: &Plugin<'_>,
 ) -> Result<Option<(String, Evidence)>, Gap> {
-    let brother = facts.daemon_sets()?.iter().find_map(|other| {
-        let path = socket(&other.spec.template.spec)?;
-        let (directory, below) = path.split_once("/plugins/")?;
-        csi_node.spec.drivers.iter().find(|known| below.split('/').next() == Some(&known.name))?;
-        let object = ObjectRef::of::<DaemonSet>(&other.metadata);
-        Some((directory, Evidence::field(&object, "--kubelet-registration-path (registered)", path)))
-    });
-    let found = brother.or_else(|| by_distribution(node));
-    Ok(found.filter(|it| Some(it.0) != offered(&plugin.template.spec)).map(|(directory, how)| (directory.into(), how)))
+    let known = of_peer(facts.daemon_sets()?, csi_node).or_else(|| by_distribution(node));
+    let found = match known {
+        Some((directory, how)) => Some((directory.to_owned(), how)),
+        None => node_plugin::previous(facts, plugin)?.and_then(|old| {
+            let how =
+                Evidence::field(&plugin.object(), "--kubelet-registration-path (previous revision)", socket(&old)?);
+            Some((offered(&old)?.to_owned(), how))
+        }),
+    };
+    Ok(found.filter(|(directory, _)| Some(directory.as_str()) != offered(&plugin.template.spec)))
 }
 
 #[cfg(test)]

@@ -6,6 +6,8 @@ use super::kept_away::{Reason, reason};
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver};
 use crate::checks::common::placement::barred;
+use crate::checks::common::workloads::Workload;
+use crate::checks::common::workloads::placement::{self, Obstacle};
 use crate::checks::csi::driver_object;
 use crate::facts::{Facts, Gap, Unknown, both, optional};
 use crate::objects::kube::{Node, StorageClass};
@@ -78,10 +80,15 @@ fn finding(facts: &Facts<'_>, plugin: &Plugin<'_>, volume: Evidence) -> Result<F
         Some(Reason { words, remedy, evidence }) => (say!("{}: {}", problem, words), remedy, evidence),
         None => (problem, Remedy::open(say!("fix what keeps {} from creating pods", object)), Vec::new()),
     };
-    Ok(Finding::critical(driver_object(driver), summary, remedy)
+    let fix = Workload::of_plugin(plugin).map_or(Ok(None), |it| placement::of_daemon_set(facts, &it))?;
+    let finding = Finding::critical(driver_object(driver), summary, remedy)
         .evidence(evidence)
         .evidence([Evidence::field(&object, "status.desiredNumberScheduled", plugin.wanted), volume])
-        .also([object]))
+        .also([object]);
+    Ok(match fix {
+        Some(fix) => fix.add_to(finding, Obstacle::Rule.condition()),
+        None => finding,
+    })
 }
 
 /// The node that most needs the plugin: one with an attached volume, or else a worker.

@@ -3,22 +3,25 @@
 use serde_json::{Map, Value, json};
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::common::known::rook_tag;
 use crate::checks::csi::recreate_class;
 use crate::checks::csi::support::events::pvcs_named;
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown};
 use crate::objects::kube::{Claim, StorageClass};
 use crate::products::ceph_csi::family;
+use crate::products::version::minor;
 use crate::reads::complete;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 
-/// Rook 1.4 stopped starting it by default, and 1.8 removed it.
+/// The version of Rook that removed the driver.
+const REMOVED: (u32, u32) = (1, 8);
 pub(crate) const FLEX: &[&str] = &["ceph.rook.io/block", "rook.io/block"];
 
-/// Those that PVCs wait for, longer than a driver needs that may still run.
+/// Those that PVCs wait for; where the driver may still run, for longer than it needs.
 pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let ns = &facts.cluster()?.operator_ns;
     let old = facts.storage_classes()?.iter().filter(|class| FLEX.contains(&class.provisioner.as_str()));
@@ -26,6 +29,9 @@ pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unkn
         |class: &StorageClass, row: &&ClaimRow| row.status == "Pending" && row.storage_class == class.metadata.name;
     let waiting = old.filter_map(|class| Some((class, pvcs.iter().find(|row| waits(class, row))?)));
     let read = facts.each(waiting, |facts, (_, row)| {
+        if rook_tag(facts)?.and_then(minor).is_some_and(|it| it >= REMOVED) {
+            return Ok(true);
+        }
         let read = facts.each(pvcs_named(facts, &row.name)?, |facts, it| {
             status::status(facts, &Subject::of::<Claim>(&it.metadata))
         })?;

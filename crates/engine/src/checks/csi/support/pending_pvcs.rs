@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::events::pvcs_named;
+use crate::check::Evidence;
 use crate::checks::common::csi_plugins::plugins;
 use crate::checks::common::inspections;
 use crate::checks::common::refusal::refusal;
@@ -38,15 +39,27 @@ pub(crate) fn is_provisioner_denied(facts: &Facts<'_>, pvc: &Claim, class: &Stor
     if !time::older(&facts, created, time::FIRST_RETRIES) {
         return Ok(false);
     }
-    let (plugins, rows) = both(plugins(&facts), facts.csi_pods())?;
-    let controllers = plugins.iter().filter(|it| it.is_controller() && it.driver() == class.provisioner);
-    let pods = controllers.flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row) && !row.is_replaced()));
-    let logs = facts.each(pods, |facts, row| facts.log(&row.ns, &row.name, "csi-provisioner"))?;
     // It can provision without the permission to create Events.
-    let is_denial = |line: &LogLine| {
+    let denial = provisioner_line(&facts, &class.provisioner, |line| {
         let is_needed = refusal(&line.text).is_some_and(|it| it.resource != "events" && !it.is_of_watch());
         line.at >= created && is_needed && !knowledge::all().is_normal(&line.text)
-    };
-    let is_denied = logs.seen.iter().any(|(_, log)| log.lines.iter().any(is_denial));
-    inspections::failed(logs.blind).find(|_| !is_denied).map_or(Ok(is_denied), |it| Err(Gap::Unknown(it)))
+    });
+    Ok(denial?.is_some())
+}
+
+/// The last such line of one of a driver's provisioners.
+pub(crate) fn provisioner_line(
+    facts: &Facts<'_>,
+    driver: &str,
+    is_wanted: impl Fn(&LogLine) -> bool,
+) -> Result<Option<Evidence>, Gap> {
+    const PROVISIONER: &str = "csi-provisioner";
+    let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
+    let controllers = plugins.iter().filter(|it| it.is_controller() && it.driver() == driver);
+    let pods = controllers.flat_map(|plugin| rows.iter().filter(|row| plugin.owns(row) && !row.is_replaced()));
+    let logs = facts.each(pods, |facts, row| facts.log(&row.ns, &row.name, PROVISIONER))?;
+    let found = logs.seen.iter().find_map(|(row, log)| {
+        Some(Evidence::log(&row.ns, &row.name, PROVISIONER, log.lines.iter().rfind(|it| is_wanted(it))?))
+    });
+    inspections::failed(logs.blind).find(|_| found.is_none()).map_or(Ok(found), |it| Err(Gap::Unknown(it)))
 }

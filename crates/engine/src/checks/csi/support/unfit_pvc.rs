@@ -2,7 +2,6 @@
 
 use serde_json::{Value, json};
 
-use super::class_unset::BETA_CLASS;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::quantity::bytes;
@@ -10,6 +9,7 @@ use crate::facts::{Facts, Gap, Select, kinds, optional};
 use crate::objects::kube::{Claim, Pod, StorageClass};
 use crate::products::ceph_csi::family;
 use crate::products::gitops::Owner;
+use crate::references::BETA_CLASS;
 use crate::say;
 use crate::shell::Command;
 

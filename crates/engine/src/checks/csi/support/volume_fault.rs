@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::fault::Fault;
-use super::settings::Change;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
 use crate::checks::common::quantity::doubled;
+use crate::checks::common::workloads::node_plugin::Change;
 use crate::checks::csi::volume_files_slow::{on_root_mismatch, patch_template};
 use crate::checks::csi::{delete_pods, edit};
 use crate::objects::kube::{Claim, CsiDriver, PersistentVolume, Pod, VolumeMount};

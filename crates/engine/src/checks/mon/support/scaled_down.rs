@@ -4,7 +4,7 @@ use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::age::older;
 use crate::checks::common::operator::{OPERATOR, operator_log};
-use crate::checks::common::scaled::ScaledToZero;
+use crate::checks::common::workloads::scaled::ScaledToZero;
 use crate::checks::mon::{PREFIX, daemon, deployment};
 use crate::facts::{Facts, Gap, LogLine, both, optional};
 use crate::objects::kube::{Deployment, Event, Meta};

@@ -6,7 +6,7 @@ use super::lost::{Lost, Sight};
 use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::osds::names;
-use crate::checks::common::scaled::ScaledToZero;
+use crate::checks::common::workloads::scaled::ScaledToZero;
 use crate::checks::osd::{meanwhile, restart_osds};
 use crate::facts::{Cluster, Facts, Gap};
 use crate::objects::kube::Deployment;

@@ -1,17 +1,14 @@
 //! OSDs whose memory limit leaves Ceph less than it takes: they abort before they open their disk.
 
-use serde_json::json;
-
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::{edit_cluster, patch_spec};
+use crate::checks::common::commands::edit_cluster;
 use crate::checks::common::osds::{id_of, names};
 use crate::checks::common::quantity::{MIB, bytes, text};
-use crate::checks::node::memory_limit_too_small::is_source_of_osd_limit;
+use crate::checks::common::workloads::memory;
 use crate::checks::osd::of_osds;
-use crate::facts::Cluster;
 use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap};
 use crate::objects::kube::{ContainerStatus, Pod};
-use crate::objects::rook::CephCluster;
 use crate::say;
 
 /// Ceph takes so much of the container's limit (`osd_memory_target_cgroup_limit_ratio`) for `osd_memory_target` …
@@ -38,10 +35,10 @@ pub(crate) fn starved<'s>(row: &'s PodRow, pod: &'s Pod, status: &ContainerStatu
 }
 
 /// One limit is one fault, for however many OSDs.
-pub(crate) fn finding(cluster: &Cluster, object: Option<&CephCluster>, all: &[Starved<'_>]) -> Option<Finding> {
-    let first = all.first()?;
+pub(crate) fn finding(facts: &Facts<'_>, all: &[Starved<'_>]) -> Result<Option<Finding>, Gap> {
+    let (cluster, Some(first)) = (facts.cluster()?, all.first()) else { return Ok(None) };
     let ids = || all.iter().filter_map(|it| id_of(it.row));
-    let target = (bytes(&first.limit)? * RATIO / MIB) as u64;
+    let target = (bytes(&first.limit).unwrap_or_default() * RATIO / MIB) as u64;
     let summary = say!(
         "{} do not start: their memory limit of {} sets osd_memory_target to {} MiB, but Ceph needs at least {} MiB, so ceph-osd aborts before it opens its disk",
         names(ids()),
@@ -49,16 +46,11 @@ pub(crate) fn finding(cluster: &Cluster, object: Option<&CephCluster>, all: &[St
         target,
         LEAST as u64
     );
-    let is_source = object.is_some_and(|it| all.iter().all(|osd| is_source_of_osd_limit(it, "osd", &osd.limit)));
-    let remedy = if is_source {
-        Remedy::proved(say!(
-        "raise `spec.resources.osd.limits.memory` in the CephCluster from {} to 4Gi (at least 2Gi); the disks and their data are untouched, and the OSDs start automatically. For device sets with their own `resources`, the limit is set there. The command also requests 4Gi for every OSD, so check that each host has room for it",
+    let by_hand = Remedy::proved(say!(
+        "raise the memory limit of these OSDs from {} to 4Gi (at least 2Gi) where it is set in the CephCluster: in `spec.resources.osd`, in `spec.resources.osd-<class>`, or in the `resources` of their device set or node. Do not lower the limit of other OSDs",
         first.limit
-    ))
-    .step(patch_spec(cluster, json!({"resources": {"osd": {"limits": {"memory": "4Gi"}, "requests": {"memory": "4Gi"}}}})))
-    } else {
-        Remedy::proved(say!("raise the memory limit of these OSDs from {} to 4Gi (at least 2Gi) where it is set in the CephCluster: in `spec.resources.osd`, in `spec.resources.osd-<class>`, or in the `resources` of their device set or node. Do not lower the limit of other OSDs", first.limit)).step(edit_cluster(cluster))
-    };
+    ));
+    let remedy = memory::remedy(facts, first.pod, "osd")?.unwrap_or_else(|| by_hand.step(edit_cluster(cluster)));
     let limits = all.iter().take(4).flat_map(|it| {
         let field = Evidence::field(&ObjectRef::pod(it.pod), "container osd: limits.memory", &it.limit);
         [field, Evidence::pod_row(it.row, &cluster.ns)]
@@ -68,7 +60,7 @@ pub(crate) fn finding(cluster: &Cluster, object: Option<&CephCluster>, all: &[St
         .at(all.iter().map(|it| Place::node(&it.row.node)))
         .since(all.iter().filter_map(|it| it.pod.unready_since()).min())
         .evidence(limits);
-    Some(finding)
+    Ok(Some(finding))
 }
 
 #[cfg(test)]
