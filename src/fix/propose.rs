@@ -95,7 +95,7 @@ pub(crate) async fn propose_operations(
     at_most: Duration,
 ) -> Proposal {
     reviewed(source, diagnosis, placed, (steps, origin), at_most, |facts| match origin {
-        Origin::Rollback(_) => of_operations::plan(facts, &placed.finding, steps),
+        Origin::Rollback(_) => of_operations::of_rollback(facts, &placed.finding, steps),
         _ => of_operations::of_remedy(facts, placed.check, &placed.finding, steps),
     })
     .await

@@ -118,9 +118,9 @@ fn procedure_of(finding: &Finding, steps: &[Command], may_apply: impl Fn(&Comman
     })
 }
 
-/// The patch that rolls back the trigger and the steps that complete it, if `fix` may apply them all.
+/// The patch that rolls back the trigger and the steps that complete it, if `fix` may plan them all.
 pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyStep>)> {
-    let procedure = Procedure::new(&finding.remedy.current_steps(), Command::may_be_applied);
+    let procedure = Procedure::new(&finding.remedy.current_steps(), |it| it.may_be_applied() || it.may_be_planned());
     let mut rest = procedure.steps().skip_while(|it| it.command.restores().is_none()).cloned();
     let steps: Vec<RemedyStep> = rest.next().into_iter().chain(rest.take_while(|it| it.completes)).collect();
     let recorded = steps.first()?.command.restores()?;

@@ -9,7 +9,7 @@ use rookdoctor_knowledge::operation::Edit;
 use rookdoctor_scenarios::happens::edit::{add, edit, everywhere, matches};
 use serde_json::{Value, json};
 
-use crate::fixes::{Fixture, after, tree};
+use crate::fixes::{Fixture, after, capture, tree};
 use crate::support;
 
 const NEW: &str = "healthy-hostnet-120";
@@ -396,4 +396,105 @@ fn mds_that_had_no_limit_is_rolled_back_with_its_setting() {
         command.contains(r#"{"memory":null}"#) && command.contains("rollout undo deployment rook-ceph-mds-shared-b"),
         "{command}"
     );
+}
+
+/// The commands of the only root cause.
+fn commands(tree: Tree) -> String {
+    let diagnosis = support::run(&support::bundle(tree));
+    let [root] = diagnosis.roots[..] else { panic!("{}", support::outline(&diagnosis)) };
+    let remedy = &diagnosis.findings[root].finding.remedy;
+    format!("{}\n{}", remedy.summary.english(), remedy.commands.join("\n"))
+}
+
+fn unschedulable(tree: Tree, pod: &str) -> Tree {
+    let message = "0/4 nodes are available: 4 node(s) didn't match Pod's node affinity/selector.";
+    after(tree, json!([{"unschedulable": {"pod": pod, "since": "6m", "message": message}}]))
+}
+
+#[test]
+fn prepare_job_without_a_node_is_deleted_after_its_rule_is_removed() {
+    let (mut tree, rule, pod) = (tree(NEW), requiring("role", "storage"), "rook-ceph-osd-prepare-larch2-*");
+    change(&mut tree, CLUSTER, |it| it["spec"]["placement"]["prepareosd"]["nodeAffinity"] = rule.clone());
+    change(&mut tree, ("/core/pods.yaml", pod), |it| it["spec"]["affinity"]["nodeAffinity"] = rule.clone());
+    let commands = commands(unschedulable(tree, pod));
+    let [patch, delete] = [r#"{"prepareosd":{"nodeAffinity":null}}"#, "delete job rook-ceph-osd-prepare-larch2"];
+    assert!(
+        commands.find(patch).zip(commands.find(delete)).is_some_and(|(patch, delete)| patch < delete),
+        "{commands}"
+    );
+    assert!(!commands.contains("prepare-larch1"), "{commands}");
+}
+
+#[test]
+fn version_job_gets_the_placement_that_the_mons_still_have() {
+    let (mut tree, [good, bad]) = (tree(NEW), Affinity.values().1);
+    let (path, mut pod) = find(&tree, ("/core/pods.yaml", "rook-ceph-osd-prepare-larch2-*"));
+    let job = "ceph-file-controller-detect-version";
+    (pod["metadata"]["name"], pod["metadata"]["labels"]) =
+        (format!("{job}-x7k2p").into(), json!({"app": "rook-ceph-detect-version"}));
+    pod["metadata"]["ownerReferences"][0]["name"] = job.into();
+    (pod["spec"]["nodeSelector"], pod["spec"]["affinity"]) = (json!({}), json!({"nodeAffinity": bad}));
+    add(&mut tree, &path, &[pod]).unwrap();
+    change(&mut tree, ("/core/pods.yaml", "rook-ceph-mon-*"), |it| {
+        it["spec"]["affinity"]["nodeAffinity"] = good.clone()
+    });
+    change(&mut tree, CLUSTER, |it| it["spec"]["placement"] = json!({"mon": {"nodeAffinity": bad}}));
+    let commands = commands(unschedulable(tree, &format!("{job}-*")));
+    assert!(
+        commands.contains(&json!({"mon": {"nodeAffinity": good}}).to_string()) && !commands.contains("delete job"),
+        "{commands}"
+    );
+}
+
+const NODE_PLUGIN: &str = "rook-system.rbd.csi.ceph.com-nodeplugin";
+
+/// The node plugin for RBD waits on one node for a directory that only its Driver has.
+fn with_wrong_kubelet_directory() -> Tree {
+    let mut tree = tree(NEW);
+    let (_, pod) = find(&tree, ("/core/pods.yaml", &format!("{NODE_PLUGIN}-*")));
+    let (name, node) = (pod["metadata"]["name"].as_str().unwrap(), pod["spec"]["nodeName"].as_str().unwrap());
+    change(&mut tree, DRIVER, |it| it["spec"]["nodePlugin"]["kubeletDirPath"] = "/data/kubelet".into());
+    change(&mut tree, ("/daemonsets.yaml", NODE_PLUGIN), |it| {
+        *it = serde_json::from_str(&it.to_string().replace("/var/lib/kubelet", "/data/kubelet")).unwrap();
+    });
+    change(&mut tree, (&format!("/csinodes/{node}.yaml"), node), |it| {
+        it["spec"]["drivers"].as_array_mut().unwrap().retain(|it| it["name"] != DRIVER.1);
+    });
+    let message = r#"MountVolume.SetUp failed for volume "registration-dir" : hostPath type check failed: /data/kubelet/plugins_registry is not a directory"#;
+    let event = json!({"about": format!("Pod/rook-system/{name}"), "reason": "FailedMount", "message": message, "since": "3m", "last": "10s", "count": 8});
+    after(tree, json!([{"wait": {"pod": name, "since": "3m"}}, {"event": event}]))
+}
+
+#[test]
+fn node_plugin_gets_the_kubelet_directory_of_a_registered_driver() {
+    let commands = commands(with_wrong_kubelet_directory());
+    assert!(
+        commands.lines().any(|it| it.starts_with("kubectl") && it.contains(r#"{"kubeletDirPath":"/var/lib/kubelet"}"#)),
+        "{commands}"
+    );
+}
+
+#[test]
+fn toleration_keeps_the_node_plugins_that_serve_fuse_mounts() {
+    let commands = commands(capture("node-plugin-lacks-toleration"));
+    let patch = commands.lines().find(|it| it.starts_with("kubectl") && it.contains(r#""key":"workload""#));
+    assert!(patch.is_some_and(|it| it.contains(r#""updateStrategy":{"type":"OnDelete"}"#)), "{commands}");
+}
+
+#[test]
+fn change_that_would_end_a_fuse_mount_is_refused_with_its_pods() {
+    let mut tree = capture("node-plugin-lacks-toleration");
+    // Without the class, only the PV shows how it is mounted.
+    change(&mut tree, ("/storageclasses.yaml", "files"), |it| it["parameters"]["mounter"] = "kernel".into());
+    let commands = commands(tree);
+    assert!(commands.starts_with("not now") && commands.contains(": default/writer-"), "{commands}");
+    assert!(!commands.contains("default/indexer"), "{commands}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn rollback_of_a_driver_is_a_plan_that_needs_a_person() {
+    let proposal = Fixture::serve(capture("driver-priority-class-missing")).proposals("NODE013").remove(0);
+    assert_eq!(proposal["kind"], "Plan", "{proposal:#}");
+    assert!(proposal["hazards"].as_array().unwrap().iter().any(|it| it["accept"] == "unattended"), "{proposal:#}");
 }

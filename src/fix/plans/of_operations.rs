@@ -13,6 +13,7 @@ use crate::fix::{Act, Condition, Object, Plan, Proposal, Risk, Step};
 use crate::operation::edited::{applied, read};
 use crate::operation::{Edit, Operation, RemedyStep, Target, kind, may_apply};
 use crate::say;
+use crate::shell::Command;
 
 /// Marks an object that a fix has created, so that `fix undo` deletes no other.
 pub(crate) const CREATED: &str = "rookdoctor.dev/created-by-fix";
@@ -32,12 +33,24 @@ pub(crate) fn of_remedy(
         if check.code == "NODE009" {
             plan.guards.extend(raise_memory_limit::room_for(facts, finding, steps)?);
         }
-        for command in steps.iter().map(|it| &it.command).filter(|it| !may_apply(check, finding, it)) {
-            plan.add_hazard(Accept::Unattended, say!("fix applies these steps only after a person has read them"));
-            command.hazard().into_iter().for_each(|it| plan.add_harm(it, it.text()));
-        }
+        require_consent(plan, steps, |it| may_apply(check, finding, it));
     }
     Ok(proposal)
+}
+
+pub(crate) fn of_rollback(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyStep]) -> Result<Proposal, Gap> {
+    let mut proposal = plan(facts, finding, steps)?;
+    if let Proposal::Plan(plan) = &mut proposal {
+        require_consent(plan, steps, Command::may_be_applied);
+    }
+    Ok(proposal)
+}
+
+fn require_consent(plan: &mut Plan, steps: &[RemedyStep], may_apply: impl Fn(&Command) -> bool) {
+    for command in steps.iter().map(|it| &it.command).filter(|it| !may_apply(it)) {
+        plan.add_hazard(Accept::Unattended, say!("fix applies these steps only after a person has read them"));
+        command.hazard().into_iter().for_each(|it| plan.add_harm(it, it.text()));
+    }
 }
 
 pub(crate) fn plan(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyStep]) -> Result<Proposal, Gap> {

@@ -201,3 +201,5 @@ osd-up-but-left-out: {truth: osd.2 was marked out., roots: [OSD013], remedy: mar
 firewall-cuts-off-mon: {truth: 'node3 drops the mon ports. Its OSD was marked out and in before, and the history lacks the second change.', roots: [NET027, OSD010], never: [reweight], remedy: allow TCP 3300}
 vm-stale-kernel-cephfs-mount: {truth: The MDS has evicted the kernel client of node4., roots: [CSI024], says: [blocklisted the client on node4], never: [fsGroup]}
 vm-debug-mount-option: {truth: 'The kernel rejects the mount option debug. Its log also has an eviction that is over.', roots: [CSI011], reason: csi-mount-args-ceph-debug}
+osd-init-killed-for-memory: {truth: 'The OSDs are limited to 12Mi. The kernel kills ceph-volume, and the script around it finds no disk.', roots: [NODE009], confidence: high, says: [12Mi], never: [no disk of its node]}
+driver-priority-class-missing: {truth: 'Helm values give the RBD controller a PriorityClass that does not exist.', roots: [NODE013], says: [storage-critical], never: [priorityClassNames]}

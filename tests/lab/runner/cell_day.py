@@ -142,11 +142,11 @@ def rotate_operator_log(cluster: Cluster) -> None:
             subprocess.run([LAB / 'node', node, 'exec', 'sh', '-c', f'truncate -c -s 0 {files}'], check=False)
 
 
-def wait(seconds: float, obstacle: Callable[[], object]) -> object:
+def wait(seconds: float, obstacle: Callable[[], object], every: float = 3) -> object:
     """What is still in the way after so long, if anything."""
     deadline = time.monotonic() + seconds
     while (found := obstacle()) and time.monotonic() < deadline:
-        time.sleep(2)
+        time.sleep(every)
     return found
 
 
@@ -212,7 +212,7 @@ def play_all(args: argparse.Namespace, cluster: Cluster, doctor: Callable[[str],
             break
         if (directory / 'result.json').exists() or (cell.needs and oracle.kubectl(cluster, ['-n', cell.ns, 'get', cell.needs]) is None):
             continue
-        if left := wait(RECOVERS_WITHIN, lambda: problem(cluster)):
+        if left := wait(RECOVERS_WITHIN, lambda: problem(cluster), every=10):
             raise Refused(f'the cluster is not healthy: {left}. Repair it, then run the same command to resume')
         by_helm, loses_log = bool(has_helm and cell.edit and cell.edit.release and number % 2), played % 3 == 2
         directory.mkdir(parents=True, exist_ok=True)

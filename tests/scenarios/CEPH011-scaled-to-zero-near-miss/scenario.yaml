@@ -15,5 +15,5 @@ write:
     {"standbys": [], "filesystems": [{"id": 1, "mdsmap": {"fs_name": "shared", "max_mds": 1, "in": [0], "up": {}, "failed": [0], "damaged": [], "info": {}, "standby_count_wanted": 1}}]}
 expect:
   finds:
-    - {code: CEPH011, severity: critical, reason: rook-insufficient-standby-mds-daemons-available, says: ["fs shared is offline"]}
+    - {code: CEPH011, severity: critical, confidence: high, says: ["fs shared is offline", "are scaled to 0", "rook-ceph-mds-shared-b --replicas=1"], never: [never created]}
   roots: [CEPH011]

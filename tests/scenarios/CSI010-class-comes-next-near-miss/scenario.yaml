@@ -5,7 +5,7 @@ add:
     objects:
       - apiVersion: v1
         kind: PersistentVolumeClaim
-        metadata: {name: cache, namespace: apps, creationTimestamp: "2024-07-09T07:52:00Z"}
+        metadata: {name: cache, namespace: apps, creationTimestamp: "2024-07-09T07:52:25Z"}
         spec: {accessModes: [ReadWriteOnce], storageClassName: openebs-hostpath, resources: {requests: {storage: 1Gi}}}
         status: {phase: Pending}
 expect:

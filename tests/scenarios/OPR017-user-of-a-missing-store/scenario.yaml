@@ -8,5 +8,5 @@ add:
     metadata: {name: loki, namespace: rook-ceph, creationTimestamp: "2024-07-09T07:52:01Z"}
     spec: {store: my-store}
 expect:
-  finds: [{code: OPR017, confidence: high, says: [my-store, "store set to objects", "The next step can lose data: recreating a resource"]}]
+  finds: [{code: OPR017, confidence: high, says: [my-store, 'patch cephobjectstoreuser loki --type merge -p ''{"spec":{"store":"objects"}}'], never: [replace --force]}]
   roots: [OPR017]

@@ -19,6 +19,10 @@ pub(crate) fn confidence(check: &Check, finding: &Finding, cited: Option<&Failur
         (Support::Inferred, _) => Confidence::Medium,
         (Support::Observed, Some(failure)) if failure.weak && !finding.remedy.is_proved => Confidence::Low,
         (Support::Observed, Some(failure)) if is_decision(failure.step()) => Confidence::High,
+        // The setting has an image that came with the last update, and has run nowhere.
+        (Support::Observed, Some(failure)) if failure.step() == Step::ImagePull && finding.remedy.is_proved => {
+            Confidence::High
+        }
         (Support::Observed, Some(_)) => Confidence::Medium,
         (Support::Observed, None) if !names_cause(check, finding) => Confidence::Low,
         // A message alone proves nothing, unless the check has compared it with the cluster.

@@ -111,7 +111,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.into_iter().chain(absent).collect()).blind(gaps))
 }
 
-/// The Deployments of its MDSs that have no pod. Rook creates two for each rank.
+/// The Deployments of its MDSs that have no pod. Rook creates up to two for each rank.
 fn without_pod(filesystem: &Filesystem, pods: &[PodRow]) -> Vec<String> {
     let letters = ('a'..='z').take(2 * filesystem.spec.metadata_server.active_count);
     let names = letters.map(|it| deployment_name("mds", &format!("{}-{it}", filesystem.metadata.name)));

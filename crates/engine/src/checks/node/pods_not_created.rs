@@ -101,7 +101,10 @@ fn with_priority_class(facts: &Facts<'_>, refused: &[Refused<'_>], finding: Find
     fixes.sort_by_key(|it| (it.evidence.from.clone(), it.evidence.field.clone(), it.origin));
     fixes.dedup_by(|one, other| one.evidence == other.evidence);
     Ok(match fixes.into_iter().reduce(Fix::and) {
-        Some(fix) => fix.add_to(finding, "or, to name another class"),
+        Some(fix) => {
+            let remedy = Remedy { summary: say!("create that PriorityClass"), ..finding.remedy };
+            fix.add_to(Finding { remedy, ..finding }, "or, to name another class")
+        }
         None => finding,
     })
 }

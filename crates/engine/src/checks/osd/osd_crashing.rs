@@ -12,6 +12,7 @@ use crate::checks::common::operator;
 use crate::checks::common::osd_removal::purge_in_ceph;
 use crate::checks::common::osds::{id_of, names};
 use crate::checks::common::probes;
+use crate::checks::common::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, optional};
 use crate::knowledge::{Failure, Step, Words};
@@ -80,7 +81,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let hungry: Vec<Starved<'_>> = down.iter().filter_map(|(row, pod, status)| starved(row, pod, status)).collect();
     let down = down.iter().filter(|(row, pod, status)| starved(row, pod, status).is_none());
     let down = down.map(|(row, _, status)| (*row, *status));
-    let logs = facts.each(down, |facts, (row, status)| last_words(facts, row, status))?;
+    // What a script reports after the kernel has killed its child, such as a missing disk, is not so.
+    let is_killed = |row: &PodRow| pods.seen.iter().any(|(it, pod)| *it == row && memory::is_killed(pod));
+    let logs = facts
+        .each(down, |facts, (row, status)| if is_killed(row) { Ok(None) } else { last_words(facts, row, status) })?;
     let mut crashes = Vec::new();
     for ((row, status), log) in logs.seen {
         let Some(id) = id_of(row) else { continue };

@@ -1,5 +1,6 @@
 //! The remedy of a fault that a change has triggered.
 
+use crate::action::Mutation;
 use crate::changes::{Change, Rollback, Subject};
 use crate::check::{Confidence, Finding, FixKind, Remedy};
 use crate::facts::kinds;
@@ -34,6 +35,7 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
         return instead_of_cause(change, rollback, &own);
     }
     let summary = match own.fix == FixKind::Auto || (!only_edits && own.steps.iter().any(Command::acts_now)) {
+        _ if own.steps.iter().any(|it| it.corrects_setting() && sets_same_field(it, first)) => own.summary.clone(),
         true => say!("{}. Or roll back that change", own.summary),
         false => say!("roll back that change. Or, if it is intended: {}", own.summary),
     };
@@ -45,6 +47,15 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     let rest = rest.iter().cloned().map(Command::after_that);
     let steps = [first.clone().or_when("to roll back the change")].into_iter().chain(rest);
     Remedy { summary, ..own }.steps(steps.map(Command::of_history))
+}
+
+fn sets_same_field(one: &Command, other: &Command) -> bool {
+    let ([Mutation::Edit(object, edit), ..], [Mutation::Edit(same, other), ..]) = (one.writes(), other.writes()) else {
+        return false;
+    };
+    let overlaps =
+        |path: &Vec<String>| other.fields().iter().any(|(it, _)| it.starts_with(path) || path.starts_with(it));
+    object == same && edit.fields().iter().any(|(path, _)| overlaps(path))
 }
 
 /// Such a step comes to the same value without the record of the change. The rollback keeps its own number beside it.

@@ -11,10 +11,10 @@ action! {
     examples: [Mutation::Delete(Object::new("job", NS, "rook-ceph-detect-version"))],
 }
 
-fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
+fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let Mutation::Delete(Object { kind, name, .. }) = write else { return None };
     let is_leftover = matches!(kind, Kind::ValidatingWebhook | Kind::MutatingWebhook | Kind::IpReservation)
         || (*kind == Kind::Job && name.starts_with("rook-ceph") && name.ends_with("detect-version"));
     let is_prepare = *kind == Kind::Job && name.starts_with("rook-ceph-osd-prepare-");
-    (is_leftover || is_prepare).then(|| Terms::applied(is_prepare && is_rollback))
+    (is_leftover || is_prepare).then(|| Terms::applied(false))
 }

@@ -3,7 +3,7 @@
 use crate::facts::{Kind, kinds};
 
 pub(crate) struct Component {
-    /// The beginnings of its workloads' names. One that starts with a dot may be anywhere in a name.
+    /// The beginnings of its workloads' names. One that starts with a dot or a hyphen may be anywhere in a name.
     names: &'static [&'static str],
     /// Its main container.
     pub container: &'static str,
@@ -58,7 +58,7 @@ const TABLE: &[Component] = &[
     row(&["rook-ceph-osd-"], "osd", cluster("osd", "osd", "osd"), 2048, false),
     row(&["rook-ceph-exporter-"], "ceph-exporter", cluster("exporter", "", "exporter"), 128, true),
     row(&["rook-ceph-crashcollector-"], "ceph-crash", cluster("crashcollector", "", "crashcollector"), 60, false),
-    row(&["rook-ceph-detect-version"], "cmd-reporter", cluster("cmd-reporter", "mon", ""), 1024, false),
+    row(&["rook-ceph-detect-version", "-controller-detect-version"], "cmd-reporter", cluster("cmd-reporter", "mon", ""), 1024, false),
     row(&["rook-ceph-mds-"], "mds", resource(kinds::FILESYSTEM, "rook_file_system", "metadataServer"), 4096, true),
     row(&["rook-ceph-rgw-"], "rgw", resource(kinds::OBJECT_STORE, "rook_object_store", "gateway"), 2048, false),
     row(&["rook-ceph-nfs-"], "nfs-ganesha", resource(kinds::NFS, "ceph_nfs", "server"), 1024, false),
@@ -88,7 +88,8 @@ const SIDECARS: &[(&str, &str)] = &[
 
 impl Component {
     pub fn of(workload: &str) -> Option<&'static Self> {
-        let is_named = |name: &&str| workload.starts_with(name) || (name.starts_with('.') && workload.contains(name));
+        let is_named =
+            |name: &&str| workload.starts_with(name) || (name.starts_with(['.', '-']) && workload.contains(name));
         TABLE.iter().find(|it| it.names.iter().any(is_named))
     }
 

@@ -3,7 +3,7 @@
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::component::{Component, sidecar_key};
+use super::component::{Component, SetIn, sidecar_key};
 use super::setting::{Field, settings};
 use super::{Fix, Origin, Workload};
 use crate::action::Mutation;
@@ -16,6 +16,8 @@ use crate::say;
 const SIGKILL: i32 = 137;
 /// In MiB, for a sidecar and for a container of no known component.
 const ANY_CONTAINER: u32 = 256;
+/// In MiB: no daemon of Ceph starts with less, and neither does ceph-volume.
+const LEAST_TO_START: f64 = 24.0;
 const LIMIT: &[&str] = &["limits", "memory"];
 
 /// The least limit to which a container is raised, in bytes.
@@ -57,7 +59,16 @@ pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerSt
         && !status.ready
         && (is_early || container.liveness_probe.is_none());
     let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
-    (end.reason == "OOMKilled" || (is_unreported && is_far_too_low(pod, container))).then_some(end)
+    // If the kernel kills a child, such as ceph-volume, the script around it exits with an error of its own.
+    let has_lost_child =
+        end.reason == "Error" && end.exit_code != SIGKILL && !status.ready && starts_no_ceph_program(pod, container);
+    (end.reason == "OOMKilled" || has_lost_child || (is_unreported && is_far_too_low(pod, container))).then_some(end)
+}
+
+fn starts_no_ceph_program(pod: &Pod, container: &Container) -> bool {
+    let is_of_ceph =
+        component(pod).is_some_and(|it| matches!(it.set_in, SetIn::Cluster { .. } | SetIn::Resource { .. }));
+    is_of_ceph && is_far_too_low(pod, container) && limit(container).is_some_and(|it| it < LEAST_TO_START * MIB)
 }
 
 pub(crate) fn is_killed(pod: &Pod) -> bool {
