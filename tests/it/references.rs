@@ -220,6 +220,26 @@ fn every_wrong_reference_has_a_plan_that_needs_consent() {
 }
 
 #[test]
+fn class_of_another_cluster_keeps_its_driver() {
+    let (good, waiting) = BlockClass.objects();
+    let foreign = json!({"provisioner": "other.cephfs.csi.ceph.com", "parameters": {"clusterID": "other"}});
+    let diagnosis = support::run(&support::bundle(cluster([patched(good, &foreign)].into_iter().chain(waiting))));
+    let mut writes = diagnosis.findings.iter().flat_map(|it| &it.finding.remedy.steps).flat_map(|it| it.writes());
+    let takes_over = |it: &Mutation| matches!(it, Mutation::Recreate(_, patch) if patch["provisioner"] == RBD);
+    assert!(!writes.any(takes_over), "{}", support::outline(&diagnosis));
+}
+
+#[test]
+fn printed_command_spares_what_has_been_bound_meanwhile() {
+    let requests =
+        [(obc("rook-ceph-block"), "null"), (pvc("rook-ceph-delete-bucket", "ReadWriteOnce"), "\\\"Pending\\\"")];
+    for (request, phase) in requests {
+        let ran = Fixture::serve(cluster([request])).run("diagnose -o json");
+        assert!(ran.says(&format!("jq 'select(.status.phase == {phase})' | kubectl replace")), "{ran:?}");
+    }
+}
+
+#[test]
 fn missing_class_is_created_like_one_that_can_provision_the_pvc() {
     for (mode, driver) in [("ReadWriteOnce", RBD), ("ReadWriteMany", "rook-ceph.cephfs.csi.ceph.com")] {
         let diagnosis = support::run(&support::bundle(cluster([pvc("rook-ceph-blok", mode)])));

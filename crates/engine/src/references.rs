@@ -11,6 +11,7 @@ pub(crate) use self::classes::{BETA_CLASS, BUCKET_PROVISIONER};
 pub(crate) use self::wrong::{Flaw, Wrong, of_class, wrong};
 use crate::check::{ObjectRef, Text};
 use crate::facts::{Each, Facts, Gap, Kind, Select, Unknown, kinds};
+use crate::objects::address::is_masked_name;
 use crate::objects::kube::Namespace;
 use crate::objects::rook::{BlockPool, Filesystem, ObjectStore, ObjectZone};
 use crate::say;
@@ -113,9 +114,15 @@ fn all(kind: Kind, object: &Value) -> Vec<(Vec<String>, Referent, &str)> {
         let (field, is_annotation) = (path.join("."), path[0] == "metadata");
         let is_its = |end: &str| field.ends_with(end) && is_annotation == (end == BETA_CLASS);
         let (.., referent) = TABLE.iter().find(|(kinds, end, _)| kinds.contains(&kind) && is_its(end))?;
-        // Other provisioners than CSI drivers have a slash in their name.
-        let is_valid =
-            if *referent == CsiDriver { path.len() == 1 && name.split('/').all(is_name) } else { is_name(name) };
+        let is_valid = match referent {
+            // Other provisioners than CSI drivers have a slash in their name.
+            CsiDriver => path.len() == 1 && name.split('/').all(is_name),
+            // CSI passes these on as they are, a stray space too.
+            Named(Target::Pool | Target::Filesystem) if kind == kinds::STORAGE_CLASS => {
+                !name.is_empty() && !name.contains("${") && !is_masked_name(name)
+            }
+            _ => is_name(name),
+        };
         is_valid.then_some((path, *referent, name))
     });
     references.collect()

@@ -5,10 +5,12 @@ use std::collections::BTreeSet;
 
 use crate::check::Text;
 use crate::checks::node::kernel_too_old::QUOTAS;
+use crate::components::csi_plugins::plugins;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Select, both};
-use crate::objects::kube::{PersistentVolume, Pod, PodSpec, StorageClass};
+use crate::objects::kube::{CsiNode, PersistentVolume, Pod, PodSpec, StorageClass};
 use crate::products::version::minor;
+use crate::reads::complete;
 use crate::say;
 
 pub(super) enum Mounts {
@@ -56,12 +58,13 @@ pub(super) fn of(facts: &Facts<'_>, plugin: &PodSpec, node: Option<&str>, driver
     }
     let nodes = nodes.iter().filter(|row| node.is_none_or(|it| row.name == it));
     let oldest = nodes.min_by_key(|row| minor(&row.kernel));
-    let users =
-        facts.fresh().each(here.iter().filter(|it| is_served_by_plugin(it)), |facts, it| users(facts, it, node))?;
-    // A pod gets its sandbox only after its volumes are mounted.
+    let unmounted = facts.fresh().each(here.iter().filter(|it| is_served_by_plugin(it)), |facts, it| {
+        let pods = users(facts, it, node)?;
+        let waiting = complete(facts.each(pods, |facts, pod| waits_for_plugin(facts, pod, driver))?)?;
+        Ok(!waiting.is_empty() && waiting.iter().all(|(_, waits)| *waits))
+    })?;
     let is_unmounted = |volume: &PersistentVolume| {
-        let own = users.seen.iter().find(|(it, _)| it.metadata.name == volume.metadata.name);
-        own.is_some_and(|(_, pods)| !pods.is_empty() && pods.iter().all(|it| waits_for_volumes(it)))
+        unmounted.seen.iter().any(|(it, is_unmounted)| *is_unmounted && it.metadata.name == volume.metadata.name)
     };
     let in_pod = here.iter().filter(|it| !is_unmounted(it)).find_map(|volume| {
         let class = classes.iter().find(|class| class.metadata.name == volume.spec.storage_class_name);
@@ -75,8 +78,20 @@ fn is_served_by_plugin(volume: &PersistentVolume) -> bool {
     volume.spec.csi.volume_attributes.get("mounter").is_some_and(|it| ["fuse", "rbd-nbd"].contains(&it.as_str()))
 }
 
-fn waits_for_volumes(pod: &Pod) -> bool {
-    pod.is_starting() && !pod.has_sandbox() && pod.statuses().all(|it| it.restart_count == 0)
+/// A pod that has never run may have its mounts already, unless its node has no plugin that the kubelet could ask.
+fn waits_for_plugin(facts: &Facts<'_>, pod: &Pod, driver: &str) -> Result<bool, Gap> {
+    if !pod.is_starting() || pod.has_sandbox() || pod.statuses().any(|it| it.restart_count > 0) {
+        return Ok(false);
+    }
+    let node = pod.spec.node_name.as_str();
+    if node.is_empty() {
+        return Ok(true);
+    }
+    let (csi_node, (plugins, rows)) = both(facts.object::<CsiNode>("", node), both(plugins(facts), facts.csi_pods()))?;
+    let is_unregistered = csi_node.is_some_and(|it| it.spec.drivers.iter().all(|it| it.name != driver));
+    let own = Vec::from_iter(plugins.iter().filter(|it| it.is_node_plugin() && it.driver() == driver));
+    let mut here = rows.iter().filter(|row| row.node == node && own.iter().any(|it| it.owns(row)));
+    Ok(is_unregistered || (!own.is_empty() && here.all(|row| row.is_starting())))
 }
 
 /// The pods on one node, or on all, that use a volume and have not finished.
@@ -96,8 +111,9 @@ pub(super) fn dependent_pods(facts: &Facts<'_>, node: Option<&str>, driver: &str
     let volumes = facts.list::<PersistentVolume>(None, Select::all())?.iter();
     let served = volumes.filter(|it| it.spec.csi.driver == driver && is_served_by_plugin(it));
     let pods = facts.each(served, |facts, it| users(facts, it, node))?.seen.into_iter().flat_map(|(_, it)| it);
-    let mounting = pods.filter(|it| !waits_for_volumes(it));
-    Ok(mounting.map(|it| format!("{}/{}", it.metadata.namespace, it.metadata.name)).collect())
+    let waiting = complete(facts.each(pods, |facts, pod| waits_for_plugin(facts, pod, driver))?)?;
+    let mounting = waiting.into_iter().filter(|(_, waits)| !waits);
+    Ok(mounting.map(|(it, _)| format!("{}/{}", it.metadata.namespace, it.metadata.name)).collect())
 }
 
 /// The volumes of a driver that are attached to a node. None where drivers attach without saying so, and any volume

@@ -19,6 +19,9 @@ fn data_pools<'p>(name: &str, pools: &'p [Pool], filesystems: &FsDump) -> Option
 }
 
 pub(super) fn filesystem(facts: &Facts<'_>, reference: &Reference<'_>) -> Verdict {
+    if reference.filesystem().is_none() {
+        return Ok(None);
+    }
     let (pools, dump) = both(facts.pools(), facts.fs_dump())?;
     let names = Vec::from_iter(dump.filesystems.iter().map(|it| it.mdsmap.fs_name.as_str()));
     let candidates = names.iter().map(|name| {
@@ -35,7 +38,7 @@ pub(super) fn filesystem(facts: &Facts<'_>, reference: &Reference<'_>) -> Verdic
 pub(super) fn pool(facts: &Facts<'_>, reference: &Reference<'_>) -> Verdict {
     let (pools, dump) = both(facts.pools(), facts.fs_dump())?;
     let named = pools.iter().find(|it| it.pool_name == reference.name);
-    if let Some(filesystem) = reference.parameter("fsName") {
+    if let Some(filesystem) = reference.filesystem() {
         let fitting = data_pools(filesystem, pools, dump).filter(|it| !it.contains(&reference.name));
         let unfit = Flaw::WrongKind(say!("that is no data pool of filesystem {}", filesystem));
         return Ok(fitting.map(|it| (named.map_or(Flaw::Missing, |_| unfit), reference.candidates(it))));

@@ -29,6 +29,9 @@ fn is_secret_of(family: &str, name: &str) -> bool {
 }
 
 pub(super) fn driver(facts: &Facts<'_>, class: &Reference<'_>) -> Verdict {
+    if class.parameter("clusterID") != Some(&facts.cluster()?.ns) {
+        return Ok(None);
+    }
     let (wanted, secret) = (family_of_parameters(class), class.parameter("csi.storage.k8s.io/provisioner-secret-name"));
     let flaw = match (family(class.name), wanted) {
         // The parameters and the Secret agree, so the driver is the odd one.
@@ -36,7 +39,6 @@ pub(super) fn driver(facts: &Facts<'_>, class: &Reference<'_>) -> Verdict {
             Flaw::WrongKind(say!("the parameters and the Secret of the class are for {}", wanted))
         }
         (Some(_), _) => return Ok(None),
-        _ if class.parameter("clusterID") != Some(&facts.cluster()?.ns) => return Ok(None),
         _ if class.name.contains('/') => Flaw::WrongKind(say!("that is not a CSI driver")),
         _ => Flaw::Missing,
     };

@@ -9,6 +9,7 @@ use crate::facts::{Facts, Gap, Kind, kinds};
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::StorageClass;
+use crate::products::ceph_csi::family;
 use crate::reads::complete;
 use crate::say;
 use crate::shell::{Command, quoted};
@@ -92,6 +93,11 @@ impl Reference<'_> {
 
     pub fn parameter(&self, key: &str) -> Option<&str> {
         self.object["parameters"][key].as_str()
+    }
+
+    /// The RBD driver ignores `fsName`.
+    pub fn filesystem(&self) -> Option<&str> {
+        self.parameter("fsName").filter(|_| self.object["provisioner"].as_str().and_then(family) != Some("rbd"))
     }
 
     /// Those that need only this field to change.

@@ -81,6 +81,14 @@ fn command(write: &Mutation, names: &str, shell: &CephShell) -> String {
             format!("{kubectl} rollout undo {kind} {names} --to-revision={revision}")
         }
         Mutation::Create(object, whole) => created(&kubectl, object, whole),
+        // One that has been bound meanwhile would take its data with it.
+        Mutation::Recreate(it, patch) if matches!(it.kind, Kind::PersistentVolumeClaim | Kind::ObjectBucketClaim) => {
+            let unbound = if it.kind == Kind::ObjectBucketClaim { "null" } else { r#""Pending""# };
+            format!(
+                "{kubectl} patch {kind} {names} --type merge -p {} --dry-run=client -o json | jq 'select(.status.phase == {unbound})' | kubectl replace --force -f -",
+                json(patch)
+            )
+        }
         Mutation::Recreate(_, patch) => format!(
             "{kubectl} patch {kind} {names} --type merge -p {} --dry-run=client -o yaml | kubectl replace --force -f -",
             json(patch)

@@ -6,9 +6,10 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem};
+use crate::products::ceph_csi::family;
 use crate::references::{self, Flaw, Referent, Target, Wrong};
 use crate::say;
-use crate::shell::Command;
+use crate::shell::{Command, quoted};
 use crate::time;
 
 check! {
@@ -83,6 +84,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.collect()).blind(read.blind))
 }
 
+fn filesystem(class: &StorageClass) -> Option<&String> {
+    class.parameters.get("fsName").filter(|_| family(&class.provisioner) != Some("rbd"))
+}
+
 fn is_pool(wrong: &Wrong) -> bool {
     wrong.referent == Referent::Named(Target::Pool)
 }
@@ -94,7 +99,10 @@ fn resource(
     class: &StorageClass,
     wrong: &Wrong,
 ) -> Result<Option<(ObjectRef, String)>, Gap> {
-    let Some(filesystem) = class.parameters.get("fsName") else {
+    if !kinds::is_name(&wrong.name) {
+        return Ok(None);
+    }
+    let Some(filesystem) = filesystem(class) else {
         let pool = facts.object::<BlockPool>(ns, &wrong.name)?.filter(|_| matches!(wrong.flaw, Flaw::Missing));
         return Ok(pool.map(|it| (ObjectRef::of::<BlockPool>(&it.metadata), it.status.phase.clone())));
     };
@@ -117,12 +125,13 @@ fn has_data_pool(facts: &Facts<'_>, ns: &str, filesystem: &str, pool: &str) -> R
 
 fn finding(class: &StorageClass, wrong: &Wrong, resource: Option<&(ObjectRef, String)>) -> Finding {
     let Wrong { object, name, .. } = wrong;
+    let shown = quoted(name);
     let summary = match wrong.flaw {
         Flaw::Missing if is_pool(wrong) => {
-            say!("{} references pool {}, which does not exist in Ceph: its PVCs stay Pending", object, name)
+            say!("{} references pool {}, which does not exist in Ceph: its PVCs stay Pending", object, shown)
         }
         Flaw::Missing => {
-            say!("{} references filesystem {}, which does not exist in Ceph: its PVCs stay Pending", object, name)
+            say!("{} references filesystem {}, which does not exist in Ceph: its PVCs stay Pending", object, shown)
         }
         _ => say!("{}: its PVCs stay Pending", wrong.cause()),
     };
@@ -139,7 +148,7 @@ fn finding(class: &StorageClass, wrong: &Wrong, resource: Option<&(ObjectRef, St
 fn remedy(class: &StorageClass, wrong: &Wrong) -> Remedy {
     let (name, fitting) = (&wrong.name, wrong.names());
     let others = if fitting.is_empty() { String::new() } else { format!(" ({})", fitting.join(", ")) };
-    let remedy = Remedy::proved(match class.parameters.get("fsName") {
+    let remedy = Remedy::proved(match filesystem(class) {
         Some(filesystem) if is_pool(wrong) => say!(
             "recreate the StorageClass with a data pool of filesystem {}{}, as its parameters are immutable; or add the pool to dataPools in the CephFilesystem, which prefixes the pool name with its own",
             filesystem,

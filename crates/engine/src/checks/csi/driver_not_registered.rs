@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::events::{current, newest_by};
-use super::support::kept_away::{Reason, awaited, reason};
+use super::support::kept_away::{Reason, awaited, reason, stranded};
 use super::support::kubelet_directory::{REGISTRAR, never_asked, of_peer, offered, socket, wanted};
 use super::{ceph_classes, driver_object, list_processes};
 use crate::check;
@@ -30,7 +30,8 @@ check! {
     /// registered on a node; then that node's CSINode, which must still lack it, and the node plugin pod there. A pod
     /// that is not Ready is covered by CSI003. If there is no pod, the node's taints and labels are compared with the
     /// DaemonSet's spec; if the kubelet never called the registrar, the directory of the plugin's socket is compared
-    /// with the kubelet's own, as it is if the pod waits for a missing directory. A Ready node plugin whose CSINode lacks its driver needs no event.
+    /// with the kubelet's own, as it is if the pod waits for a missing directory. No event is needed for a Ready node
+    /// plugin whose CSINode lacks its driver, or for a VolumeAttachment on a node whose taint keeps the plugin away.
     ///
     /// # Why it matters
     /// No volume of this driver can be mounted on that node, although its node plugin is Ready. The kubelet discovers a
@@ -52,7 +53,7 @@ check! {
     /// # References
     /// rook issues 4183 and 8791; ceph-csi issues 710 and 1218.
     "CSI006" "driver-not-registered" Csi,
-    needs: [Attachments,
+    needs: [Attachments, Nodes,
         MountEvents, AttachEvents, StorageClasses, CsiDeployments, DaemonSets, CsiPods, Operators, Objects, Logs,
     ],
     breaks: Registered,
@@ -62,8 +63,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((plugins, rows), (mounts, attaches)) =
         both(both(plugins(facts), facts.csi_pods()), both(facts.mount_events(), facts.attach_events()))?;
     let mut gaps = Vec::new();
+    let (unregistered, stranded) =
+        both(unregistered(facts, &plugins, rows, &mut gaps), stranded(facts, &plugins, rows))?;
     let mut unknown: BTreeMap<_, Option<&Event>> =
-        unregistered(facts, &plugins, rows, &mut gaps)?.into_iter().map(|it| (it, None)).collect();
+        unregistered.into_iter().chain(stranded).map(|it| (it, None)).collect();
     unknown.extend(
         newest_by(current(facts, mounts.iter().chain(attaches)), refused)
             .into_iter()

@@ -75,7 +75,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (provisions, (mounts, classes)) = both(refused_pvcs(facts), both(facts.mount_events(), ceph_classes(facts)))?;
     let mut complaints: Vec<_> = provisions.into_iter().filter_map(|(event, class)| complaint(event, class)).collect();
     let overdue = optional(unprovisioned(&facts.fresh()))?.unwrap_or_default().into_iter();
-    let overdue = overdue.filter(|(pvc, _)| time::older(facts, pvc.metadata.creation_timestamp, time::FIRST_RETRIES));
+    let cluster = facts.cluster()?;
+    // Rook may be about to create a Secret, but not in another namespace.
+    let overdue = overdue.filter(|(pvc, class)| {
+        time::older(facts, pvc.metadata.creation_timestamp, time::FIRST_RETRIES)
+            || parameter(class, "provisioner-secret-namespace") != cluster.ns
+    });
     let overdue = BTreeMap::from_iter(overdue.map(|(pvc, class)| (&class.metadata.name, (pvc, class))));
     let unexplained =
         overdue.values().filter(|(_, class)| complaints.iter().all(|it| it.class.metadata.name != class.metadata.name));
@@ -93,7 +98,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         gaps = pods.blind;
     }
     let by_secret = grouped(complaints.into_iter().map(|it| ((it.flaw, it.secret.clone()), it)));
-    let cluster = facts.cluster()?;
     // Without Rook there is no import script either.
     let external = !cluster.without_rook && facts.ceph_cluster()?.spec.external.enable;
     let rook = if by_secret.is_empty() { None } else { rook_version(facts)? };

@@ -5,6 +5,7 @@ use jiff::Timestamp;
 use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::common::age::ago;
+use crate::components::operator::DO_NOT_RECONCILE;
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::Deployment;
@@ -40,8 +41,14 @@ impl<'d> ScaledToZero<'d> {
 
 /// The finding with its cause and fix, if some of these Deployments are scaled to 0. Rook itself stops the standby MDSs for an upgrade.
 pub(crate) fn explain(facts: &Facts<'_>, ns: &str, deployments: &[String], finding: Finding) -> Result<Finding, Gap> {
-    let read = facts.fresh().each(deployments, |facts, name| facts.object::<Deployment>(ns, name))?;
-    let scaled = read.seen.into_iter().filter_map(|(name, it)| Some((name, ScaledToZero::of(it?)?)));
+    let read = facts.fresh().each(deployments, |facts, name| {
+        let Some(deployment) = facts.object::<Deployment>(ns, name)? else { return Ok(None) };
+        let Some(scaled) = ScaledToZero::of(deployment) else { return Ok(None) };
+        let is_in_maintenance = deployment.metadata.labels.contains_key(DO_NOT_RECONCILE)
+            || facts.object::<Deployment>(ns, &format!("{name}-maintenance"))?.is_some();
+        Ok((!is_in_maintenance).then_some(scaled))
+    })?;
+    let scaled = read.seen.into_iter().filter_map(|(name, it)| Some((name, it?)));
     let (names, scaled): (Vec<&String>, Vec<_>) = scaled.filter(|(_, it)| it.by != Some("rook")).unzip();
     let Some(first) = scaled.first() else { return Ok(finding) };
     let cause = match &names[..] {

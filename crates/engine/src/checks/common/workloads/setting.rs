@@ -233,10 +233,12 @@ fn in_cluster(workload: &Workload<'_>, spec: &Value, field: Field<'_>, at: At<'_
     let in_set = |rest: &[&str]| {
         device_set.as_ref().map(|it| at(&[&["spec", "storage", "storageClassDeviceSets", it], rest].concat()))
     };
+    let zones = [&spec["mon"]["zones"], &spec["mon"]["stretchCluster"]["zones"]];
+    let has_zones = !spec["placement"]["arbiter"].is_null() || zones.iter().any(|it| !it[0].is_null());
     let of_placement = |key: &str| match in_set(&["placement", key]) {
         _ if placement.is_empty() => Vec::new(),
-        // The mons of a stretch cluster do not all have the same.
-        _ if placement == "mon" && !spec["placement"]["arbiter"].is_null() => Vec::new(),
+        // Rook adds its zone to the placement of each mon, so no pod shows the setting.
+        _ if placement == "mon" && has_zones => Vec::new(),
         own => vec![
             own.unwrap_or_else(|| at(&["spec", "placement", placement, key])),
             at(&["spec", "placement", "all", key]),

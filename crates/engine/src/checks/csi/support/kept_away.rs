@@ -30,6 +30,36 @@ pub(crate) fn awaited<'s>(
     Ok(pods.seen.into_iter().filter_map(|(_, pod)| meant_for(pod)).collect())
 }
 
+/// Each node and driver that has a volume attached, while a taint keeps only that node's plugin away.
+pub(crate) fn stranded<'s, 'f: 's>(
+    facts: &Facts<'f>,
+    plugins: &'s [Plugin<'f>],
+    rows: &'s [PodRow],
+) -> Result<Vec<(&'s str, &'s str)>, Gap> {
+    let facts = facts.fresh();
+    let nodes = optional(facts.nodes())?.unwrap_or_default();
+    let mut lacking = Vec::new();
+    for plugin in plugins.iter().filter(|it| it.is_node_plugin()) {
+        let covered = BTreeSet::from_iter(rows.iter().filter(|row| plugin.owns(row)).map(|row| row.node.as_str()));
+        let nodes = nodes.iter().filter(|it| it.is_ready() && !it.is_cordoned() && !covered.contains(&*it.name));
+        lacking.extend(nodes.filter(|_| !covered.is_empty()).map(|it| (it.name.as_str(), plugin)));
+    }
+    if lacking.is_empty() {
+        return Ok(Vec::new());
+    }
+    let attachments = optional(facts.attachments())?.unwrap_or_default();
+    let attached = BTreeSet::from_iter(attachments.iter().map(|it| (it.node.as_str(), it.attacher.as_str())));
+    lacking.retain(|(node, plugin)| attached.contains(&(*node, plugin.driver())));
+    let read = facts.each(lacking, |facts, (node, _)| facts.object::<Node>("", node))?;
+    // Kubernetes sets these for a condition of the node, which has its own finding.
+    let is_custom = |taint: &&Taint| !taint.key.starts_with("node.kubernetes.io/");
+    let tainted = read.seen.into_iter().filter(|((_, plugin), node)| {
+        let barred = node.and_then(|it| barred(it, &plugin.template.spec));
+        matches!(barred, Some(Barred::Taints(taints)) if taints.iter().all(is_custom))
+    });
+    Ok(tainted.map(|((node, plugin), _)| (node, plugin.driver())).collect())
+}
+
 /// Why the plugin has no pod on a node, and what lets it run there.
 pub(crate) struct Reason {
     pub words: Text,
