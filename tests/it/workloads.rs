@@ -425,8 +425,7 @@ fn prepare_job_without_a_node_is_deleted_after_its_rule_is_removed() {
     assert!(!commands.contains("prepare-larch1"), "{commands}");
 }
 
-#[test]
-fn version_job_gets_the_placement_that_the_mons_still_have() {
+fn with_pending_version_job() -> Tree {
     let (mut tree, [good, bad]) = (tree(NEW), Affinity.values().1);
     let (path, mut pod) = find(&tree, ("/core/pods.yaml", "rook-ceph-osd-prepare-larch2-*"));
     let job = "ceph-file-controller-detect-version";
@@ -439,7 +438,20 @@ fn version_job_gets_the_placement_that_the_mons_still_have() {
         it["spec"]["affinity"]["nodeAffinity"] = good.clone()
     });
     change(&mut tree, CLUSTER, |it| it["spec"]["placement"] = json!({"mon": {"nodeAffinity": bad}}));
-    let commands = commands(unschedulable(tree, &format!("{job}-*")));
+    unschedulable(tree, &format!("{job}-*"))
+}
+
+#[test]
+fn zone_of_one_mon_does_not_become_the_placement_of_all() {
+    let mut tree = with_pending_version_job();
+    change(&mut tree, CLUSTER, |it| it["spec"]["mon"]["zones"] = json!([{"name": "a"}, {"name": "b"}, {"name": "c"}]));
+    let commands = commands(tree);
+    assert!(!commands.contains(r#"{"mon":{"nodeAffinity""#), "{commands}");
+}
+
+#[test]
+fn version_job_gets_the_placement_that_the_mons_still_have() {
+    let (commands, [good, _]) = (commands(with_pending_version_job()), Affinity.values().1);
     assert!(
         commands.contains(&json!({"mon": {"nodeAffinity": good}}).to_string()) && !commands.contains("delete job"),
         "{commands}"
@@ -486,9 +498,17 @@ fn change_that_would_end_a_fuse_mount_is_refused_with_its_pods() {
     let mut tree = capture("node-plugin-lacks-toleration");
     // Without the class, only the PV shows how it is mounted.
     change(&mut tree, ("/storageclasses.yaml", "files"), |it| it["parameters"]["mounter"] = "kernel".into());
-    let commands = commands(tree);
-    assert!(commands.starts_with("not now") && commands.contains(": default/writer-"), "{commands}");
-    assert!(!commands.contains("default/indexer"), "{commands}");
+    // A pod that waits for its network has its volumes already.
+    let mut starting = tree.clone();
+    change(&mut starting, ("/default/core/pods.yaml", "writer-*"), |it| {
+        let waiting =
+            json!({"name": "writer", "restartCount": 0, "state": {"waiting": {"reason": "ContainerCreating"}}});
+        it["status"] = json!({"phase": "Pending", "containerStatuses": [waiting]});
+    });
+    for commands in [tree, starting].map(commands) {
+        assert!(commands.starts_with("not now") && commands.contains(": default/writer-"), "{commands}");
+        assert!(!commands.contains("default/indexer"), "{commands}");
+    }
 }
 
 #[test]

@@ -1,5 +1,7 @@
 about: A node has a taint that keeps the node plugin off it, and no pod there wants a volume of Ceph.
 base: healthy-classic-podnet
+remove:
+  - cluster-scoped-resources/storage.k8s.io/volumeattachments
 delete:
   - {path: namespaces/rook-ceph/core/pods.yaml, name: csi-rbdplugin-rjmsv}
 patch:

@@ -13,6 +13,6 @@ add:
 patch:
 - path: cluster-scoped-resources/storage.k8s.io/storageclasses/rook-ceph-block.yaml
   name: rook-ceph-block
-  merge: {metadata: {creationTimestamp: "2024-07-09T07:51:30Z"}, parameters: {csi.storage.k8s.io/provisioner-secret-name: rook-csi-cephfs-provisioner}}
+  merge: {metadata: {creationTimestamp: "2024-07-09T07:51:30Z"}, parameters: {csi.storage.k8s.io/provisioner-secret-name: tenant-provisioner}}
 expect:
-  finds: [{code: CSI010, reason: field-changed, says: ["provisioner-secret-name: rook-csi-rbd-provisioner → rook-csi-cephfs-provisioner", replace --force]}]
+  finds: [{code: CSI010, reason: field-changed, says: ["provisioner-secret-name: rook-csi-rbd-provisioner → tenant-provisioner", replace --force]}]

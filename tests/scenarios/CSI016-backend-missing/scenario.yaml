@@ -14,7 +14,7 @@ add:
       - apiVersion: storage.k8s.io/v1
         kind: StorageClass
         metadata: {name: files-soon, creationTimestamp: "2024-07-01T07:20:00Z"}
-        provisioner: rook-ceph.rbd.csi.ceph.com
+        provisioner: rook-ceph.cephfs.csi.ceph.com
         parameters: {clusterID: rook-ceph, fsName: soon}
         volumeBindingMode: Immediate
   - path: namespaces/apps/core/persistentvolumeclaims.yaml

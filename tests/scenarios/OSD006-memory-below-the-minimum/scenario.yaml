@@ -12,4 +12,4 @@ expect:
     - code: OSD006
       id: "OSD006/Deployment/rook-ceph/rook-ceph-osd-4#memory"
       severity: critical
-      says: ["osd.4, osd.5 do not start: their memory limit of 1Gi sets osd_memory_target to 819 MiB", "least 896 MiB", "from 1Gi to 4Gi"]
+      says: ["osd.4, osd.5 do not start: their memory limit of 1Gi sets osd_memory_target to 819 MiB", "least 896 MiB", "spec.resources.osd.limits.memory in CephCluster rook-ceph/rook-ceph to 4Gi"]

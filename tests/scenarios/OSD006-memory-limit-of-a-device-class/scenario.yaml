@@ -12,5 +12,5 @@ expect:
     - code: OSD006
       id: "OSD006/Deployment/rook-ceph/rook-ceph-osd-4#memory"
       severity: critical
-      says: ["from 1Gi to 4Gi", "where it is set"]
-      never: ['"memory":"4Gi"']
+      says: ["spec.resources.osd-ssd.limits.memory in CephCluster rook-ceph/rook-ceph to 4Gi"]
+      never: ['"osd":{']
