@@ -6,7 +6,7 @@ use rookdoctor::diagnosis::{Diagnosis, Placed};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor_knowledge::action::Mutation;
 use rookdoctor_knowledge::operation::Edit;
-use rookdoctor_scenarios::happens::edit::{add, edit, everywhere, matches};
+use rookdoctor_scenarios::happens::edit::{add, edit, matches};
 use serde_json::{Value, json};
 
 use crate::fixes::{Fixture, after, capture, tree};
@@ -143,9 +143,10 @@ fn set(object: &mut Value, pointer: &str, value: &Value) {
 
 /// The first object of this name in the files that end so.
 fn find(tree: &Tree, (end, name): (&str, &str)) -> (String, Value) {
-    let mut objects = everywhere(tree, end)
-        .into_iter()
-        .flat_map(|path| tree.file(&path).unwrap().objects().unwrap().into_iter().map(move |it| (path.clone(), it)));
+    let mut objects =
+        tree.below("").map(|(path, _)| path.to_owned()).filter(|path| path.ends_with(end)).flat_map(|path| {
+            tree.file(&path).unwrap().objects().unwrap().into_iter().map(move |it| (path.clone(), it))
+        });
     objects
         .find(|(_, it)| matches(name, it["metadata"]["name"].as_str().unwrap()))
         .unwrap_or_else(|| panic!("no {name} in {end}"))

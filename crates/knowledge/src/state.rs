@@ -84,7 +84,7 @@ states! {
     KubeOvnCni: Near, "kube-ovn-cni on its node", [Subnets, Chassis, NodeUp, Booted];
     PodNetwork: Node, "the pod network on its node", [KubeOvnCni, NodeUp, Booted];
     NodeReady: Node, "a node that is Ready", [PodNetwork, NodeUp];
-    KubeOvnController: Cluster, "kube-ovn-controller", [OvnCentral, NodeUp, Booted, Made];
+    KubeOvnController: Cluster, "kube-ovn-controller", [OvnCentral, NodeUp, Booted];
     ProviderNetwork: Node, "the provider network on its node", [KubeOvnCni];
     Returned: Near, "addresses released by deleted pods", [];
     Addresses: Near, "a free address", [Returned];

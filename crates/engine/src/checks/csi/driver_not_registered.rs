@@ -53,7 +53,7 @@ check! {
     /// # References
     /// rook issues 4183 and 8791; ceph-csi issues 710 and 1218.
     "CSI006" "driver-not-registered" Csi,
-    needs: [Attachments, Nodes,
+    needs: [Attachments,
         MountEvents, AttachEvents, StorageClasses, CsiDeployments, DaemonSets, CsiPods, Operators, Objects, Logs,
     ],
     breaks: Registered,

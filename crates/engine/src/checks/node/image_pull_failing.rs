@@ -51,7 +51,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let rows = pods.rows.into_iter().chain(jobs.seen.iter().flat_map(|(_, rows)| rows.iter()));
     // A pod's status is that of one container, and CSI sidecars crash for as long as their driver is missing.
     let may_hide_it = |row: &PodRow| {
-        row.name.contains("csi") && ["CrashLoopBackOff", "Error", "ContainerCreating"].contains(&row.status.as_str())
+        row.name.contains("csi") && (row.is_starting() || ["CrashLoopBackOff", "Error"].contains(&row.status.as_str()))
     };
     let stuck =
         rows.filter(|row| image::NOT_PULLED.iter().any(|status| row.status.ends_with(status)) || may_hide_it(row));

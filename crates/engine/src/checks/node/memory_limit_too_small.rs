@@ -231,7 +231,7 @@ fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Findi
                 field,
                 excerpt
             ))
-            .step(rollback.into())
+            .step((*rollback).into())
         }
         Some(Raise::Pending { setting: Evidence { field, excerpt, .. }, .. }) => {
             Remedy::proved(say!("{} is {} already: the pod gets that limit when its update reaches it", field, excerpt))

@@ -34,7 +34,7 @@ check! {
     /// # References
     /// Rook: CRDs/specification.
     "OPR017" "reference-dangling" Opr,
-    needs: [Discovery, Objects],
+    needs: [],
     breaks: Existence,
 }
 

@@ -53,7 +53,7 @@ check! {
     /// Rook: "OSD pods are failing to start", "Ceph OSD Management", `pkg/operator/ceph/cluster/osd/spec.go`. Ceph:
     /// "Troubleshooting OSDs".
     "OSD006" "osd-crashing" Osd,
-    needs: [Discovery, Pools, CephStatus, DisruptionBudgets, OsdPods, OsdTree, OsdDump, Objects, Logs, ClusterEvents, CephClusters],
+    needs: [Discovery, Pools, CephStatus, DisruptionBudgets, OsdPods, OsdTree, OsdDump, Objects, Logs, ClusterEvents],
     breaks: OsdRuns,
 }
 

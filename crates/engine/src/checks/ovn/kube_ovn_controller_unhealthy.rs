@@ -94,8 +94,9 @@ fn absent(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
     };
     let evidence = Evidence::field(&object, "spec.replicas", format!("{replicas}, and no pod with app={CONTROLLER}"));
     let summary = say!("kube-ovn-controller has no pod: new pods get no address");
-    let findings = vec![Finding::critical(object, summary, remedy).evidence([evidence])];
-    Ok(Answered::judged(with_victims(facts, findings)?))
+    let finding = Finding::critical(object.clone(), summary, remedy).evidence([evidence]);
+    let finding = if replicas == 0 { finding } else { finding.waits_for([object]) };
+    Ok(Answered::judged(with_victims(facts, vec![finding])?))
 }
 
 fn finding(pod: &Pod, served: bool) -> Finding {

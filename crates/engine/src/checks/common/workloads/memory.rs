@@ -79,7 +79,7 @@ pub(crate) enum Raise {
     /// `is_set` if the setting has the pod's limit. If it has none, a LimitRange gave the pod one.
     Needed { fix: Box<Fix>, is_set: bool },
     /// The setting is higher already, and the pod has yet to be replaced. Rook may not do that for a daemon that is down.
-    Pending { setting: Evidence, rollback: Option<Mutation> },
+    Pending { setting: Evidence, rollback: Option<Box<Mutation>> },
 }
 
 /// `None` if the setting is not known, or is lower still than the pod's limit.
@@ -92,7 +92,7 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     let is_set = !setting.get(LIMIT).is_null();
     let configured = bytes(&text(setting.get(LIMIT)));
     if is_set && configured != Some(current) {
-        let (setting, rollback) = (setting.evidence(LIMIT), workload.stalled_rollback(facts)?);
+        let (setting, rollback) = (setting.evidence(LIMIT), workload.stalled_rollback(facts)?.map(Box::new));
         let had_more = |old: &PodSpec| {
             old.containers.iter().any(|it| it.name == container && limit(it).is_none_or(|it| it > current))
         };
