@@ -17,6 +17,7 @@ use crate::lang::listed;
 use crate::objects::kube::{CsiNode, Event, Node};
 use crate::say;
 use crate::shell::Command;
+use crate::state::State;
 use crate::status;
 use crate::subject::Subject;
 use crate::time;
@@ -212,7 +213,10 @@ fn elsewhere(
         .evidence([path])
         .evidence(shown.iter().cloned())
         .evidence(first.event.map(Evidence::event));
-    Ok(Some(finding))
+    // If the directory does not exist, the plugin does not even start.
+    let waiting = group.iter().filter_map(|(it, _)| it.row).filter(|row| row.is_starting());
+    let waiting = Vec::from_iter(waiting.map(|row| ObjectRef::new(kinds::POD, &row.ns, &row.name)));
+    Ok(Some(if waiting.is_empty() { finding } else { finding.also(waiting).denies(State::PodStarts).lacks(Some(&[])) }))
 }
 
 fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) -> Finding {

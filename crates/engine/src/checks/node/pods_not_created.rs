@@ -12,6 +12,7 @@ use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::knowledge::Step;
 use crate::lang;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
+use crate::state::State;
 use crate::time;
 use crate::{plural, say};
 
@@ -172,7 +173,12 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
         .at(refused.iter().filter_map(|refused| daemon(&refused.owner.name)))
         .since(refused.iter().filter_map(|refused| refused.event.first_seen()).min())
         .evidence(refused.iter().map(|refused| Evidence::event(refused.event)));
-    Some(finding)
+    // The pods that get no address are its consequences.
+    Some(if owner.name == "kube-ovn-controller" && *have == 0 {
+        finding.denies(State::KubeOvnController)
+    } else {
+        finding
+    })
 }
 
 /// The owner as users know it: a ReplicaSet maps to its Deployment.

@@ -13,9 +13,10 @@ use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
-use crate::objects::kube::{Deployment, Lease, Pod};
+use crate::objects::kube::{Deployment, Lease, Pod, condition};
 use crate::say;
 use crate::shell::Command;
+use crate::state::State;
 
 check! {
     /// # What it finds
@@ -95,7 +96,8 @@ fn absent(facts: &Facts<'_>, ns: &str) -> Result<Answered, Gap> {
     let evidence = Evidence::field(&object, "spec.replicas", format!("{replicas}, and no pod with app={CONTROLLER}"));
     let summary = say!("kube-ovn-controller has no pod: new pods get no address");
     let finding = Finding::critical(object.clone(), summary, remedy).evidence([evidence]);
-    let finding = if replicas == 0 { finding } else { finding.waits_for([object]) };
+    let is_refused = condition(&deployment.status.conditions, "ReplicaFailure").is_some_and(|it| it.status == "True");
+    let finding = if is_refused { finding.denies(State::PodStarts).waits_for([object]) } else { finding };
     Ok(Answered::judged(with_victims(facts, vec![finding])?))
 }
 
