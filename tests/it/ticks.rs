@@ -46,7 +46,6 @@ fn pvcs_are_verified_unless_one_waits_for_its_volume() {
     const RBD: &str = "rook-ceph.rbd.csi.ceph.com";
     let selected = json!({"volume.kubernetes.io/selected-node": "birch-w1"});
     for (provisioner, binding, annotations, is_verified) in [
-        ("ceph.rook.io/block", "Immediate", json!({}), false),
         (RBD, "Immediate", json!({}), false),
         (RBD, "WaitForFirstConsumer", selected, false),
         (RBD, "WaitForFirstConsumer", json!({}), true),
@@ -55,6 +54,13 @@ fn pvcs_are_verified_unless_one_waits_for_its_volume() {
         let found = claims(with_pvc(provisioner, binding, annotations), "PVCs");
         assert_eq!(found, (is_verified, !is_verified), "{provisioner} {binding}");
     }
+}
+
+/// Nothing will ever provision it, so the screen is not the healthy one.
+#[test]
+fn pvc_of_a_flex_class_is_one_fault_and_not_verified() {
+    let screen = screen(with_pvc("ceph.rook.io/block", "Immediate", json!({})), "diagnose");
+    assert!(screen.contains("FlexVolume") && !screen.contains("Also") && !screen.contains("verified:"), "{screen}");
 }
 
 #[test]

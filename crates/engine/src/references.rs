@@ -92,7 +92,8 @@ impl Dangling {
         if self.target == Target::BucketType {
             return say!("{} of {} is {}, but no CRUSH bucket has that type", self.field(), from, self.name);
         }
-        say!("{} of {} names {} {}, which does not exist", self.field(), from, self.target.noun(), self.name)
+        let field = self.field().replace("parameters.csi.storage.k8s.io/", "");
+        say!("{} of {} names {} {}, which does not exist", field, from, self.target.noun(), self.name)
     }
 }
 

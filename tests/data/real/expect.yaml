@@ -177,7 +177,7 @@ second-claim-takes-the-bucket: {truth: A second OBC has taken the bucket., roots
 node-with-gateway-cut-off: {truth: 'node1 forwards nothing. It runs a mon, an OSD, the MDS and the gateway.', roots: [NET027], says: [node1]}
 mon-on-slow-disk: {truth: The disk of mon.b takes one write a second., roots: [NODE020], says: [mon.b on node1 is slow]}
 ip-forwarding-disabled: {truth: 'node2 does not forward. CEPH023 is a consequence, but is not linked.', roots: [NET027, CEPH023], reason: ip-forwarding-disabled}
-storageclass-names-missing-filesystem: {truth: A StorageClass names a filesystem that does not exist., roots: [CSI010], says: [fsName]}
+storageclass-names-missing-filesystem: {truth: A StorageClass names a filesystem that does not exist., roots: [CSI016], says: [filesystem cephfs, does not exist]}
 old-crash-report-not-archived: {truth: An OSD crashed once three hours ago., roots: [], past: [CEPH013]}
 csi-controller-service-account-missing: {truth: The ServiceAccount of the RBD controller plugin is gone., roots: [NODE013], reason: service-account-deleted}
 csi-secret-encoded-twice: {truth: 'The user and key in a Secret are encoded twice. Secrets are not read, so the cause is not named.', roots: [CSI010], never: [does not exist], evidence: 'ret=-2'}

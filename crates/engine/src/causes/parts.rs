@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use crate::check::{Finding, ObjectRef, Place};
+use crate::checks::common::workloads::memory;
 use crate::checks::node::daemon_of;
 use crate::facts::Facts;
 use crate::facts::tables::PodRow;
@@ -102,9 +103,15 @@ impl Stage {
 pub(super) struct Part {
     pub things: Vec<Thing>,
     stage: Option<Stage>,
+    /// A sidecar is killed for memory, and another container fails for a reason of its own.
+    fails_beside_sidecar: bool,
 }
 
 impl Part {
+    fn of(things: Vec<Thing>) -> Self {
+        Self { things, stage: None, fails_beside_sidecar: false }
+    }
+
     /// Whether this part may lack the lower state, as far as the upper one depends on it.
     pub fn may_lack(&self, upper: State, lower: State) -> bool {
         let Some(stage) = self.stage else { return true };
@@ -112,6 +119,7 @@ impl Part {
             (State::PodStarts, _) | (_, State::Sandbox) => stage.may_lack(lower),
             // Reachability only matters for running pods.
             (_, State::PodReached | State::Paths) => stage == Stage::Running,
+            (_, State::PodLives) => !self.fails_beside_sidecar,
             _ => true,
         }
     }
@@ -147,7 +155,7 @@ impl<'s> Pods<'s> {
         let things: Vec<Thing> = Thing::all_of(finding).collect();
         let rows = self.rows(finding, &things);
         if rows.is_empty() || rows.len() > PARTS {
-            return vec![Part { things, stage: None }];
+            return vec![Part::of(things)];
         }
         let is_of_pod = |thing: &Thing| rows.values().any(|(_, own)| own.contains(thing));
         let (nodes, shared): (Vec<Thing>, Vec<Thing>) =
@@ -155,11 +163,12 @@ impl<'s> Pods<'s> {
         let on = |row: &PodRow| Thing::Place(Place::node(&row.node));
         let left: Vec<Thing> =
             nodes.iter().filter(|node| rows.values().all(|(row, _)| on(row) != **node)).cloned().collect();
-        let rest = (!left.is_empty()).then(|| Part { things: [left, shared.clone()].concat(), stage: None });
+        let rest = (!left.is_empty()).then(|| Part::of([left, shared.clone()].concat()));
         let part = |(row, own): (&PodRow, Vec<Thing>)| {
-            let stage = Stage::of(row, self.opened.get(&name(&row.ns, &row.name)).copied());
+            let pod = self.opened.get(&name(&row.ns, &row.name)).copied();
+            let (stage, fails_beside_sidecar) = (Stage::of(row, pod), pod.is_some_and(memory::fails_beside_sidecar));
             let node = nodes.iter().filter(|node| on(row) == **node).cloned().collect();
-            Part { things: [node, own, self.mounted(row, stage), shared.clone()].concat(), stage }
+            Part { things: [node, own, self.mounted(row, stage), shared.clone()].concat(), stage, fails_beside_sidecar }
         };
         rows.into_values().map(part).chain(rest).collect()
     }

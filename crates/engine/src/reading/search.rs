@@ -11,6 +11,7 @@ use super::{
 };
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
+use crate::checks::common::workloads::component::sidecar_key;
 use crate::components::daemons::daemon_of_pod;
 use crate::facts::{Facts, Gap, both};
 use crate::knowledge::{self, Versions};
@@ -129,6 +130,12 @@ fn around(facts: &Facts<'_>, (check, finding): &Found, quoted: &[Observation]) -
     let (mut said, referenced) =
         both(observations::about(facts, check, finding), nearer::of_named_logs(facts, finding, quoted))?;
     said.extend(if referenced.is_empty() { nearer::of_named_logs(facts, finding, &said)? } else { referenced });
+    // A sidecar is not killed for what another container of its pod logs.
+    if let Some(sidecar) =
+        finding.detail.as_deref().filter(|it| check.state == State::PodLives && sidecar_key(it).is_some())
+    {
+        said.retain(|it| !matches!(it.evidence.source(), Source::Log { container, .. } if container != sidecar));
+    }
     own_volumes::retain(&facts.fresh(), finding, &mut said)?;
     Ok(said)
 }

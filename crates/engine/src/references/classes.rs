@@ -39,7 +39,7 @@ pub(super) fn driver(facts: &Facts<'_>, class: &Reference<'_>) -> Verdict {
             Flaw::WrongKind(say!("the parameters and the Secret of the class are for {}", wanted))
         }
         (Some(_), _) => return Ok(None),
-        _ if class.name.contains('/') => Flaw::WrongKind(say!("that is not a CSI driver")),
+        _ if class.name.ends_with(BUCKET_PROVISIONER) => Flaw::WrongKind(say!("that is not a CSI driver")),
         _ => Flaw::Missing,
     };
     let drivers = facts.list::<CsiDriver>(None, Select::all())?.iter().map(|it| it.metadata.name.as_str());

@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::support::crash_reasons::reason;
 use super::support::memory_target::{Starved, starved};
@@ -80,9 +80,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let down: Vec<_> = down.filter(|(.., status)| status.name != FETCHES_KEY).collect();
     let hungry: Vec<Starved<'_>> = down.iter().filter_map(|(row, pod, status)| starved(row, pod, status)).collect();
     let down = down.iter().filter(|(row, pod, status)| starved(row, pod, status).is_none());
-    let down = down.map(|(row, _, status)| (*row, *status));
     // What a script reports after the kernel has killed its child, such as a missing disk, is not so.
-    let is_killed = |row: &PodRow| pods.seen.iter().any(|(it, pod)| *it == row && memory::is_killed(pod));
+    let lost_child = BTreeSet::from_iter(down.clone().filter_map(|(row, pod, status)| {
+        pod.container(&status.name).filter(|it| memory::has_lost_child(pod, it, status)).map(|_| &row.name)
+    }));
+    let down = down.map(|(row, _, status)| (*row, *status));
+    let is_killed = |row: &PodRow| lost_child.contains(&row.name);
     let logs = facts
         .each(down, |facts, (row, status)| if is_killed(row) { Ok(None) } else { last_words(facts, row, status) })?;
     let mut crashes = Vec::new();

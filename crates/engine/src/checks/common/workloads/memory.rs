@@ -59,10 +59,14 @@ pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerSt
         && !status.ready
         && (is_early || container.liveness_probe.is_none());
     let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
-    // If the kernel kills a child, such as ceph-volume, the script around it exits with an error of its own.
-    let has_lost_child =
-        end.reason == "Error" && end.exit_code != SIGKILL && !status.ready && starts_no_ceph_program(pod, container);
-    (end.reason == "OOMKilled" || has_lost_child || (is_unreported && is_far_too_low(pod, container))).then_some(end)
+    let is_killed = end.reason == "OOMKilled" || (is_unreported && is_far_too_low(pod, container));
+    (is_killed || has_lost_child(pod, container, status)).then_some(end)
+}
+
+/// If the kernel kills a child, such as ceph-volume, the script around it exits with an error of its own.
+pub(crate) fn has_lost_child(pod: &Pod, container: &Container, status: &ContainerStatus) -> bool {
+    let has_failed = status.terminated().is_some_and(|it| it.reason == "Error" && it.exit_code != SIGKILL);
+    has_failed && !status.ready && starts_no_ceph_program(pod, container)
 }
 
 fn starts_no_ceph_program(pod: &Pod, container: &Container) -> bool {
@@ -73,6 +77,18 @@ fn starts_no_ceph_program(pod: &Pod, container: &Container) -> bool {
 
 pub(crate) fn is_killed(pod: &Pod) -> bool {
     pod.containers().any(|(container, status)| status.and_then(|it| kill(pod, container, it)).is_some())
+}
+
+/// Whether only sidecars are killed, while another container exits with an error, which their limits do not explain.
+pub(crate) fn fails_beside_sidecar(pod: &Pod) -> bool {
+    let all = pod.containers().filter_map(|(container, status)| Some((container, status?)));
+    let (killed, others): (Vec<_>, Vec<_>) = all.partition(|(it, status)| kill(pod, it, status).is_some());
+    let is_sidecar = |container: &Container| sidecar_key(&container.name).is_some();
+    let has_failed =
+        |status: &ContainerStatus| !status.ready && status.terminated().is_some_and(|it| it.exit_code != 0);
+    !killed.is_empty()
+        && killed.iter().all(|(it, _)| is_sidecar(it))
+        && others.iter().any(|(it, status)| !is_sidecar(it) && has_failed(status))
 }
 
 pub(crate) enum Raise {
