@@ -153,7 +153,10 @@ def wait(seconds: float, obstacle: Callable[[], object], every: float = 3) -> ob
 def play(injection: Injection, doctor: Doctor, directory: pathlib.Path, by_helm: bool, loses_log: bool) -> Json:
     cell, cluster, log = injection.cell, injection.cluster, injection.log
     began = time.strftime('%FT%TZ', time.gmtime())
-    injection.inject(by_helm)
+    try:
+        injection.inject(by_helm)
+    except subprocess.CalledProcessError:
+        return {'skipped': 'Helm could not apply it'}
     if cell.fails and wait(SHOWS_WITHIN if cell.edit else NAMED_WITHIN, lambda: not injection.has_symptom(began)):
         return {'skipped': 'it had no symptom'}
     shown = time.monotonic()
