@@ -179,6 +179,9 @@ pub struct Report {
     /// If its cause is not known: the tree from its object to the deepest one that has failed.
     #[serde(skip)]
     pub(crate) path: Vec<crate::page::Node>,
+    /// How far its mon, OSD or disk has got.
+    #[serde(skip)]
+    pub(crate) lifecycle: Option<rookdoctor_engine::lifecycle::Lifecycle>,
     #[serde(skip)]
     pub(crate) verified: crate::verified::Verified,
     #[serde(skip)]

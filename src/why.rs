@@ -12,6 +12,8 @@ pub(crate) mod target;
 
 use std::collections::BTreeSet;
 
+use rookdoctor_engine::lifecycle::{self, Lifecycle};
+
 use self::consumer::{Conclusion, Outcome};
 use self::path::Path;
 use self::target::Target;
@@ -108,6 +110,8 @@ pub struct Subject {
     own: BTreeSet<Part>,
     path: Path,
     warning: Option<Event>,
+    /// How far it has got if it is a mon or an OSD, or a node's disk that has not become an OSD.
+    lifecycle: Option<Lifecycle>,
     /// For a PVC: the latency of its OSDs, and who loads them.
     pub(crate) load: Vec<Text>,
     /// The result of following it, if it is a consumer of storage.
@@ -142,6 +146,7 @@ impl Subject {
             own: BTreeSet::new(),
             path: Path::default(),
             warning: None,
+            lifecycle: None,
             load: Vec::new(),
             conclusion: None,
         }
@@ -230,11 +235,19 @@ pub fn subject(facts: &Facts<'_>, wanted: &Wanted) -> Result<Subject, Gap> {
         first.gaps.extend(events.blind.iter().cloned().map(Gap::Unknown));
     }
     let conclusions = facts.each(&found, |facts, it| consumer::of_found(facts, it));
-    let (path, (events, conclusions)) = both(Path::read(facts, &found), both(events, conclusions))?;
+    let place = match found.first().and_then(|it| it.subject.as_ref()) {
+        Some(Part::Daemon { kind, id }) => Some(Place::daemon(kind, id)),
+        Some(node @ Part::Object { name, .. }) if node.is(kinds::NODE) => Some(Place::node(name)),
+        _ => None,
+    };
+    let lifecycle = place.map_or(Ok(None), |it| lifecycle::of(facts, &it));
+    let ((path, lifecycle), (events, conclusions)) =
+        both(both(Path::read(facts, &found), lifecycle), both(events, conclusions))?;
     subject.own.extend(found.iter().flat_map(|it| it.subject.iter().chain(&it.members)).cloned());
     Ok(Subject {
         is_there: Some(!found.is_empty()),
         path,
+        lifecycle,
         warning: events.seen.into_iter().filter_map(|(_, it)| it).max_by_key(|it| it.last_seen()).cloned(),
         conclusion: conclusions.seen.into_iter().filter_map(|(_, it)| it).max_by_key(|it| it.outcome),
         ..subject

@@ -2,6 +2,7 @@
 
 mod all;
 mod answers;
+mod full_osds;
 mod guided;
 mod listing;
 mod offer;
@@ -395,6 +396,11 @@ fn nothing_found(session: &Session<'_>, code: &str, object: Option<&str>) -> Res
             Status::Passed => said += &(say!("{} found nothing: there is nothing to fix", code).told(lang) + "\n"),
         }
     }
+    // The same fault may have another code by now.
+    if let Some(root) = session.diagnoses.iter().find_map(|it| Some(&it.findings[*it.roots.first()?])) {
+        let text = say!("the cluster has another root cause, {}: {}", root.check.code, root.finding.summary);
+        walk::tell(session, &text);
+    }
     // A program reads a list without items.
     session.collect();
     if session.cli.output.output == Format::Human {
@@ -416,6 +422,14 @@ async fn one(
     let fault = (diagnosis, placed, goal.as_ref());
     let rollback =
         or_interrupt(async { Ok(rollback::plan(session, flags, diagnosis, placed, &answers).await) }).await?;
+    if rollback.is_none()
+        && flags.repo.is_none()
+        && is_interactive(session, flags)
+        && !answers.contains_key("choice")
+        && let Some(went) = full_osds::lead(session, flags, fault, (&answers, &accepted)).await?
+    {
+        return Ok(went);
+    }
     let mut needs = None;
     let mut proposal = match rollback {
         Some(plan) => Proposal::Plan(plan),

@@ -1,10 +1,13 @@
-//! Reads what a person is shown of the first root cause beside its finding: the diff of its fix, or the path of its object.
+//! Reads what a person is shown of the first root cause beside its finding: how far its mon, OSD or disk has got, and the diff of its fix or
+//! the path of its object.
 
 use std::time::Duration;
 
-use crate::check::Confidence;
-use crate::diagnosis::{Diagnosis, ask};
-use crate::facts::Source;
+use rookdoctor_engine::lifecycle::{self, Lifecycle};
+
+use crate::check::{Area, Confidence};
+use crate::diagnosis::{Diagnosis, Placed, ask};
+use crate::facts::{Facts, Gap, Source};
 use crate::report::diff::Diff;
 use crate::report::{Report, headline};
 use crate::subject::Subject;
@@ -17,6 +20,7 @@ pub(super) async fn illustrate(source: &dyn Source, diagnosis: &Diagnosis, repor
     let at = report.findings.iter().position(|it| report.root_causes.first() == Some(&it.id));
     let (Some(placed), Some(cluster)) = (at.map(|at| &diagnosis.findings[at]), &diagnosis.cluster) else { return };
     let (timeout, lang) = (time_left.min(TIMEOUT), report.lang);
+    report.lifecycle = ask(source, cluster, timeout, |facts| first_to_stop(facts, placed)).await.unwrap_or_default();
     if placed.finding.explanation.confidence > Confidence::Low {
         if headline::first_root(report).is_some_and(|it| it.remedy.can_apply) {
             report.diff = ask(source, cluster, timeout, |facts| Diff::read(facts, placed)).await.unwrap_or_default();
@@ -26,4 +30,19 @@ pub(super) async fn illustrate(source: &dyn Source, diagnosis: &Diagnosis, repor
             .await
             .unwrap_or_default();
     }
+}
+
+/// Of its first daemons, the one that has stopped earliest; without any, the disk of its node.
+fn first_to_stop(facts: &Facts<'_>, placed: &Placed) -> Result<Option<Lifecycle>, Gap> {
+    const PLACES: usize = 5;
+    let at = &placed.finding.at;
+    let of_kind = |kind| Vec::from_iter(at.iter().filter(|it| it.as_daemon(kind).is_some()));
+    let places = match placed.check.area {
+        Area::Mon => of_kind("mon"),
+        Area::Osd if of_kind("osd").is_empty() => at.iter().filter(|it| it.as_node().is_some()).collect(),
+        Area::Osd => of_kind("osd"),
+        _ => Vec::new(),
+    };
+    let read = facts.each(places.into_iter().take(PLACES), |facts, it| lifecycle::of(facts, it))?;
+    Ok(read.seen.into_iter().filter_map(|(_, it)| it).filter(Lifecycle::has_stopped).min_by_key(|it| it.steps.len()))
 }

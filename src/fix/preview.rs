@@ -1,5 +1,6 @@
 //! A plan for people and programs: each step as text, as an equivalent command, and as a diff of the object.
 
+use rookdoctor_knowledge::action::{CephTask, Mutation};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -9,7 +10,7 @@ use super::hazard::Hazard;
 use super::plans::of_operations::is_request;
 use super::{Act, Condition, Object, Plan, Risk, Step};
 use crate::check::Text;
-use crate::checks::common::commands::ceph_command;
+use crate::checks::common::commands::{ceph_command, ceph_shell};
 use crate::clean::{self, clean};
 use crate::diagnosis::owners::is_set_by_hand;
 use crate::facts::{Cluster, kinds};
@@ -19,7 +20,7 @@ use crate::operation::fields::changes;
 use crate::page::{Ink, Page};
 use crate::report::ApiVersion;
 use crate::say;
-use crate::shell::quoted;
+use crate::shell::{Command, quoted};
 
 /// A plan and the state seen when it was built: `-o json`.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -156,6 +157,9 @@ pub fn commands(act: &Act, cluster: &Cluster) -> Vec<String> {
             vec![format!("echo '{eviction}' | kubectl create --raw {path} -f -")]
         }
         Act::Create { whole, .. } => vec![format!("echo {} | kubectl create -f -", quoted(&whole.to_string()))],
+        Act::Ceph { words, .. } if let Some(task) = CephTask::removal(words) => {
+            vec![Command::from(Mutation::CephTask(task)).in_shell(ceph_shell(cluster)).text]
+        }
         Act::Ceph { words, .. } => {
             let words: Vec<String> = words.iter().map(|word| quoted(word)).collect();
             vec![ceph_command(cluster, &words.join(" "))]

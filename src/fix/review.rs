@@ -2,7 +2,7 @@
 
 use rookdoctor_engine::actions::{holds, operator_can_start, reverted};
 use rookdoctor_engine::hazards::takes_blank_disks;
-use rookdoctor_knowledge::action::{self, Precondition};
+use rookdoctor_knowledge::action::{self, CephTask, Mutation, Precondition};
 use rookdoctor_knowledge::hazard::Hazard as Harm;
 
 use super::hazard::{self, Accept};
@@ -39,7 +39,7 @@ pub(super) fn review(
     if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(facts, &mut plan, (&writes, origin))) {
         return Ok(Proposal::Guided(why));
     }
-    for keeps in plan.steps.iter().filter_map(|step| keeps_volumes(&step.act, facts.cluster().ok()?)) {
+    for keeps in plan.steps.iter().filter_map(|step| protects_data(&step.act, facts.cluster().ok()?)) {
         if holds(facts, &keeps)? != Some(true) {
             return Ok(Proposal::Guided(say!("it cannot be ruled out that {}", keeps.harm())));
         }
@@ -214,8 +214,11 @@ pub(super) fn is_reconciled(act: &Act) -> bool {
     }
 }
 
-/// The precondition of deleting a pod of an application.
-pub(super) fn keeps_volumes(act: &Act, cluster: &Cluster) -> Option<Precondition> {
+/// The precondition of deleting a pod of an application, or the id or key of an OSD. It is tested again before the step.
+pub(super) fn protects_data(act: &Act, cluster: &Cluster) -> Option<Precondition> {
+    if let Act::Ceph { words, .. } = act {
+        return action::terms(&Mutation::CephTask(CephTask::removal(words)?), false)?.preconditions.pop();
+    }
     let (Act::Delete { object, .. } | Act::Evict { object }) = act else { return None };
     let is_of_system = [cluster.ns.as_str(), &cluster.operator_ns, "kube-system"].contains(&object.namespace.as_str());
     (object.kind == kinds::POD.kind && !is_of_system)

@@ -97,6 +97,7 @@ impl Report {
                 .collect(),
             diff: None,
             path: Vec::new(),
+            lifecycle: None,
             verified: diagnosis.verified(),
             concerns: Concerns::of(&diagnosis.findings),
         }

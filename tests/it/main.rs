@@ -44,6 +44,7 @@ mod knowledge;
 mod languages;
 mod lease;
 mod library;
+mod lifecycle;
 mod live;
 mod logs;
 mod manifests;

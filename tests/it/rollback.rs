@@ -65,7 +65,7 @@ pub fn edited(mut tree: Tree, path: &str, name: &str, change: impl Fn(&mut Value
 }
 
 /// Changes the text of the first file whose path has this end.
-fn rewritten(mut tree: Tree, end: &str, change: impl Fn(&str) -> String) -> Tree {
+pub fn rewritten(mut tree: Tree, end: &str, change: impl Fn(&str) -> String) -> Tree {
     let (path, file) = tree.below("").find(|(path, _)| path.ends_with(end)).unwrap();
     let (path, text) = (path.to_owned(), change(&String::from_utf8_lossy(&file.bytes().unwrap())));
     tree.write(&path, text.into_bytes());

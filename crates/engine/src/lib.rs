@@ -14,6 +14,7 @@
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
 //! - [`needs`]: what a subject depends on.
 //! - [`status`]: whether a subject is current, in progress or failed.
+//! - [`lifecycle`]: how far a mon, an OSD or a disk has got.
 //! - [`usage`]: who owns the space, and which OSD is slow.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`checks`]: one file a check, below its area, and the list of all.
@@ -44,6 +45,8 @@ pub mod configuration;
 pub mod degraded;
 pub mod diagnosis;
 pub mod hazards;
+#[doc(hidden)]
+pub mod lifecycle;
 pub mod lookup;
 pub mod needs;
 #[doc(hidden)]

@@ -10,7 +10,7 @@ use super::QUESTION;
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Fact, Gap, Source, Unknown, Why};
 use crate::fix::condition::Held;
-use crate::fix::review::{is_reconciled, keeps_volumes};
+use crate::fix::review::{is_reconciled, protects_data};
 use crate::fix::{Act, Condition};
 use crate::lang::Text;
 use crate::say;
@@ -57,7 +57,7 @@ pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: 
 
 /// The data that this act would destroy now. The cluster may have changed since the plan was made.
 pub(super) async fn harm(source: &dyn Source, cluster: &Cluster, act: &Act) -> Option<Text> {
-    if let Some(keeps) = keeps_volumes(act, cluster) {
+    if let Some(keeps) = protects_data(act, cluster) {
         let holds = ask(source, cluster, QUESTION, |facts| holds(facts, &keeps)).await;
         return (holds != Ok(Some(true))).then(|| say!("it cannot be ruled out that {}", keeps.harm()));
     }

@@ -154,9 +154,13 @@ pub(super) fn of_task(facts: &Facts<'_>, task: &CephTask, plan: &mut Plan) -> St
             return Ok(Err(say!("first disable {} in spec.mgr.modules: Rook would enable it again", name)));
         }
     }
-    if let CephTask::RepairPg(pg) = task {
-        plan.add_hazard(Accept::Irreversible, say!("the repair overwrites the bad replicas of PG {}", pg));
-    }
+    let irreversible = match task {
+        CephTask::RepairPg(pg) => Some(say!("the repair overwrites the bad replicas of PG {}", pg)),
+        CephTask::PurgeNewOsd(osd) => Some(say!("the ID and the key of osd.{} are removed for good", osd)),
+        CephTask::RemoveOsdKey(osd) => Some(say!("the key of osd.{} is removed for good", osd)),
+        _ => None,
+    };
+    irreversible.into_iter().for_each(|effect| plan.add_hazard(Accept::Irreversible, effect));
     Ok(Ok(vec![Step::new(say!("run ceph {}", words.join(" ")), Act::Ceph { words, inverse })]))
 }
 

@@ -80,6 +80,7 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         concerns: Default::default(),
         diff: None,
         path: Vec::new(),
+        lifecycle: None,
         purposes: Default::default(),
         again: String::new(),
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::evidence::{self, Room};
 use super::format::severity;
 use super::verdict::verdict_of;
-use super::{Look, ending, head, pasted, suppressed, timeline, tree, unseen};
+use super::{Look, ending, head, lifecycle, pasted, suppressed, timeline, tree, unseen};
 use crate::page::{Ink, Page};
 use crate::report::title::Title;
 use crate::report::{Finding, Report, brief, headline, next};
@@ -26,11 +26,20 @@ struct Layout {
     /// Of each further cause, and of what is degraded.
     rows: usize,
     has_blank_lines: bool,
+    /// It takes only rows that are left over.
+    has_lifecycle: bool,
 }
 
 const fn layout(evidence: [usize; 3], [consequences, other_causes, rows]: [usize; 3], has_blank_lines: bool) -> Layout {
     let [quotes, quote_rows, diff_lines] = evidence;
-    Layout { evidence: Room { quotes, quote_rows, diff_lines }, consequences, other_causes, rows, has_blank_lines }
+    Layout {
+        evidence: Room { quotes, quote_rows, diff_lines },
+        consequences,
+        other_causes,
+        rows,
+        has_blank_lines,
+        has_lifecycle: false,
+    }
 }
 
 const SMALLEST: Layout = layout([1, 1, 3], [1, 1, 2], false);
@@ -60,7 +69,8 @@ pub(super) fn draw(page: &mut Page, report: &Report, root: &Finding, look: Look)
     let choices = [true, false].into_iter().filter(|it| if *it { is_short || needs_remedy } else { !needs_remedy });
     let mut choices = choices.flat_map(|has_remedy| LAYOUTS.map(|layout| (layout, has_remedy)));
     let (layout, has_remedy) = choices.find(fits).unwrap_or((SMALLEST, needs_remedy));
-    body(page, report, root, layout, look);
+    let has_lifecycle = fits(&(Layout { has_lifecycle: true, ..layout }, has_remedy));
+    body(page, report, root, Layout { has_lifecycle, ..layout }, look);
     timeline::draw(page, report, look);
     pasted::draw(page, report, look);
     end(page, report, root, has_remedy);
@@ -77,6 +87,9 @@ fn body(page: &mut Page, report: &Report, root: &Finding, layout: Layout, look: 
     head::notes(page, report);
     space(page, layout);
     evidence::brief(page, report, root, layout.evidence, &[vec![headline], notes].concat().join(" "));
+    if let Some(steps) = report.lifecycle.as_ref().filter(|_| layout.has_lifecycle) {
+        lifecycle::draw(page, steps, report.lang);
+    }
     if !report.path.is_empty() {
         space(page, layout);
         page.line("", Ink::Bold, &say!("What it needs").told(report.lang));

@@ -3,6 +3,7 @@
 use crate::clean::{clean, telling};
 use crate::page::{Ink, Node, Page};
 use crate::report::Report;
+use crate::report::human::lifecycle;
 use crate::say;
 use crate::why::Subject;
 use crate::why::details::{Details, Line};
@@ -28,6 +29,9 @@ pub(super) fn draw(page: &mut Page, report: &Report, subject: &Subject, verbose:
         let at = event.at.map(|it| it.strftime(" · %F %TZ").to_string()).unwrap_or_default();
         page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &format!("Warning {} · {}{at}", event.reason, event.object));
         page.hang(&[(Ink::Plain, "    ")], Ink::Plain, &event.message);
+    }
+    if let Some(steps) = subject.lifecycle.as_ref().filter(|it| verbose || it.has_stopped()) {
+        lifecycle::draw(page, steps, lang);
     }
     if !path.is_empty() || !settings.is_empty() {
         page.heading(&say!("WHAT IT NEEDS").told(lang));

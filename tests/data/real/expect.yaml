@@ -203,3 +203,9 @@ vm-stale-kernel-cephfs-mount: {truth: The MDS has evicted the kernel client of n
 vm-debug-mount-option: {truth: 'The kernel rejects the mount option debug. Its log also has an eviction that is over.', roots: [CSI011], reason: csi-mount-args-ceph-debug}
 osd-init-killed-for-memory: {truth: 'The OSDs are limited to 12Mi. The kernel kills ceph-volume, and the script around it finds no disk.', roots: [NODE009], confidence: high, says: [12Mi], never: [no disk of its node]}
 driver-priority-class-missing: {truth: 'Helm values give the RBD controller a PriorityClass that does not exist.', roots: [NODE013], says: [storage-critical], never: [priorityClassNames]}
+phantom-osd: {truth: 'The id of osd.3 was allocated, and the OSD never created.', roots: [OSD005], confidence: high, says: [osd.3 has never been up], remedy: purge osd.3}
+min-size-blocks-osd-rollout: {truth: 'A pool has min_size 3 and size 3, so no OSD is ok to stop.', roots: [IMG004], confidence: high, says: [min_size, store.rgw.buckets.non-ec]}
+mon-table-files-fail-checksum: {truth: The .sst files of mon.b are damaged., roots: [MON004], says: [store], remedy: give mon.b a new store}
+bucket-fills-the-osds: {truth: A bucket has filled all OSDs to 96 %., roots: [OSD008], confidence: high, says: [store.rgw.buckets.data]}
+leftover-key-blocks-new-osd: {truth: 'The key of a removed osd.3 is left, so the new disk of node1 gets no id.', roots: [OSD002], confidence: high, says: [key of the removed osd.3], never: [lvs]}
+reused-disk-has-lvm-label: {truth: The new disk of node3 has the label of an LVM physical volume., roots: [OSD003], confidence: high, says: [loop132, LVM2_member]}

@@ -46,6 +46,7 @@ impl Doubled {
             ["osd", "ok-to-stop", ..] | ["crash", "archive", _] | ["crash", "archive-all"] => true,
             ["osd", "set" | "unset", _] | ["osd", "set-group" | "unset-group", _, _, ..] => false,
             ["osd", "pool", "application", "enable" | "disable", _, _] | ["mgr", "fail"] | ["mgr", "fail", _] => false,
+            ["osd", "set-full-ratio", _] => false,
             _ => return None,
         };
         // Without a quorum this hangs as everything else does.
@@ -97,6 +98,10 @@ fn change(changed: &mut Changed<'_>, ns: &str, words: &[&str], sure: bool) -> Sa
         }
         ["osd", "pool", "application", "enable", pool, app] => enable(changed, ns, pool, app, sure),
         ["osd", "pool", "application", "disable", pool, app] => disable(changed, ns, pool, app, sure),
+        ["osd", "set-full-ratio", ratio] => {
+            changed.edit_ceph(ns, "osd dump", |dump| dump["full_ratio"] = ratio.parse::<f64>().unwrap().into());
+            Ok(String::new())
+        }
         ["mgr", "fail", ref who @ ..] => fail_mgr(changed, ns, who.first().copied()),
         ["crash", "archive", id] => archive(changed, ns, Some(id)),
         _ => archive(changed, ns, None),

@@ -70,7 +70,8 @@ fn every_choice_is_whole_and_ends_its_pauses() {
 fn an_osd_or_its_disk_is_destroyed_only_by_uuid() {
     let destroys =
         Regex::new(r"osd (purge|destroy|lost) |purge-osd |wipefs -a|of=/dev/[^n]|blkdiscard|\bzap\b").unwrap();
-    let tests_uuid = Regex::new("grep -qa? [0-9a-f-]{36}").unwrap();
+    // The second form is that of LVM.
+    let tests_uuid = Regex::new("grep -qa? ([0-9a-f-]{36}|[[:alnum:]]{6}(-[[:alnum:]]{4}){5}-[[:alnum:]]{6})").unwrap();
     assert_no_step(|it| {
         destroys.is_match(&it.text) && !(it.effect == Effect::Destroys && tests_uuid.is_match(&it.text))
     });

@@ -9,6 +9,9 @@ system() { kubectl -n kube-system "$@"; }
 toolbox() { k exec deploy/rook-ceph-tools -- "$@"; }
 ceph() { toolbox ceph --connect-timeout 20 "$@"; }
 
+# soon SECONDS COMMAND: repeats the command until it succeeds
+soon() { local end=$((SECONDS + $1)); until "${@:2}"; do ((SECONDS < end)) || return 1; sleep 3; done; }
+
 # on_node NODE SCRIPT: runs a shell script on a node, as root
 on_node() { bash -c "${NODE_COMMAND//\{node\}/$1} sh" <<<"$2"; }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::capacity::{is_above_osd_use, is_above_pool_use, keeps_backfill};
 use super::fencing::has_rebooted;
 use super::mounts::{self, Mounts};
+use super::osd_ids;
 use super::reconcile::{clusters, mons_are_known, operator_can_start};
 use crate::action::{Kind, Object, Precondition, Scope};
 use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
@@ -116,6 +117,8 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
             let gateways = facts.object::<Deployment>(&store.ns, &deployment)?;
             Ok(gateways.is_none_or(|it| it.status.ready_replicas == 0).then_some(true))
         }
+        Precondition::IsUnusedOsdId(osd) => osd_ids::is_unused(facts, *osd),
+        Precondition::IsFreeOsdId(osd) => osd_ids::is_free(facts, *osd),
         Precondition::HasRebooted(host) => has_rebooted(facts, host),
         Precondition::IsAboveOsdUse(ratio) => is_above_osd_use(facts, ratio),
         Precondition::KeepsBackfill(ratio) => keeps_backfill(facts, ratio),

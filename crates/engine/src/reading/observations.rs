@@ -14,6 +14,7 @@ use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::checks::common::pods::unschedulable;
 use crate::checks::common::refusal::refusal;
 use crate::checks::csi::support::events::is_of;
+use crate::checks::osd::support::prepare_error;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
 use crate::objects::kube::{Claim, ContainerStatus, DaemonSet, Deployment, Event, Pod, condition};
@@ -185,7 +186,10 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Obse
     let logs = pod.statuses().filter(ends).map(|status| {
         let log = last_run(facts, ns, name, status)?;
         let failed = log.lines.iter().rposition(|line| is_fault(&line.text));
-        let said = log.lines.iter().enumerate().map(|(at, line)| {
+        // ceph-volume's own log file has every command that it tried, also those whose errors it has handled.
+        let has_own_error = prepare_error::of_command(log).is_some();
+        let lines = log.lines.iter().enumerate().filter(|(_, it)| !has_own_error || !it.text.contains("][ceph_volume"));
+        let said = lines.map(|(at, line)| {
             let misses = mounted::behind(pod, &status.name, &line.text);
             let is_aside = failed.is_some_and(|failed| at < failed) && is_routine(&line.text);
             let is_last = at + 1 == log.lines.len();

@@ -26,6 +26,7 @@ use crate::objects::kube::Pod;
 pub const SECONDS: u32 = 8;
 
 pub(super) const CSI_USERS: &str = "csi-users";
+pub(super) const OSD_KEYS: &str = "osd-keys";
 pub(super) const HISTORY: &str = "history";
 pub(super) const IMAGE: &str = "image";
 pub(super) const OSD_LATENCIES: &str = "osd-latencies";
@@ -46,6 +47,7 @@ const CLIENT: &str = r#"client() { exec timeout --foreground -k 1 0 "$@"; }; "#;
 const AS_ADMIN: &str = r#"unset CEPH_ARGS; admin() { client "$@" --format json -n client.admin -k /etc/ceph/keyring-store/keyring -m "$ROOK_CEPH_MON_HOST"; }; "#;
 /// The keys never leave the pod.
 const LIST_CSI_USERS: &str = r#"require ceph python3; admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([{"entity": it["entity"], "caps": it["caps"]} for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("client.csi-")], sys.stdout)'"#;
+const LIST_OSD_KEYS: &str = r#"require ceph python3; admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([it["entity"] for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("osd.")], sys.stdout)'"#;
 const READ_IMAGE: &str =
     r#"set -e; info=$(admin rbd info "$1"); status=$(admin rbd status "$1"); printf '%s,%s' "${info%?}" "${status#?}""#;
 /// Both programs exit with ENOENT.
@@ -57,6 +59,7 @@ const LIST_ADDRESSES: &str = r#"require cat paste sort; set -ef; trie=$(exec cat
 pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
     let script = match query {
         CSI_USERS => [CLIENT, AS_ADMIN, LIST_CSI_USERS].concat(),
+        OSD_KEYS => [CLIENT, AS_ADMIN, LIST_OSD_KEYS].concat(),
         IMAGE => [CLIENT, AS_ADMIN, READ_IMAGE].concat(),
         OSD_LATENCIES => [CLIENT, AS_ADMIN, daemons::LIST_LATENCIES].concat(),
         HISTORY => history::READ.to_owned(),
@@ -115,6 +118,12 @@ impl<'s> Facts<'s> {
     #[doc(hidden)]
     pub fn csi_users(&self) -> Result<&'s [CephUser], Gap> {
         self.query_mon::<Vec<CephUser>>(CSI_USERS, "").map(Vec::as_slice)
+    }
+
+    /// The names of the OSDs that have a cephx key: `osd.3`.
+    #[doc(hidden)]
+    pub fn osds_with_key(&self) -> Result<&'s [String], Gap> {
+        self.query_mon::<Vec<String>>(OSD_KEYS, "").map(Vec::as_slice)
     }
 
     /// The oldest first.

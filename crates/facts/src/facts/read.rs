@@ -211,6 +211,18 @@ const CAUSED_BY: &str = "caused by: ";
 /// klog puts an error of several lines below a header that is the same for every error.
 const KLOG_CONTINUES: &str = "err=<";
 
+/// The first line of each run in ceph-volume's own log file.
+const CEPH_VOLUME_STARTS: &str = "][ceph_volume.main][INFO  ] Running command: ceph-volume";
+
+/// When ceph-volume fails, Rook prints its whole log file, which the host keeps from all earlier jobs. Only the last run counts.
+fn drop_earlier_runs(lines: &mut Vec<LogLine>) {
+    let of_rook = lines.iter().rposition(|it| rooks_stamp(&it.text).is_some() && !it.text.contains("][ceph_volume"));
+    let after = of_rook.map_or(0, |at| at + 1);
+    if let Some(first) = lines[after..].iter().position(|it| it.text.contains("][ceph_volume")) {
+        lines.truncate(after + first);
+    }
+}
+
 impl Log {
     /// Rejects input that is not a log: otherwise a check would find no fault and pass without seeing anything.
     fn parse(bytes: &[u8]) -> Result<Self, String> {
@@ -219,6 +231,9 @@ impl Log {
         let text = String::from_utf8_lossy(&text);
         let mut lines: Vec<LogLine> = Vec::new();
         for line in text.lines().filter(|line| !line.trim().is_empty()).map(LogLine::parse) {
+            if line.text.contains(CEPH_VOLUME_STARTS) {
+                drop_earlier_runs(&mut lines);
+            }
             match lines.last_mut().filter(|it| line.text.starts_with(CAUSED_BY) || it.text.ends_with(KLOG_CONTINUES)) {
                 Some(error) => error.text = format!("{} {}", error.text, line.text.trim_start()),
                 None => lines.push(line),
@@ -528,6 +543,19 @@ mod tests {
             Log::parse(b"2024-07-09 07:50:30.120913 I | op-osd: x\n2024-07-09 07:50:30.120913 is no log\n").unwrap();
         assert_eq!(log.lines[0].at, Some("2024-07-09T07:50:30.120913Z".parse().unwrap()));
         assert_eq!(log.lines[1].at, None);
+    }
+
+    #[test]
+    fn only_the_last_run_in_the_log_file_of_ceph_volume_counts() {
+        let run = |at: &str| {
+            format!("[2027-01-02 {at},296][ceph_volume.main][INFO  ] Running command: ceph-volume raw prepare")
+        };
+        let (before, after) =
+            ("2027-01-02 23:22:27.401792 I | cephosd: before", "2027-01-02 23:22:29.247970 C | rookcmd: after");
+        let first = format!("2027-01-02 23:22:29.167299 E | cephosd: {}", run("21:58:52"));
+        let text = [before, &first, "RuntimeError: old", &run("23:22:27"), "RuntimeError: new", after].join("\n");
+        let lines = Vec::from_iter(Log::parse(text.as_bytes()).unwrap().lines.into_iter().map(|it| it.text));
+        assert_eq!(lines, [before, &run("23:22:27"), "RuntimeError: new", after]);
     }
 
     #[test]

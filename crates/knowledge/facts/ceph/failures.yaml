@@ -348,7 +348,7 @@ failures:
   source: https://github.com/rook/rook/issues/9646
 - id: ceph-mon-start-store
   step: mon-start
-  says: ['Corruption:']
+  says: ['Corruption:', 'block checksum mismatch']
   name: store
   means: its store is damaged
   cure: 'leave its data alone: while the others hold the quorum Rook replaces it with a monitor that copies theirs. Check the disk of its node'

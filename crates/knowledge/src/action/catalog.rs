@@ -31,9 +31,11 @@ mod drain_node;
 mod fail_mgr;
 mod mark_osd_in;
 mod open_editor;
+mod purge_new_osd;
 mod recreate_pvc;
 mod recreate_storage_class;
 mod remove_multus_shim;
+mod remove_osd_key;
 mod remove_taint;
 mod repair_pg;
 mod repeer_pg;
@@ -86,6 +88,8 @@ pub(super) const ALL: &[Action] = &[
     set_ceph_option::ACTION,
     mark_osd_in::ACTION,
     reweight_osd::ACTION,
+    purge_new_osd::ACTION,
+    remove_osd_key::ACTION,
     create_subvolume_group::ACTION,
     set_filesystem::ACTION,
     unblock_client::ACTION,

@@ -17,6 +17,7 @@ pub(crate) fn of_write(write: &Mutation, current: Current<'_>) -> Option<Hazard>
         Mutation::CephTask(CephTask::CrushWeight { weight, .. }) => {
             (!weight.parse::<f64>().is_ok_and(|it| it > 0.0)).then_some(Hazard::LowerRedundancy)
         }
+        Mutation::CephTask(CephTask::PurgeNewOsd(_) | CephTask::RemoveOsdKey(_)) => Some(Hazard::Irreversible),
         Mutation::Edit(object, Edit::Scale(replicas)) => {
             of_field(object, &["spec", "replicas"].map(str::to_owned), &(*replicas).into())
         }

@@ -83,6 +83,10 @@ pub enum CephTask {
     },
     DisableModule(String),
     Unmute(String),
+    /// Removes the id and the key of an OSD that has never been up.
+    PurgeNewOsd(i64),
+    /// Removes the key of an OSD that is not in the OSD map.
+    RemoveOsdKey(i64),
 }
 
 impl Mutation {
@@ -230,7 +234,16 @@ impl CephTask {
             }
             Self::DisableModule(module) => owned(&["mgr", "module", "disable", module]),
             Self::Unmute(code) => owned(&["health", "unmute", code]),
+            Self::PurgeNewOsd(osd) => owned(&["osd", "purge-new", &format!("osd.{osd}"), "--yes-i-really-mean-it"]),
+            Self::RemoveOsdKey(osd) => owned(&["auth", "rm", &format!("osd.{osd}")]),
         }
+    }
+
+    /// The task that removes what is left of an OSD, if these are its arguments.
+    #[doc(hidden)]
+    pub fn removal(words: &[String]) -> Option<Self> {
+        let osd = words.get(2)?.strip_prefix("osd.")?.parse().ok()?;
+        [Self::PurgeNewOsd(osd), Self::RemoveOsdKey(osd)].into_iter().find(|it| it.words() == words)
     }
 
     fn arguments(&mut self) -> Vec<&mut String> {
@@ -239,7 +252,7 @@ impl CephTask {
             Self::DisableModule(only) | Self::Unmute(only) => vec![only],
             Self::CrushWeight { weight: only, .. } | Self::StandbysWanted { filesystem: only, .. } => vec![only],
             Self::TagPool { pool, role, filesystem } => vec![pool, role, filesystem],
-            Self::ResetWeight(_) => Vec::new(),
+            Self::ResetWeight(_) | Self::PurgeNewOsd(_) | Self::RemoveOsdKey(_) => Vec::new(),
         }
     }
 }

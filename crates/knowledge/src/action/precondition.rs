@@ -76,6 +76,10 @@ pub enum Precondition {
     HasRebooted(String),
     /// Ceph reports neither read errors nor a predicted failure for the disk of the OSD with this id.
     HasNoDiskErrors(String),
+    /// The OSD has never been up, and has no Deployment. No prepare job is at work.
+    IsUnusedOsdId(i64),
+    /// The OSD is not in the OSD map, and has no Deployment.
+    IsFreeOsdId(i64),
     /// Every OSD is less full than this full ratio.
     IsAboveOsdUse(String),
     /// The same for a backfillfull ratio, unless it is raised.
@@ -159,6 +163,8 @@ impl Precondition {
             Self::OperatorHasCrds => say!("if the operator's CRDs are installed"),
             Self::HasRebooted(_) => say!("if the node was power-cycled after it was fenced"),
             Self::HasNoDiskErrors(osd) => say!("if the disk of osd.{} has no errors", osd),
+            Self::IsUnusedOsdId(osd) => say!("if osd.{} has never been up, and no prepare job is running", osd),
+            Self::IsFreeOsdId(osd) => say!("if osd.{} is not in the OSD map, and has no Deployment", osd),
             Self::IsAboveOsdUse(ratio) | Self::KeepsBackfill(ratio) => say!("if every OSD is less full than {}", ratio),
             Self::IsAbovePoolUse { pool, .. } => say!("if the new quota is above what {} holds", pool),
         }
@@ -213,6 +219,7 @@ impl Precondition {
                 say!("{} still needs a power cycle, without which its old mounts can corrupt volumes", host)
             }
             Self::HasNoDiskErrors(osd) => say!("data would move to the failing disk of osd.{}", osd),
+            Self::IsUnusedOsdId(osd) | Self::IsFreeOsdId(osd) => say!("osd.{} is in use, or is being created", osd),
             Self::IsAboveOsdUse(ratio) => say!("an OSD is fuller than {}, and would refuse writes", ratio),
             Self::KeepsBackfill(ratio) => say!("an OSD is fuller than {}, and would refuse backfill", ratio),
             Self::IsAbovePoolUse { pool, quota, .. } => {

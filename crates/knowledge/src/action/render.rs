@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{Kind, Mutation, Object, Pods};
+use super::{CephTask, Kind, Mutation, Object, Pods};
 use crate::operation::{CephChange, Edit, Resource, unquoted_placeholders};
 use crate::quoting::{placeholder, quoted};
 
@@ -108,6 +108,12 @@ fn command(write: &Mutation, names: &str, shell: &CephShell) -> String {
             Vec::from_iter(caps.iter().map(|it| quoted(it))).join(" ")
         )),
         Mutation::Ceph(change) => shell.line(&format!("ceph {}", words(&change.words()))),
+        // Ids are reused, and Ceph also removes the key of an OSD that is running.
+        Mutation::CephTask(task @ CephTask::RemoveOsdKey(osd)) => format!(
+            "{} 2>&1 | grep -q 'osd.{osd} does not exist' && {}",
+            shell.line(&format!("ceph osd find {osd}")),
+            shell.line(&format!("ceph {}", words(&task.words())))
+        ),
         Mutation::CephTask(task) => shell.line(&format!("ceph {}", words(&task.words()))),
         Mutation::Upgrade(upgrade) => upgrade.command(),
     }

@@ -106,7 +106,7 @@ fn if_same_osd(cluster: &Cluster, osd: &Osd, command: &str) -> Command {
 }
 
 /// BlueStore repeats its label at these offsets. A block is erased only if it holds this OSD's uuid.
-fn erase_labels(device: &str, uuid: &str) -> String {
+pub(crate) fn erase_labels(device: &str, uuid: &str) -> String {
     let (device, block) = (quoted(device), "$((gib * 262144))");
     format!(
         "for gib in 0 1 10 100 1000; do if dd if={device} bs=4k count=1 skip={block} 2>/dev/null | grep -qa {uuid}; then dd if=/dev/zero of={device} bs=4k count=1 seek={block} conv=fsync,notrunc; fi; done"

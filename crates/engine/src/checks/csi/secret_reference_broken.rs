@@ -76,10 +76,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut complaints: Vec<_> = provisions.into_iter().filter_map(|(event, class)| complaint(event, class)).collect();
     let overdue = optional(unprovisioned(&facts.fresh()))?.unwrap_or_default().into_iter();
     let cluster = facts.cluster()?;
-    // Rook may be about to create a Secret, but not in another namespace.
+    // Rook may be about to create a Secret, but not in another namespace or under a misspelled name.
     let overdue = overdue.filter(|(pvc, class)| {
         time::older(facts, pvc.metadata.creation_timestamp, time::FIRST_RETRIES)
             || parameter(class, "provisioner-secret-namespace") != cluster.ns
+            || misspelled(parameter(class, "provisioner-secret-name")).is_some()
     });
     let overdue = BTreeMap::from_iter(overdue.map(|(pvc, class)| (&class.metadata.name, (pvc, class))));
     let unexplained =

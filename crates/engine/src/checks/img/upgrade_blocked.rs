@@ -11,7 +11,8 @@ use crate::checks::common::ceph_commands::mute_until_upgraded;
 use crate::checks::common::commands::ceph_call;
 use crate::checks::common::failures::still_failing;
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
+use crate::checks::common::osds::names;
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known, optional};
 use crate::knowledge::Step;
 use crate::lang::{cause, clauses};
 use crate::objects::ceph::Status;
@@ -31,7 +32,8 @@ check! {
     /// been failing at a gate (HEALTH_ERR, a version that Rook does not support, an image whose version is unknown,
     /// monitors without quorum) for fifteen minutes. Partway through the OSDs: no OSD was updated in half an hour, and
     /// the operator logs that they are not ok to stop, or that placement groups are not healthy. While data is being
-    /// recovered this is informational only: the next OSD waits for recovery by design.
+    /// recovered this is informational only: the next OSD waits for recovery by design. If all placement groups are clean and
+    /// `ceph osd ok-to-stop` refuses because of a pool whose min_size equals its size, that is reported at once.
     ///
     /// # Why it matters
     /// The operator retries forever and reports this only in its log. Until the gate opens, the cluster runs two
@@ -171,22 +173,30 @@ fn has_passed(cluster: &CephCluster, progressing: Option<&Condition>, failure: O
 }
 
 /// An update of OSDs that no OSD lets on.
-fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap> {
+pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap> {
     let progressing = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True");
     let Some(stage) = progressing else { return Ok(None) };
     // The condition is recreated with each OSD that is updated.
     let since = stage.last_transition_time;
-    if !stage.message.contains("OSD") || !older(facts, since, time::MAINTENANCE) {
+    if !stage.message.contains("OSD") || !older(facts, since, time::FIRST_RETRIES) {
         return Ok(None);
     }
-    let Some((pod, log)) = operator_log(facts)? else { return Ok(None) };
-    let moves =
-        log.last_of(STEPS).and_then(|line| line.at).is_some_and(|at| !older(facts, Some(at), time::MAINTENANCE));
-    let refusal = refusal(facts, log);
-    let Some(refusal) = refusal.filter(|_| !moves) else { return Ok(None) };
-    let lines = log.lines.iter().rev().filter(|line| REFUSALS.iter().any(|text| line.text.contains(text)));
-    let osds: BTreeSet<u32> = lines.take(64).filter_map(osd_of).collect();
-    let (status, rows) = both(facts.ceph_status(), facts.daemon_deployments())?;
+    let is_overdue = older(facts, since, time::MAINTENANCE);
+    let read = if is_overdue { operator_log(facts)? } else { optional(operator_log(facts))?.flatten() };
+    let Some((pod, log)) = read else { return Ok(None) };
+    let Some(refusal) = refusal(facts, log) else { return Ok(None) };
+    let moves_within = |limit| time::is_within(facts, log.last_of(STEPS).and_then(|line| line.at), limit);
+    let is_stuck = is_overdue && !moves_within(time::MAINTENANCE);
+    // The operator asks again every few seconds.
+    let is_refused_now = time::is_within(facts, refusal.at, time::POD_START) && !moves_within(time::FIRST_RETRIES);
+    let status = if is_stuck { Some(facts.ceph_status()?) } else { optional(facts.ceph_status())? };
+    let Some(status) = status.filter(|_| is_stuck || is_refused_now) else { return Ok(None) };
+    let pools = unstoppable::pools(facts, status, osd_of(refusal))?;
+    if pools.is_empty() && !is_stuck {
+        return Ok(None);
+    }
+    let osds = refused_osds(facts, log);
+    let rows = facts.daemon_deployments()?;
     let old = others(rows, cluster).iter().filter(|other| other.kind == "osd").count();
     let severity = if recovers(status) { Severity::Info } else { Severity::Warning };
     let evidence = Evidence::log(&pod.ns, &pod.name, OPERATOR, refusal);
@@ -194,14 +204,30 @@ fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap
     let stage = Evidence::field(&object, "status.conditions[Progressing]", &stage.message);
     let at = since.map_or_else(String::new, |at| ago(facts, at));
     let finding = waiting(facts.cluster()?, severity, &osds, old, &at).since(since);
+    let finding = match names(osds.iter().map(|it| i64::from(*it))) {
+        _ if is_stuck => finding,
+        names => Finding { summary: say!("Rook cannot update the OSDs: Ceph does not let {} stop", names), ..finding },
+    };
     let finding = finding.evidence([evidence, stage.at(since)]).evidence(states(status));
-    let finding = unstoppable::explain(facts, status, finding)?;
+    let finding = unstoppable::explain(facts, &pools, finding)?;
     Ok(Some(Finding { objects: vec![operator_object(facts)?], ..finding }))
 }
 
 /// The newest word of the operator that it waits until OSDs may be stopped, if it still does.
 pub(crate) fn refusal<'l>(facts: &Facts<'_>, log: &'l Log) -> Option<&'l LogLine> {
-    log.last_of(REFUSALS).filter(|line| line.at.is_some() && !older(facts, line.at, time::RECONCILE))
+    refusals(facts, log).next().filter(|line| line.at.is_some() && !older(facts, line.at, time::RECONCILE))
+}
+
+/// The newest first. A newer Rook names the namespace of the cluster.
+fn refusals<'l>(facts: &Facts<'_>, log: &'l Log) -> impl Iterator<Item = &'l LogLine> + use<'l> {
+    let own = facts.cluster().map(|it| format!("op-osd: [{}]", it.ns)).unwrap_or_default();
+    let lines = log.lines.iter().rev().filter(|line| REFUSALS.iter().any(|text| line.text.contains(text)));
+    lines.filter(move |line| !line.text.contains("op-osd: [") || line.text.contains(&own))
+}
+
+/// The OSDs that the operator has lately been refused to stop.
+pub(crate) fn refused_osds(facts: &Facts<'_>, log: &Log) -> BTreeSet<u32> {
+    refusals(facts, log).take(64).filter_map(osd_of).collect()
 }
 
 /// `OSD 3 is not ok-to-stop. …`

@@ -1,5 +1,6 @@
 use serde_json::json;
 
+use super::support::flapping;
 use super::{
     Mon, Quorum, assigned_nodes, deployment, is_expected, list, majority, mons, node_of, outside, own, places, quorum,
 };
@@ -8,7 +9,7 @@ use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::checks::common::probes;
-use crate::facts::{Facts, Gap, Settled};
+use crate::facts::{Facts, Gap, Settled, optional};
 use crate::lang::cause;
 use crate::say;
 
@@ -20,7 +21,8 @@ check! {
     /// There is a quorum, but some monitors in the monmap are not in it: `ceph status` and `ceph quorum_status`, or the
     /// socket of a monitor that is a member. The operator's log shows how long until Rook replaces one: ten minutes out
     /// of quorum, twice as long while its pod is unscheduled, never with `timeout: "0"`. One that started less than two
-    /// minutes ago is informational only.
+    /// minutes ago is informational only. A member is reported if the operator has seen it leave three times in half an
+    /// hour without a restart, and that goes on.
     ///
     /// # Why it matters
     /// The cluster is serving with fewer monitors than it was designed for: lose one or two more, and everything stops.
@@ -51,12 +53,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Quorum::Lost(_) => return Ok(Answered::passed()),
         Quorum::Open(gaps) => return Ok(Answered::passed().blind(gaps)),
     };
-    if outside.is_empty() {
-        return Ok(Answered::passed());
-    }
     let mons = mons(facts).settled()?.unwrap_or_default();
-    let findings = outside.iter().map(|id| finding(facts, id, &inside, total, &mons));
-    Ok(Answered::judged(findings.collect::<Result<_, _>>()?))
+    let findings = outside.iter().map(|id| finding(facts, id, &inside, total, &mons).map(Some));
+    let members = mons.iter().filter(|mon| inside.contains(&mon.id));
+    let flapping = members.map(|mon| optional(flapping::finding(&facts.fresh(), mon)).map(Option::flatten));
+    Ok(Answered::judged(findings.chain(flapping).filter_map(Result::transpose).collect::<Result<_, _>>()?))
 }
 
 fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[Mon<'_>]) -> Result<Finding, Gap> {

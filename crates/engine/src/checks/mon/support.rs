@@ -2,6 +2,7 @@
 
 pub(crate) mod damaged_store;
 pub(crate) mod exits;
+pub(crate) mod flapping;
 pub(crate) mod numbers;
 pub(crate) mod scaled_down;
 pub(crate) mod switched_network;

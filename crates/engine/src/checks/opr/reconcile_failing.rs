@@ -5,7 +5,8 @@ use crate::checks::common::failed;
 use crate::checks::common::failures::failing_from;
 use crate::checks::common::failures::{CONFLICT, Said, innermost, still_failing};
 use crate::checks::common::operator::operator_log;
-use crate::facts::{Facts, Gap, Settled, known, optional};
+use crate::checks::osd::osd_prepare_failed;
+use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::facts::{Select, Unknown, Why, kinds};
 use crate::knowledge::{Failure, Step, first_complaints};
 use crate::lang::cause;
@@ -61,6 +62,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut findings: Vec<Finding> = failing.collect::<Result<_, Gap>>()?;
     for finding in &mut findings {
         wait_for_realm(facts, finding)?;
+        wait_for_prepare_jobs(&facts.fresh(), finding)?;
     }
     let is_cluster = |finding: &Finding| finding.objects.iter().any(|object| object.kind == "CephCluster");
     if !findings.iter().any(is_cluster) {
@@ -129,6 +131,19 @@ fn finding(said: Said<'_>) -> Finding {
         _ if of_buckets => finding.denies(State::Bound),
         _ => finding,
     }
+}
+
+/// A prepare job that fails makes the whole reconcile fail.
+fn wait_for_prepare_jobs(facts: &Facts<'_>, finding: &mut Finding) -> Result<(), Gap> {
+    if !finding.evidence.iter().any(|it| it.excerpt.contains("failures encountered while running osds")) {
+        return Ok(());
+    }
+    let Some((jobs, pods)) = optional(both(facts.prepare_jobs(), facts.prepare_pods()))? else { return Ok(()) };
+    let ns = &facts.cluster()?.ns;
+    for (job, _) in jobs.iter().filter_map(|job| osd_prepare_failed::failure(job, pods)) {
+        finding.lacks.get_or_insert_default().push(Lack::Object(ObjectRef::new(kinds::JOB, ns, &job.name)));
+    }
+    Ok(())
 }
 
 /// A zone is created after its zone group, and the group after its realm.

@@ -4,7 +4,7 @@ use super::by_osd;
 use super::support::prepare_jobs::{behind_others, is_of, is_wanted, of_few, short};
 use super::support::prepare_log;
 use super::support::prepare_log::{CEPH_DISK, Device, PrepareLog, Verdict, disk_of, parse};
-use super::support::{claimed_device, own_fsid, reused_ids};
+use super::support::{claimed_device, own_fsid, reused_ids, wipe};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::commands::edit_cluster;
@@ -44,8 +44,9 @@ check! {
     /// # Fix
     /// Check what is on the device, and remove it from the list if any of it is needed: wiping destroys all data on it.
     /// Otherwise wipe it on the host (`blkdiscard`, or `sgdisk --zap-all` and `dd` over 200 KiB each at 0, 1, 10, 100
-    /// and 1000 GiB, where BlueStore keeps its labels) and restart the operator, which reruns the jobs. This tool wipes
-    /// nothing.
+    /// and 1000 GiB, where BlueStore keeps its labels) and restart the operator, which reruns the jobs. For a
+    /// device that the CephCluster names, `fix` shows the command, which first tests the UUID of its contents. You
+    /// run it: this tool wipes nothing.
     ///
     /// # References
     /// Rook: "OSD pods are not created on my devices", `pkg/daemon/ceph/osd/daemon.go` (wording of v1.17); Ceph:
@@ -101,7 +102,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let notes = others.iter().filter_map(|(pod, log)| {
         let severity = if is_missed(pod, log) { Severity::Warning } else { Severity::Info };
-        finding(cluster, pod, log, severity).filter(|_| severity > Severity::Info || are_many(log))
+        finding(facts, pod, log, severity).filter(|_| severity > Severity::Info || are_many(log))
     });
     let (formatted, told) = claimed_device::formatted(facts, short)?;
     let findings = short.iter().filter(|(pod, _)| !told.contains(&pod.name.as_str())).filter_map(|(pod, log)| {
@@ -109,7 +110,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let severity = if is_wanted { Severity::Warning } else { Severity::Info };
         // A list of nodes that is ignored is OSD004's, and so is a name that no disk has.
         let is_listed = !storage.use_all_nodes && log.absent.is_empty();
-        finding(cluster, pod, log, severity).or_else(|| unnamed(cluster, pod, log).filter(|_| is_wanted && is_listed))
+        finding(facts, pod, log, severity).or_else(|| unnamed(cluster, pod, log).filter(|_| is_wanted && is_listed))
     });
     Ok(Answered::judged(findings.chain(notes).chain(formatted).chain(misjudged).collect())
         .blind(logs.blind)
@@ -132,13 +133,16 @@ fn is_missed(device: &Device<'_>, are_all_asked: bool, is_idle: bool) -> bool {
 /// Whether the CephCluster names this exact device; if so, it is missed whatever else the node has. For links, this is
 /// known only if the partition is rejected for its label.
 fn is_named(storage: &Storage, pod: &PodRow, device: &Device<'_>) -> bool {
-    let own = storage.nodes.iter().find(|node| is_of(pod, &node.name) && !node.devices.is_empty());
-    let names = own.map_or(&storage.devices, |node| &node.devices).iter().map(|device| device.name.as_str());
     let is_labelled = matches!(&device.verdict, Verdict::Rejected(why) if why.iter().any(|why| why == CEPH_DISK));
-    names.into_iter().any(|name| {
+    listed_names(storage, pod).any(|name| {
         let by_label = name.strip_prefix("/dev/disk/by-partlabel/").is_some_and(|label| label.contains("ceph"));
         name.trim_start_matches("/dev/") == device.name || (is_labelled && by_label)
     })
+}
+
+fn listed_names<'s>(storage: &'s Storage, pod: &PodRow) -> impl Iterator<Item = &'s str> + use<'s> {
+    let own = storage.nodes.iter().find(|node| is_of(pod, &node.name) && !node.devices.is_empty());
+    own.map_or(&storage.devices, |node| &node.devices).iter().map(|device| device.name.as_str())
 }
 
 /// The fsids of the other CephClusters of this Kubernetes, which may have OSDs on the same nodes.
@@ -165,7 +169,25 @@ fn are_many(log: &PrepareLog<'_>) -> bool {
     kinds.into_values().any(|count| count >= ALIKE)
 }
 
-fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Severity) -> Option<Finding> {
+/// For the first devices that the CephCluster names, a person's command and the restart after it. Any other may be the host's.
+fn wipes(facts: &Facts<'_>, pod: &PodRow, devices: &[&Device<'_>]) -> Vec<Command> {
+    const DEVICES: usize = 3;
+    let (Ok(cluster), Ok(object), Ok(log)) =
+        (facts.cluster(), facts.ceph_cluster(), facts.log(&pod.ns, &pod.name, "provision"))
+    else {
+        return Vec::new();
+    };
+    let storage = &object.spec.storage;
+    let is_listed = |device: &Device<'_>| {
+        is_named(storage, pod, device)
+            || listed_names(storage, pod).any(|it| wipe::links(log, &device.name).any(|link| link == it))
+    };
+    let commands = devices.iter().filter(|it| is_listed(it)).filter_map(|it| wipe::command(log, &pod.node, it));
+    commands.take(DEVICES).flat_map(|it| [it, operator::restart(&cluster.operator_ns).after_that()]).collect()
+}
+
+fn finding(facts: &Facts<'_>, pod: &PodRow, log: &PrepareLog<'_>, severity: Severity) -> Option<Finding> {
+    let cluster = facts.cluster().ok()?;
     let asked: Vec<&Device<'_>> = log.devices.iter().filter(|device| log.is_asked(device)).collect();
     if asked.is_empty() {
         return None;
@@ -195,7 +217,8 @@ fn finding(cluster: &Cluster, pod: &PodRow, log: &PrepareLog<'_>, severity: Seve
     let remedy = if is_rejected { Remedy::guided(remedy) } else { Remedy::proved(remedy) };
     let remedy = remedy
         .step(Command::reads(format!("lsblk -f {}", paths.join(" "))).on(&pod.node))
-        .step(operator::restart(&cluster.operator_ns).when("when the device is wiped, or its fault is fixed"));
+        .step(operator::restart(&cluster.operator_ns).when("when the device is wiped, or its fault is fixed"))
+        .steps(if severity > Severity::Info { wipes(facts, pod, &asked) } else { Vec::new() });
     let context = (!unlisted.is_empty())
         .then(|| Evidence::field(&ObjectRef::pod_row(pod, &pod.ns, ""), "not asked for", unlisted.join(", ")));
     let summary = say!("devices on {} are not used: {}", pod.node, reasons);

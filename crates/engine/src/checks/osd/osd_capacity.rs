@@ -16,10 +16,11 @@ use crate::checks::common::health::{osds_of, quoted_codes, raised, unless_muted,
 use crate::checks::common::operator;
 use crate::checks::common::rules;
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
-use crate::lang::clauses;
+use crate::lang::{clauses, listed};
 use crate::objects::ceph::{Health, HealthCheck, OsdDf};
 use crate::objects::kube::condition;
 use crate::say;
+use crate::usage::space::largest;
 
 check! {
     /// # What it finds
@@ -40,7 +41,8 @@ check! {
     /// # Fix
     /// Add OSDs, or delete data (deleting needs writes too). If one OSD is far above the average, let the balancer
     /// spread the data. The full ratio may be raised, to below 0.97, for as long as deleting takes, never just to keep
-    /// going: an OSD that runs completely out of space stops and does not start again.
+    /// going: an OSD that runs completely out of space stops and does not start again. In a terminal `fix` raises the ratio,
+    /// waits while you free space, and sets it back.
     ///
     /// # References
     /// Ceph: health codes OSD_FULL, OSD_BACKFILLFULL and OSD_NEARFULL, "Storage Capacity". Rook: `spec.storage`,
@@ -88,7 +90,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             "free up space first: delete data, or temporarily raise the full ratio above the use of the fullest OSD, and below 0.97. Until then the operator creates no OSDs on new disks: it waits until OSDs are ok to stop, and full ones never are. Once there is space, restart the operator so that it detects new nodes and disks"
         );
     }
-    Ok(Answered::judged(vec![found]).blind(gaps))
+    Ok(Answered::judged(vec![with_largest_pool(facts, low.is_none() && *code == "OSD_FULL", found)?]).blind(gaps))
+}
+
+/// Names the pool that has most of the data of full OSDs, and its largest owners.
+fn with_largest_pool(facts: &Facts<'_>, is_full: bool, mut found: Finding) -> Result<Finding, Gap> {
+    let df = if is_full { optional(facts.fresh().df())? } else { None };
+    let pools =
+        || df.into_iter().flat_map(|it| &it.pools).filter(|it| found.at.contains(&Place::Pool(it.name.clone())));
+    let total: f64 = pools().map(|it| it.stats.bytes_used).sum();
+    let pool = pools().max_by(|one, other| one.stats.bytes_used.total_cmp(&other.stats.bytes_used));
+    let Some(pool) = pool.filter(|_| total > 0.0) else { return Ok(found) };
+    let share = (100.0 * pool.stats.bytes_used / total).round();
+    let owners = optional(largest(facts, &pool.name))?.filter(|it| !it.is_empty());
+    found.summary = say!("{}; pool {} has {} % of the data", found.summary, pool.name, share);
+    let owners = owners.map(|it| say!("the largest in {}: {}", pool.name, listed(it)).english());
+    Ok(found.evidence(owners.map(|it| Evidence::ceph("df", it))))
 }
 
 /// Takes over the cause and the remedy of another check's finding.

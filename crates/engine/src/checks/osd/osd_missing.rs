@@ -4,9 +4,9 @@ use crate::shell::Effect;
 use crate::status::{Phase, reconcile};
 use std::collections::BTreeMap;
 
-use super::support::interrupted_prepare;
 use super::support::prepare_jobs::short;
 use super::support::prepare_log::{Verdict, parse};
+use super::support::{interrupted_prepare, unused_ids};
 use super::{OsdPods, by_osd, deployed, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -41,7 +41,7 @@ check! {
     /// # Fix
     /// See the findings about that node's devices and prepare jobs. For an OSD without a Deployment, restart the
     /// operator, which recreates it from its disk, unless ceph-volume does not list what it created: in that case see
-    /// OSD003.
+    /// OSD003. An ID that has never been up, and of which no prepare job has found a disk, holds no data: `fix` purges it.
     ///
     /// # References
     /// Rook: CRDs/Cluster, "Storage Selection Settings"; "Ceph OSD Management".
@@ -87,8 +87,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let unlisted = if gone.is_empty() { Vec::new() } else { unlisted(facts, &object.spec.storage, prepare, &osds)? };
     let is_being_added =
         at_work && unlisted.is_empty() && gone.iter().all(is_prepared) && prepare.iter().any(PodRow::is_new);
-    let undeployed =
-        without_deployment(cluster, &gone, unlisted).map(|it| if is_being_added { recovering(it) } else { it });
+    let undeployed = match without_deployment(cluster, &gone, unlisted) {
+        Some(found) if !is_being_added => Some(unused_ids::explain(facts, found)?),
+        found => found.map(recovering),
+    };
     Ok(Answered::judged(few.into_iter().chain(undeployed).collect()).blind(tree.err()).blind(gaps))
 }
 

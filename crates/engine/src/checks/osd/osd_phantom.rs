@@ -7,7 +7,7 @@ use crate::subject::Subject;
 use std::collections::BTreeSet;
 
 use super::support::interrupted_prepare;
-use super::support::{marked_out, own_fsid};
+use super::support::{marked_out, own_fsid, unused_ids};
 use super::{by_osd, deployed, deployment, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
@@ -51,7 +51,7 @@ check! {
     /// # Fix
     /// A purged OSD cannot start again with its data. Once `ceph osd safe-to-destroy <id>` confirms it, and the disk is
     /// no longer needed, `osd purge` removes the OSD from the CRUSH map, the OSD map and the auth keys. Delete a
-    /// Deployment whose OSD was purged. This tool does neither. Replacing a disk destroys its OSD. To do that with Rook
+    /// Deployment whose OSD was purged. This tool does neither, except for an ID that has never been up and has no disk. Replacing a disk destroys its OSD. To do that with Rook
     /// 1.21 and later, annotate its Deployment with `osd.rook.io/replace=yes-really-replace-osd-<id>`, and swap the
     /// disk once `osd.rook.io/replace-ready-for-swap` appears (not for OSDs on PVCs, several OSDs on one device, or the
     /// shared DB device itself); then restart the operator, which does not see the new disk without the discovery
@@ -116,9 +116,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // While a job fails on a requested OSD's disk, the apparent leftover is that OSD.
     let kind = if failing.is_empty() { Kind::Left } else { Kind::Unmade };
     let nodes = failing.iter().map(|pod| Place::node(&pod.node));
+    let unstarted =
+        told(cluster, Kind::Unstarted, &unstarted).map(|it| interrupted_prepare::by_limit(cluster, object, it));
     let findings = [
         told(cluster, kind, &left).map(|it| it.at(nodes)),
-        told(cluster, Kind::Unstarted, &unstarted).map(|it| interrupted_prepare::by_limit(cluster, object, it)),
+        unstarted.map(|it| unused_ids::explain(facts, it)).transpose()?,
         told(cluster, Kind::Destroyed, &destroyed),
         told(cluster, Kind::Stopped, &stopped),
         orphans.map(|check| in_crush_alone(cluster, check, &orphaned)),

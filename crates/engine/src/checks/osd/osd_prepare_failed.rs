@@ -4,7 +4,7 @@ use super::support::interrupted_prepare::half_made;
 use super::support::prepare_hangs::hanging;
 use super::support::prepare_jobs::once_more;
 use super::support::prepare_log::quote;
-use super::support::{on_partition, own_fsid};
+use super::support::{leftover_key, on_partition, own_fsid, prepare_error};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::failures::innermost;
@@ -34,7 +34,8 @@ check! {
     /// `kubectl -n <ns> logs <pod> -c provision`.
     ///
     /// # Fix
-    /// Fix what the log names, then delete the job and restart the operator, which creates a new one.
+    /// Fix what the log names, then delete the job and restart the operator, which creates a new one. If Ceph still has
+    /// the key of a removed OSD whose ID the new one would get, `fix` removes that key.
     ///
     /// # References
     /// Rook: "OSD pods are not created on my devices"; `pkg/daemon/ceph/osd/daemon.go` and `volume.go`.
@@ -62,7 +63,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let mut of_job = before.seen.iter().chain(&logs.seen).filter(|((of, _), _)| of.name == job.name);
         let reason = of_job.find_map(|(_, log)| reason(log));
         let line = reason.as_ref().map(|reason| reason.line);
-        own_fsid::of_job(facts, line, finding(cluster, job, *pod, reason, severity).denies(state))
+        let found = own_fsid::of_job(facts, line, finding(cluster, job, *pod, reason, severity).denies(state))?;
+        leftover_key::explain(facts, line, found)
     });
     let mut findings = findings.collect::<Result<Vec<Finding>, Gap>>()?;
     let mut gaps = [logs.blind, before.blind].concat();
@@ -81,7 +83,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// A job that failed, or keeps failing, and its last pod.
-fn failure<'r>(job: &'r JobRow, pods: &'r [PodRow]) -> Option<(&'r JobRow, Option<&'r PodRow>)> {
+pub(crate) fn failure<'r>(job: &'r JobRow, pods: &'r [PodRow]) -> Option<(&'r JobRow, Option<&'r PodRow>)> {
     let mut own = pods.iter().filter(|pod| pod.is_of_daemon_set(&job.name));
     let broken = |pod: &&PodRow| ["Error", "CrashLoop", "OOMKilled"].iter().any(|word| pod.status.contains(word));
     let pod = own.find(broken);
@@ -128,9 +130,15 @@ struct Reason<'l> {
 
 fn reason(log: &Log) -> Option<Reason<'_>> {
     let lines: Vec<&LogLine> = log.lines.iter().rev().collect();
-    let Some((failure, line)) = first_told(Step::OsdPrepare.failures(), &lines) else { return last_words(log) };
+    let unknown = || prepare_error::of_command(log).or_else(|| prepare_error::last(log)).map(quoted);
+    let Some((failure, line)) = first_told(Step::OsdPrepare.failures(), &lines) else { return unknown() };
     // That ceph-volume failed says less than at which device, and why.
-    refused_device(line).or(Some(Reason { why: failure.why(), remedy: Remedy::guided(failure.cure()), line }))
+    let inner = || unknown().filter(|it| failure.weak && !std::ptr::eq(it.line, line));
+    refused_device(line).or_else(inner).or(Some(Reason {
+        why: failure.why(),
+        remedy: Remedy::guided(failure.cure()),
+        line,
+    }))
 }
 
 /// The device at which ceph-volume failed, with its error: `command 'ceph-volume … --data /dev/sdb' failed: (5)
@@ -154,14 +162,8 @@ fn refused_device(line: &LogLine) -> Option<Reason<'_>> {
     (!error.starts_with("exit status")).then(|| Reason { why, remedy: Remedy::proved(remedy), line })
 }
 
-/// Its last log lines before it gave up, for unrecognized errors.
-fn last_words(log: &Log) -> Option<Reason<'_>> {
-    const GIVES_UP: &str = " C | rookcmd: ";
-    let line = log.last(GIVES_UP)?;
-    let words = line.text.split_once(GIVES_UP)?.1;
-    // If it gives only an exit status, the command logged the reason earlier.
-    let is_bare = words.rsplit(": ").next().is_some_and(|end| end.starts_with("exit status "));
-    let said = log.lines.iter().rev().find_map(|line| Some(line.text.split_once("error: ")?.1));
+/// An error that no fact of this step knows.
+fn quoted<'l>((error, line): (&str, &'l LogLine)) -> Reason<'l> {
     let remedy = Remedy::guided(say!("fix the error in this message, then delete the job and restart the operator"));
-    Some(Reason { why: say!("{}", said.filter(|_| is_bare).unwrap_or(words)), remedy, line })
+    Reason { why: say!("{}", error), remedy, line }
 }

@@ -118,7 +118,11 @@ impl<'l> PrepareLog<'l> {
     fn know_own(&mut self, log: &Log) {
         const COUNTS: &[&str] = &[" ceph-volume osd devices configured", " ceph-volume lvm osd devices configured"];
         let Some(count @ 1..) = COUNTS.iter().find_map(|words| count(log, words)) else { return };
-        let held: Vec<_> = self.devices.iter_mut().filter(|device| device.is_of_lvm()).collect();
+        let is_listed = |name: &str| self.listed.iter().any(|it| it.trim_start_matches("/dev/") == name);
+        let is_held = |it: &Device<'_>| {
+            it.is_of_lvm() || (is_listed(&it.name) && it.verdict == Verdict::Filesystem("LVM2_member".into()))
+        };
+        let held: Vec<_> = self.devices.iter_mut().filter(|device| is_held(device)).collect();
         let verdict = if count >= held.len() {
             Verdict::Ours { osd: "an OSD".to_owned() }
         } else {
@@ -159,7 +163,7 @@ impl<'l> PrepareLog<'l> {
         }
     }
 
-    fn lists(&self, name: &str) -> bool {
+    pub(crate) fn lists(&self, name: &str) -> bool {
         self.listed.contains(name) || self.listed.contains(&format!("/dev/{name}"))
     }
 
@@ -283,7 +287,7 @@ fn device_of<'l>(log: &'l Log, uuid: &str) -> Option<&'l str> {
 }
 
 /// In bytes, as `lsblk` reported it: `SIZE="256060514304" … NAME="/dev/sda"`, with or without backslashes.
-fn size(log: &Log, device: &str) -> Option<u64> {
+pub(super) fn size(log: &Log, device: &str) -> Option<u64> {
     let value = |text: &str, key: &str| {
         let rest = text.split_once(key)?.1.trim_start_matches('\\').strip_prefix('"')?;
         Some(rest.split(['"', '\\']).next()?.to_owned())
@@ -472,6 +476,18 @@ mod tests {
         let foreign = Verdict::Foreign { osd: "osd.2".into(), fsid: "cb69d07c-5c72".into() };
         let read = parse(&log);
         assert_eq!((read.devices.len(), &read.devices[0].verdict), (1, &foreign));
+    }
+
+    #[test]
+    fn a_listed_partition_can_hold_an_osd_on_lvm() {
+        let log = log(&[
+            "I | cephcmd: desired devices to configure osds: [{Name:/dev/sdb1 IsFilter:false IsDevicePathFilter:false}]",
+            r#"I | cephosd: skipping device "sda3" because it contains a filesystem "LVM2_member""#,
+            r#"I | cephosd: skipping device "sdb1" because it contains a filesystem "LVM2_member""#,
+            "I | cephosd: 1 ceph-volume lvm osd devices configured on this node",
+        ]);
+        let read = parse(&log);
+        assert!(read.devices.len() == 2 && read.devices.iter().all(|it| !read.is_asked(it)));
     }
 
     #[test]

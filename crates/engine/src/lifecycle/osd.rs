@@ -1,0 +1,59 @@
+//! The life of an OSD that has an id.
+
+use super::{Lifecycle, Outcome};
+use crate::check::{Finding, Severity};
+use crate::checks::common::health::osds_of;
+use crate::checks::common::operator::operator_log;
+use crate::checks::img::upgrade_blocked::{held, refused_osds};
+use crate::checks::osd::by_osd;
+use crate::components::pods::is_lost;
+use crate::facts::{Facts, Gap, both, optional};
+use crate::say;
+use crate::subject::Subject;
+
+pub(super) fn walk(facts: &Facts<'_>, id: i64) -> Result<Option<Lifecycle>, Gap> {
+    let tree = || facts.ceph_status().and_then(|_| facts.osd_tree());
+    let in_map = || tree().map(|tree| tree.osds().chain(&tree.stray).find(|it| it.id == id));
+    let (pods, known) = both(facts.osd_pods(), optional(in_map()))?;
+    let pods = by_osd(pods).remove(&id);
+    if pods.is_none() && known.flatten().is_none() {
+        return Ok(None);
+    }
+    let unfinished = || Outcome::unfinished(facts, &Subject::daemon("osd", id));
+    Lifecycle::new(say!("osd.{}", id))
+        .then(say!("ID created"), || Ok(Outcome::of(in_map()?.is_some_and(|it| it.status != "destroyed"))))?
+        .then(say!("pod runs"), || match &pods {
+            Some(pods) if pods.node().is_some_and(|node| facts.nodes().is_ok_and(|all| is_lost(all, node))) => {
+                Ok(Outcome::Failed)
+            }
+            Some(pods) if pods.is_well() => facts.nodes().map(|_| Outcome::Passed),
+            _ => unfinished(),
+        })?
+        .then(say!("{}", "up"), || {
+            if in_map()?.is_some_and(|it| !it.is_down()) { Ok(Outcome::Passed) } else { unfinished() }
+        })?
+        .then(say!("{}", "in"), || Ok(Outcome::of(in_map()?.is_some_and(|it| it.reweight > 0.0))))?
+        .then(say!("has room"), || {
+            let health = facts.ceph_status().and_then(|_| facts.ceph_health())?;
+            let mut full =
+                ["OSD_FULL", "OSD_BACKFILLFULL"].into_iter().filter_map(|it| health.checks.get(it)).map(osds_of);
+            Ok(match full.find(|it| it.contains(&id) || it.is_empty()) {
+                Some(osds) if osds.is_empty() => Outcome::Unknown,
+                osds => Outcome::of(osds.is_none()),
+            })
+        })
+        .and_then(|walk| match optional(held_update(facts, id))?.flatten() {
+            // Nothing shows that an OSD may be updated until Rook tries.
+            None => Ok(walk),
+            Some(it) if it.severity == Severity::Info => walk.then(say!("may be updated"), || Ok(Outcome::InProgress)),
+            Some(_) => walk.then(say!("may be updated"), || Ok(Outcome::Failed)),
+        })
+        .map(Some)
+}
+
+/// The finding about an update that is held up, if Ceph does not let this OSD stop.
+fn held_update(facts: &Facts<'_>, id: i64) -> Result<Option<Finding>, Gap> {
+    let Some(finding) = held(facts, facts.ceph_cluster()?)? else { return Ok(None) };
+    let refused = operator_log(facts)?.map(|(_, log)| refused_osds(facts, log)).unwrap_or_default();
+    Ok(refused.iter().any(|it| i64::from(*it) == id).then_some(finding))
+}

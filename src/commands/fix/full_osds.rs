@@ -1,0 +1,115 @@
+//! Leads a person through freeing full OSDs: raises the full ratio, waits while they make room, and sets it back.
+
+use std::collections::BTreeSet;
+use std::time::{Duration, Instant};
+
+use rookdoctor_engine::actions::holds;
+use rookdoctor_knowledge::action::{Mutation, Precondition};
+
+use super::offer::{Extent, offer};
+use super::walk::{show, tell};
+use super::{Session, Went};
+use crate::cli::Fix;
+use crate::commands::opening::or_interrupt;
+use crate::diagnosis::{Diagnosis, Placed, ask};
+use crate::exit::{Exit, Failed};
+use crate::facts::{Cluster, Gap};
+use crate::fix::apply::unseen;
+use crate::fix::goal::Goal;
+use crate::fix::hazard::Accept;
+use crate::fix::propose::{Origin, propose_operations};
+use crate::fix::{Act, Condition, Proposal};
+use crate::operation::{Answers, CephChange, RemedyStep, procedure};
+use crate::say;
+
+/// So far below the ratio the OSDs must be, or the next writes would fill them again.
+const MARGIN: f64 = 0.01;
+const POLL: Duration = Duration::from_secs(5);
+
+fn full_ratio(step: &RemedyStep) -> Option<f64> {
+    match step.command.writes() {
+        [Mutation::Ceph(CephChange::Ratio { name, value })] if name == "full" => value.parse().ok(),
+        _ => None,
+    }
+}
+
+/// `None` if the remedy has no such steps, or the first cannot be planned.
+pub(super) async fn lead(
+    session: &Session<'_>,
+    flags: &Fix,
+    (diagnosis, placed, goal): (&Diagnosis, &Placed, Option<&Goal>),
+    (answers, accepted): (&Answers, &BTreeSet<Accept>),
+) -> Result<Option<Went>, Failed> {
+    let procedure = procedure(placed.check, &placed.finding);
+    let steps = Vec::from_iter(procedure.steps().filter_map(|it| Some((it, full_ratio(it)?))));
+    let (&[(raise, raised), (restore, ratio)], Some(cluster)) = (&steps[..], &diagnosis.cluster) else {
+        return Ok(None);
+    };
+    if raise.is_manual || raised <= ratio {
+        return Ok(None);
+    }
+    let timeout = session.cli.source.timeout;
+    let plan = async |step: &RemedyStep, origin| {
+        let steps = (std::slice::from_ref(step), origin);
+        or_interrupt(async {
+            Ok(propose_operations(session.fresh().as_ref(), diagnosis, placed, steps, timeout).await)
+        })
+        .await
+    };
+    let Proposal::Plan(mut first) = plan(raise, Origin::Remedy).await? else { return Ok(None) };
+    first.steps.retain(|it| !matches!(it.act, Act::Wait { until: Condition::ConsumersWork { .. }, .. }));
+    let before = first.steps.iter().find_map(|it| match &it.act {
+        Act::Ceph { inverse, .. } => inverse.as_ref()?.last()?.parse::<f64>().ok(),
+        _ => None,
+    });
+    first.does = say!("raise the full ratio to {}, so that data can be deleted", raised);
+    first
+        .warnings
+        .insert(0, say!("stop the applications that fill the OSDs first: at 97 % nothing can be deleted either"));
+    match offer(session, flags, (diagnosis, placed), (first, Extent::Part), (answers, accepted.clone())).await? {
+        Went::Fixed => {}
+        stopped => return Ok(Some(stopped)),
+    }
+    let below = format!("{:.3}", ratio - MARGIN);
+    tell(session, &say!("Now delete data. Waiting until every OSD is less full than {}.", below));
+    tell(session, &say!("Ctrl-C stops waiting and leaves the ratio at {}; this step sets it back:", raised));
+    show(session, restore);
+    if let Err(gap) = or_interrupt(async { Ok(wait_for_room(session, cluster, below).await) }).await? {
+        tell(session, &say!("the use of the OSDs cannot be read, so the ratio stays at {}: {}", raised, unseen(&gap)));
+        return Ok(Some(Went::Stopped(Exit::FixFailed)));
+    }
+    // The finding has changed meanwhile, as it does after any step of a person.
+    match plan(restore, Origin::Person).await? {
+        Proposal::Plan(mut last) => {
+            if before == Some(ratio) {
+                last.does = say!("set the full ratio back to {}", ratio);
+                // It stops no writes, as every OSD has just been seen below it.
+                last.hazards.retain(|it| it.accept != Accept::OverrideSetting);
+            } else {
+                last.does = say!("set the full ratio to Ceph's default, {}", ratio);
+            }
+            let rest = (answers, accepted.clone());
+            offer(session, flags, (diagnosis, placed), (last, Extent::Whole(goal)), rest).await.map(Some)
+        }
+        Proposal::Guided(why) | Proposal::Later { why, .. } => {
+            tell(session, &why);
+            show(session, restore);
+            Ok(Some(Went::ByHand))
+        }
+    }
+}
+
+/// An error if Ceph has not answered for a minute.
+async fn wait_for_room(session: &Session<'_>, cluster: &Cluster, ratio: String) -> Result<(), Gap> {
+    const PATIENCE: Duration = Duration::from_secs(60);
+    let (has_room, mut answered) = (Precondition::IsAboveOsdUse(ratio), Instant::now());
+    loop {
+        match ask(session.fresh().as_ref(), cluster, PATIENCE, |facts| holds(facts, &has_room)).await {
+            Ok(Some(true)) => return Ok(()),
+            Ok(_) => answered = Instant::now(),
+            Err(gap) if answered.elapsed() >= PATIENCE => return Err(gap),
+            Err(_) => {}
+        }
+        tokio::time::sleep(POLL).await;
+    }
+}

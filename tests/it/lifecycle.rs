@@ -1,0 +1,156 @@
+//! Mons, OSDs and disks that stop at one step of their life: where that is shown, and what `fix` does there.
+
+use rookdoctor::facts::archive::Tree;
+use rookdoctor_knowledge::action::{CephTask, Mutation};
+use rookdoctor_scenarios::happens::edit::put_list;
+use serde_json::json;
+
+use crate::actions::checked;
+use crate::fixes::{Fixture, after, capture, tree};
+use crate::rollback::rewritten;
+
+const OSD_DUMP: &str = "ceph_osd_dump_--format_json";
+
+/// The output as one line.
+fn output(tree: Tree, arguments: &str) -> String {
+    Vec::from_iter(Fixture::serve(tree).run(arguments).stdout.split_whitespace()).join(" ")
+}
+
+#[test]
+fn screen_and_why_show_the_first_step_that_has_not_happened() {
+    for (name, object, steps) in [
+        ("phantom-osd", "osd.3", "osd.3: ✔ ID created · ✖ pod runs"),
+        ("bucket-fills-the-osds", "osd.0", "osd.0: ✔ ID created · ✔ pod runs · ✔ up · ✔ in · ✖ has room"),
+        ("mon-table-files-fail-checksum", "mon.b", "mon.b: ✔ scheduled · ✔ pod starts · ✖ store opens"),
+        (
+            "reused-disk-has-lvm-label",
+            "node/node3",
+            "on node3: ✔ node selected · ✔ prepare job ran · ✖ device accepted",
+        ),
+        ("leftover-key-blocks-new-osd", "node/node1", "✔ device accepted · ✖ ID and key created"),
+    ] {
+        for arguments in ["diagnose", &format!("why {object}")] {
+            let screen = output(capture(name), arguments);
+            assert!(screen.contains(steps), "{name}, {arguments}: {screen}");
+        }
+    }
+}
+
+#[test]
+fn step_that_ceph_cannot_show_is_unknown() {
+    let screen = output(after(tree("healthy-classic-podnet"), json!([{"no_quorum": ["a"]}])), "why osd.1 -v");
+    assert!(screen.contains("? ID created · ✔ pod runs · ? up · ? in · ? has room"), "{screen}");
+}
+
+#[test]
+fn healthy_daemons_and_nodes_have_no_stopped_step() {
+    for object in ["osd.0", "mon.a", "node/node1"] {
+        let screen = output(capture("phantom-osd"), &format!("why {object}"));
+        assert!(
+            !screen.contains("ID created") && !screen.contains("scheduled") && !screen.contains("node selected"),
+            "{screen}"
+        );
+    }
+}
+
+#[test]
+fn id_that_has_never_been_up_is_purged_only_with_consent() {
+    let fixture = Fixture::serve(capture("phantom-osd"));
+    let plan = fixture.proposals("OSD005").remove(0).to_string();
+    assert!(
+        plan.contains("osd purge-new osd.3") && plan.contains("irreversible") && !plan.contains("restart"),
+        "{plan}"
+    );
+    assert_eq!(fixture.run("fix OSD005 --yes").code, Some(5));
+    assert_eq!(fixture.changes_made(), [""; 0]);
+}
+
+fn without_job_of_node3() -> Tree {
+    let mut tree = capture("phantom-osd");
+    for file in ["core/pods.yaml", "batch/jobs.yaml"] {
+        let path = format!("namespaces/rook-ceph/{file}");
+        let mut objects = tree.file(&path).unwrap().objects().unwrap();
+        objects.retain(|it| !it["metadata"]["name"].as_str().unwrap().starts_with("rook-ceph-osd-prepare-node3"));
+        put_list(&mut tree, &path, objects);
+    }
+    tree
+}
+
+#[test]
+fn id_that_has_been_up_or_may_have_a_disk_is_not_purged() {
+    const UUID: &str = "e46f0ca7-c0a5-42a8-a88a-05982be9ffb7";
+    let edit = |end: &str, change: &dyn Fn(&str) -> String| rewritten(capture("phantom-osd"), end, change);
+    let log = "provision/provision/logs/current.log";
+    for (case, tree) in [
+        ("was up", edit(OSD_DUMP, &|it| it.replace(r#""up_from":0"#, r#""up_from":7"#))),
+        ("has a disk", edit(log, &|it| format!("{it}I | cephosd: devices = [{{ID:3 Cluster:ceph UUID:{UUID}}}]\n"))),
+        ("a node has no job", without_job_of_node3()),
+        ("log is cut", edit(log, &|it| it.replace("discovering hardware", ""))),
+        ("log is empty", edit(log, &|_| String::new())),
+    ] {
+        let report = output(tree, "diagnose -o json");
+        assert!(report.contains("has no Deployment") && !report.contains("purge-new"), "{case}");
+    }
+}
+
+#[test]
+fn leftover_key_is_the_one_cause_and_is_removed_if_ceph_has_it() {
+    let fixture = Fixture::serve(capture("leftover-key-blocks-new-osd"));
+    assert_eq!(fixture.run("diagnose -o json").json()["rootCauses"].as_array().unwrap().len(), 1);
+    let plan = fixture.proposals("OSD002").remove(0).to_string();
+    assert!(plan.contains("osd.3 does not exist") && plan.contains("auth rm osd.3"), "{plan}");
+
+    let removed =
+        rewritten(capture("leftover-key-blocks-new-osd"), "osd-keys.stdout", |it| it.replace("osd.3", "osd.7"));
+    assert!(!output(removed, "diagnose -o json").contains("auth rm"));
+}
+
+#[test]
+fn id_and_key_of_an_osd_in_use_are_kept() {
+    for task in [CephTask::PurgeNewOsd(1), CephTask::RemoveOsdKey(1)] {
+        let line = checked(tree("healthy-classic-podnet"), Mutation::CephTask(task));
+        assert!(line.starts_with("not now, as osd.1 is in use"), "{line}");
+    }
+}
+
+/// The server of the tests lets any OSD stop while all PGs are clean.
+#[test]
+fn pool_is_not_blamed_once_ceph_lets_the_osd_stop() {
+    let report = Fixture::serve(capture("min-size-blocks-osd-rollout")).run("diagnose -o json").json();
+    assert!(report["findings"].as_array().unwrap().iter().all(|it| it["code"] != "IMG004"), "{report}");
+}
+
+#[test]
+fn wipe_is_a_comment_that_tests_the_uuid() {
+    let report = Fixture::serve(capture("reused-disk-has-lvm-label")).run("diagnose -o json").json();
+    let commands =
+        report["findings"].as_array().unwrap().iter().flat_map(|it| it["remedy"]["commands"].as_array().unwrap());
+    let wipes = Vec::from_iter(commands.filter_map(|it| it.as_str()).filter(|it| it.contains("wipefs -a")));
+    assert!(matches!(wipes[..], [it] if it.starts_with('#') && it.contains("grep -q q3VtLx-8dKe-")), "{wipes:?}");
+}
+
+#[test]
+fn full_ratio_is_set_back_only_when_there_is_room() {
+    needs!("python3");
+    let fixture = Fixture::serve(capture("bucket-fills-the-osds"));
+    let ratios = || {
+        Vec::from_iter(
+            fixture.changes_made().iter().filter_map(|it| Some(it.split_once("set-full-ratio ")?.1.to_owned())),
+        )
+    };
+    let reads = || fixture.double.requests().len();
+    std::thread::scope(|threads| {
+        threads.spawn(|| fixture.typed("fix OSD008 --timeout 60s", "override-setting\ny\ny\n"));
+        fixture.until(|| !ratios().is_empty());
+        let before = reads();
+        fixture.until(|| reads() > before + 20);
+        assert_eq!(ratios(), ["0.965"]);
+        fixture.double.change(|changed| {
+            changed.edit_ceph("rook-ceph", "osd df", |df| {
+                df["nodes"].as_array_mut().unwrap().iter_mut().for_each(|it| it["utilization"] = 50.into());
+            });
+        });
+        fixture.until(|| ratios().len() > 1);
+    });
+    assert_eq!(ratios(), ["0.965", "0.95"]);
+}
