@@ -238,6 +238,8 @@ pub fn subject(facts: &Facts<'_>, wanted: &Wanted) -> Result<Subject, Gap> {
     let place = match found.first().and_then(|it| it.subject.as_ref()) {
         Some(Part::Daemon { kind, id }) => Some(Place::daemon(kind, id)),
         Some(node @ Part::Object { name, .. }) if node.is(kinds::NODE) => Some(Place::node(name)),
+        // An OSD that has never been up is not in the CRUSH tree.
+        None if found.is_empty() => daemon(&wanted.name).map(Place::Daemon),
         _ => None,
     };
     let lifecycle = place.map_or(Ok(None), |it| lifecycle::of(facts, &it));

@@ -56,11 +56,10 @@ fn healthy_daemons_and_nodes_have_no_stopped_step() {
 #[test]
 fn id_that_has_never_been_up_is_purged_only_with_consent() {
     let fixture = Fixture::serve(capture("phantom-osd"));
-    let plan = fixture.proposals("OSD005").remove(0).to_string();
-    assert!(
-        plan.contains("osd purge-new osd.3") && plan.contains("irreversible") && !plan.contains("restart"),
-        "{plan}"
-    );
+    let plan = fixture.proposals("OSD005").remove(0);
+    let steps = Vec::from_iter(plan["steps"].as_array().unwrap().iter().map(|it| &it["does"]));
+    assert_eq!(steps, ["run ceph osd purge-new osd.3 --yes-i-really-mean-it"]);
+    assert_eq!(plan["risk"], "irreversible");
     assert_eq!(fixture.run("fix OSD005 --yes").code, Some(5));
     assert_eq!(fixture.changes_made(), [""; 0]);
 }
@@ -98,7 +97,7 @@ fn leftover_key_is_the_one_cause_and_is_removed_if_ceph_has_it() {
     let fixture = Fixture::serve(capture("leftover-key-blocks-new-osd"));
     assert_eq!(fixture.run("diagnose -o json").json()["rootCauses"].as_array().unwrap().len(), 1);
     let plan = fixture.proposals("OSD002").remove(0).to_string();
-    assert!(plan.contains("osd.3 does not exist") && plan.contains("auth rm osd.3"), "{plan}");
+    assert!(plan.contains("grep -vqw 3 && ") && plan.contains("auth rm osd.3"), "{plan}");
 
     let removed =
         rewritten(capture("leftover-key-blocks-new-osd"), "osd-keys.stdout", |it| it.replace("osd.3", "osd.7"));

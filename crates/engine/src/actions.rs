@@ -4,7 +4,6 @@ mod capacity;
 mod fencing;
 mod install;
 pub mod mounts;
-mod osd_ids;
 mod preconditions;
 mod reconcile;
 pub mod reverted;

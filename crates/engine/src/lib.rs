@@ -14,10 +14,10 @@
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
 //! - [`needs`]: what a subject depends on.
 //! - [`status`]: whether a subject is current, in progress or failed.
-//! - [`lifecycle`]: how far a mon, an OSD or a disk has got.
 //! - [`usage`]: who owns the space, and which OSD is slow.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`checks`]: one file a check, below its area, and the list of all.
+//! - [`lifecycle`]: how far a mon, an OSD or a disk has got.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
 //! - [`hazards`]: the values that an action would replace, and the disks that it could turn into OSDs.

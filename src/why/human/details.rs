@@ -14,10 +14,15 @@ const SETTINGS: usize = 2;
 
 pub(super) fn draw(page: &mut Page, report: &Report, subject: &Subject, verbose: bool) {
     let lang = report.lang;
+    let steps = |page: &mut Page| {
+        if let Some(steps) = subject.lifecycle.as_ref().filter(|it| verbose || it.has_stopped()) {
+            lifecycle::draw(page, steps, lang);
+        }
+    };
     let Details { status: Some(status), warning_event, path, path_omitted, settings, load } =
         Details::new(subject, &report.concerns, lang, verbose)
     else {
-        return;
+        return steps(page);
     };
     page.heading(&say!("STATE").told(lang));
     page.tree("  ", &[node(&status, true)]);
@@ -30,9 +35,7 @@ pub(super) fn draw(page: &mut Page, report: &Report, subject: &Subject, verbose:
         page.hang(&[(Ink::Plain, "  ")], Ink::Dim, &format!("Warning {} · {}{at}", event.reason, event.object));
         page.hang(&[(Ink::Plain, "    ")], Ink::Plain, &event.message);
     }
-    if let Some(steps) = subject.lifecycle.as_ref().filter(|it| verbose || it.has_stopped()) {
-        lifecycle::draw(page, steps, lang);
-    }
+    steps(page);
     if !path.is_empty() || !settings.is_empty() {
         page.heading(&say!("WHAT IT NEEDS").told(lang));
     }

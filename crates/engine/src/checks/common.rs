@@ -26,6 +26,7 @@ pub(crate) mod node_access;
 #[doc(hidden)]
 pub mod node_mounts;
 pub(crate) mod options;
+pub(crate) mod osd_ids;
 pub(crate) mod osd_removal;
 pub(crate) mod osds;
 pub mod placement;

@@ -90,6 +90,12 @@ fn writes(line: &str) -> Option<(Body, CephShell)> {
             ["kubectl", "-n", ns, "delete", "pod", pods @ ..] if !pods.iter().any(|it| it.starts_with('-')) => {
                 writes.extend(pods.iter().map(|pod| Mutation::Restart(Object::pod(ns, pod))));
             }
+            ["kubectl", "-n", ns, "scale", "deployment", names @ .., replicas]
+                if names.len() > 1 && !names.iter().any(|it| it.starts_with('-')) =>
+            {
+                let replicas = replicas.strip_prefix("--replicas=")?.parse().ok()?;
+                writes.extend(names.iter().map(|name| Mutation::scale(ns, name, replicas)));
+            }
             ["kubectl", rest @ ..] => writes.push(kubectl(rest)?),
             _ => return None,
         }

@@ -110,8 +110,8 @@ fn command(write: &Mutation, names: &str, shell: &CephShell) -> String {
         Mutation::Ceph(change) => shell.line(&format!("ceph {}", words(&change.words()))),
         // Ids are reused, and Ceph also removes the key of an OSD that is running.
         Mutation::CephTask(task @ CephTask::RemoveOsdKey(osd)) => format!(
-            "{} 2>&1 | grep -q 'osd.{osd} does not exist' && {}",
-            shell.line(&format!("ceph osd find {osd}")),
+            r"{} | tr -d '\n' | grep -vqw {osd} && {}",
+            shell.line("ceph osd ls -f json"),
             shell.line(&format!("ceph {}", words(&task.words())))
         ),
         Mutation::CephTask(task) => shell.line(&format!("ceph {}", words(&task.words()))),

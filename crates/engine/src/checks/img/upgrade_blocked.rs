@@ -219,10 +219,12 @@ pub(crate) fn refusal<'l>(facts: &Facts<'_>, log: &'l Log) -> Option<&'l LogLine
 }
 
 /// The newest first. A newer Rook names the namespace of the cluster.
-fn refusals<'l>(facts: &Facts<'_>, log: &'l Log) -> impl Iterator<Item = &'l LogLine> + use<'l> {
-    let own = facts.cluster().map(|it| format!("op-osd: [{}]", it.ns)).unwrap_or_default();
+fn refusals<'l>(facts: &Facts<'_>, log: &'l Log) -> impl Iterator<Item = &'l LogLine> {
     let lines = log.lines.iter().rev().filter(|line| REFUSALS.iter().any(|text| line.text.contains(text)));
-    lines.filter(move |line| !line.text.contains("op-osd: [") || line.text.contains(&own))
+    lines.filter(|line| {
+        let named = line.text.split_once("op-osd: [").and_then(|(_, rest)| rest.split_once(']'));
+        named.is_none_or(|(ns, _)| facts.cluster().is_ok_and(|it| it.ns == ns))
+    })
 }
 
 /// The OSDs that the operator has lately been refused to stop.

@@ -102,7 +102,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let notes = others.iter().filter_map(|(pod, log)| {
         let severity = if is_missed(pod, log) { Severity::Warning } else { Severity::Info };
-        finding(facts, pod, log, severity).filter(|_| severity > Severity::Info || are_many(log))
+        finding(facts, cluster, pod, log, severity).filter(|_| severity > Severity::Info || are_many(log))
     });
     let (formatted, told) = claimed_device::formatted(facts, short)?;
     let findings = short.iter().filter(|(pod, _)| !told.contains(&pod.name.as_str())).filter_map(|(pod, log)| {
@@ -110,7 +110,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let severity = if is_wanted { Severity::Warning } else { Severity::Info };
         // A list of nodes that is ignored is OSD004's, and so is a name that no disk has.
         let is_listed = !storage.use_all_nodes && log.absent.is_empty();
-        finding(facts, pod, log, severity).or_else(|| unnamed(cluster, pod, log).filter(|_| is_wanted && is_listed))
+        finding(facts, cluster, pod, log, severity)
+            .or_else(|| unnamed(cluster, pod, log).filter(|_| is_wanted && is_listed))
     });
     Ok(Answered::judged(findings.chain(notes).chain(formatted).chain(misjudged).collect())
         .blind(logs.blind)
@@ -186,8 +187,13 @@ fn wipes(facts: &Facts<'_>, pod: &PodRow, devices: &[&Device<'_>]) -> Vec<Comman
     commands.take(DEVICES).flat_map(|it| [it, operator::restart(&cluster.operator_ns).after_that()]).collect()
 }
 
-fn finding(facts: &Facts<'_>, pod: &PodRow, log: &PrepareLog<'_>, severity: Severity) -> Option<Finding> {
-    let cluster = facts.cluster().ok()?;
+fn finding(
+    facts: &Facts<'_>,
+    cluster: &Cluster,
+    pod: &PodRow,
+    log: &PrepareLog<'_>,
+    severity: Severity,
+) -> Option<Finding> {
     let asked: Vec<&Device<'_>> = log.devices.iter().filter(|device| log.is_asked(device)).collect();
     if asked.is_empty() {
         return None;

@@ -1,10 +1,9 @@
 //! The key of a removed OSD, which keeps a new one from getting its id.
 
-use crate::action::{CephTask, Precondition};
-use crate::actions::holds;
+use crate::action::CephTask;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::common::commands::ceph_task;
-use crate::checks::common::operator;
+use crate::checks::common::{operator, osd_ids};
 use crate::facts::{Facts, Gap, LogLine, both, optional};
 use crate::say;
 
@@ -17,7 +16,7 @@ fn refused_id(error: &str) -> Option<i64> {
 pub(crate) fn explain(facts: &Facts<'_>, error: Option<&LogLine>, finding: Finding) -> Result<Finding, Gap> {
     let Some(id) = error.and_then(|it| refused_id(&it.text)) else { return Ok(finding) };
     let (facts, name) = (&facts.fresh(), format!("osd.{id}"));
-    let read = optional(both(holds(facts, &Precondition::IsFreeOsdId(id)), facts.osds_with_key()))?;
+    let read = optional(both(osd_ids::is_free(facts, id), facts.osds_with_key()))?;
     if !read.is_some_and(|(is_free, keys)| is_free == Some(true) && keys.contains(&name)) {
         return Ok(finding);
     }

@@ -12,12 +12,12 @@ fn find<'s>(facts: &Facts<'s>, id: i64) -> Result<(Option<&'s Osd>, bool), Gap> 
     Ok((dump.osds.iter().find(|it| it.osd == id), deployments.iter().any(|it| names.contains(&it.name))))
 }
 
-pub(super) fn is_unused(facts: &Facts<'_>, id: i64) -> Result<Option<bool>, Gap> {
+pub(crate) fn is_unused(facts: &Facts<'_>, id: i64) -> Result<Option<bool>, Gap> {
     let ((osd, is_deployed), jobs) = both(find(facts, id), facts.prepare_pods())?;
     Ok(Some(osd.is_none_or(Osd::is_new) && !is_deployed && jobs.iter().all(|it| it.is_done())))
 }
 
-pub(super) fn is_free(facts: &Facts<'_>, id: i64) -> Result<Option<bool>, Gap> {
+pub(crate) fn is_free(facts: &Facts<'_>, id: i64) -> Result<Option<bool>, Gap> {
     let (osd, is_deployed) = find(facts, id)?;
     Ok(Some(osd.is_none() && !is_deployed))
 }
