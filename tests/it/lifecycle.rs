@@ -129,6 +129,7 @@ fn wipe_is_a_comment_that_tests_the_uuid() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn full_ratio_is_set_back_only_when_there_is_room() {
     needs!("python3");
     let fixture = Fixture::serve(capture("bucket-fills-the-osds"));
