@@ -187,8 +187,8 @@ pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Fi
     let Some(refusal) = refusal(facts, log) else { return Ok(None) };
     let moves_within = |limit| time::is_within(facts, log.last_of(STEPS).and_then(|line| line.at), limit);
     let is_stuck = is_overdue && !moves_within(time::MAINTENANCE);
-    // The operator asks again every few seconds.
-    let is_refused_now = time::is_within(facts, refusal.at, time::POD_START) && !moves_within(time::FIRST_RETRIES);
+    // The operator asks again every few seconds. An older refusal may be from before the PGs were clean.
+    let is_refused_now = time::is_within(facts, refusal.at, time::FIRST_RETRIES) && !moves_within(time::FIRST_RETRIES);
     let status = if is_stuck { Some(facts.ceph_status()?) } else { optional(facts.ceph_status())? };
     let Some(status) = status.filter(|_| is_stuck || is_refused_now) else { return Ok(None) };
     let pools = unstoppable::pools(facts, status, osd_of(refusal))?;
