@@ -21,7 +21,7 @@ fn screen_and_why_show_the_first_step_that_has_not_happened() {
     for (name, object, steps) in [
         ("phantom-osd", "osd.3", "osd.3: ✔ ID created · ✖ pod runs"),
         ("bucket-fills-the-osds", "osd.0", "osd.0: ✔ ID created · ✔ pod runs · ✔ up · ✔ in · ✖ has room"),
-        ("mon-table-files-fail-checksum", "mon.b", "mon.b: ✔ scheduled · ✔ pod starts · ✖ store opens"),
+        ("mon-table-files-fail-checksum", "mon.b", "mon.b: ✔ node chosen · ✔ Service · ✔ pod starts · ✖ store opens"),
         (
             "reused-disk-has-lvm-label",
             "node/node3",
@@ -47,7 +47,7 @@ fn healthy_daemons_and_nodes_have_no_stopped_step() {
     for object in ["osd.0", "mon.a", "node/node1"] {
         let screen = output(capture("phantom-osd"), &format!("why {object}"));
         assert!(
-            !screen.contains("ID created") && !screen.contains("scheduled") && !screen.contains("node selected"),
+            !screen.contains("ID created") && !screen.contains("node chosen") && !screen.contains("node selected"),
             "{screen}"
         );
     }
@@ -153,4 +153,27 @@ fn full_ratio_is_set_back_only_when_there_is_room() {
         fixture.until(|| ratios().len() > 1);
     });
     assert_eq!(ratios(), ["0.965", "0.95"]);
+}
+
+#[test]
+fn encrypted_disk_is_closed_before_its_osd_is_purged() {
+    const UUID: &str = "a90fc671-2557-4717-aeb4-9a9eaed1d162";
+    let report = Fixture::serve(capture("vm-encrypted-osd-disk-swapped")).run("diagnose -o json").json();
+    let finding = report["findings"].as_array().unwrap().iter().find(|it| it["code"] == "OSD006").unwrap();
+    let lines = Vec::from_iter(finding["remedy"]["commands"].as_array().unwrap().iter().filter_map(|it| it.as_str()));
+    let [.., close, purge, restart] = lines[..] else { panic!("{lines:?}") };
+    assert!(
+        close.contains(&format!("-osd--block--{}", UUID.replace('-', "--"))) && close.contains("on node4"),
+        "{close}"
+    );
+    assert!(purge.starts_with('#') && purge.contains(UUID) && !purge.contains("--force"), "{purge}");
+    assert!(restart.contains("restart deployment rook-ceph-operator"), "{restart}");
+}
+
+#[test]
+fn without_a_quorum_the_mons_are_patched_before_the_cluster() {
+    let fixture = Fixture::serve(capture("taint-keeps-two-mons-off"));
+    let plan = fixture.run("fix MON006/Deployment/rook-ceph/rook-ceph-mon-a --set choice=2 --dry-run -o json").json();
+    let steps = plan["steps"].as_array().unwrap().iter().map(|it| it["object"]["name"].as_str().unwrap_or("wait"));
+    assert_eq!(Vec::from_iter(steps), ["rook-ceph-mon-a", "rook-ceph-mon-b", "wait", "rook-ceph"]);
 }

@@ -137,7 +137,8 @@ async fn take(
         propose_operations(session.fresh().as_ref(), diagnosis, placed, (typed, origin), session.cli.source.timeout)
             .await;
     match &mut proposal {
-        Proposal::Plan(plan) => {
+        // After a person's step, such as a purge, the other options may name what no longer exists.
+        Proposal::Plan(plan) if manual.is_empty() => {
             let others = procedure.steps().filter(|other| steps.iter().all(|it| it.number != other.number));
             plan.next.extend(others.map(|it| {
                 say!("step {} is not part of this plan: {}", it.number, session.aim.aimed(&it.command.line()))

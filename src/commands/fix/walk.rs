@@ -110,7 +110,8 @@ fn has_content(file: &Path) -> bool {
 pub(super) fn show(session: &Session<'_>, step: &RemedyStep) {
     let declaration = Step::from(&step.command).declaration;
     let condition = declaration.precondition.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
-    tell(session, &say!("{}. {}{}", step.number, heading(&declaration), condition));
+    let note = declaration.note.as_ref().map(|it| format!("; {it}")).unwrap_or_default();
+    tell(session, &say!("{}. {}{}", step.number, heading(&declaration), condition + &note));
     let command = clean(&session.aim.aimed(&step.command.text), clean::COMMAND);
     let comment = if step.command.is_runnable() && !step.command.is_untrusted() { "" } else { "# " };
     session.screen.tell(&format!("   {comment}{command}\n"));

@@ -160,7 +160,14 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
     } else {
         None
     };
-    Ok(Ok([Step { does, guards, act: Act::Patch { object, before, after } }].into_iter().chain(stopped).collect()))
+    // The mons that were just patched may be what the quorum lacks.
+    let starts_mon =
+        |step: &Step| matches!(&step.act, Act::Patch { object, .. } if object.name.starts_with("rook-ceph-mon-"));
+    let quorum = (kind == kinds::CEPH_CLUSTER && plan.steps.iter().any(starts_mon)).then(|| {
+        Step::wait(say!("wait until the mons have a quorum"), Condition::Quorum { without: Vec::new() }, READY_WITHIN)
+    });
+    let patch = Step { does, guards, act: Act::Patch { object, before, after } };
+    Ok(Ok(quorum.into_iter().chain([patch]).chain(stopped).collect()))
 }
 
 /// An operator that is still terminating would act on the next steps.

@@ -209,3 +209,6 @@ mon-table-files-fail-checksum: {truth: The .sst files of mon.b are damaged., roo
 bucket-fills-the-osds: {truth: A bucket has filled all OSDs to 96 %., roots: [OSD008], confidence: high, says: [store.rgw.buckets.data]}
 leftover-key-blocks-new-osd: {truth: 'The key of a removed osd.3 is left, so the new disk of node1 gets no id.', roots: [OSD002], confidence: high, says: [key of the removed osd.3], never: [lvs]}
 reused-disk-has-lvm-label: {truth: The new disk of node3 has the label of an LVM physical volume., roots: [OSD003], confidence: high, says: [loop132, LVM2_member]}
+vm-encrypted-osd-disk-swapped: {truth: The disk of an encrypted OSD was swapped for an empty one., roots: [OSD006], says: [no disk of its node], lacks_data: true}
+taint-keeps-two-mons-off: {truth: 'One taint on two nodes keeps their mons off, so there is no quorum. Ceph still warned of the heartbeats of a removed OSD.', roots: [MON006], confidence: high, says: [dedicated=storage], lacks_data: true}
+taint-evicts-a-node: {truth: A NoExecute taint has evicted every daemon of node3., roots: [NODE008], confidence: high, says: [dedicated=gpu]}

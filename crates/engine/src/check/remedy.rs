@@ -104,6 +104,16 @@ impl Remedy {
     pub fn later(self, when: &str, command: &str) -> Self {
         self.step(Command::undeclared(command).when(when))
     }
+
+    /// Adds these steps, in place of a shorter option that begins as they do.
+    pub(crate) fn with_option(mut self, option: Vec<Command>) -> Self {
+        if let Some(at) = self.steps.iter().position(|it| option.first().is_some_and(|first| first.text == it.text)) {
+            self.edit_steps(|steps| {
+                drop(steps.drain(at..=at + steps[at + 1..].iter().take_while(|it| it.follows()).count()))
+            });
+        }
+        self.steps(option)
+    }
 }
 
 #[cfg(test)]

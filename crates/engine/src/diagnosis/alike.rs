@@ -8,6 +8,7 @@ use crate::action::Mutation;
 use crate::check::Source;
 use crate::check::{Confidence, Finding, FixKind, Place, Severity};
 use crate::lang::{Arg, listed};
+use crate::operation::Edit;
 use crate::reading::{has_cure, only_looks};
 use crate::say;
 use crate::shell::Command;
@@ -151,7 +152,9 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
     if let Some(trigger) = &analyses.get(id)?.trigger {
         return Some(Cause { reason: trigger.english(), places: BTreeSet::new(), fix: Vec::new() });
     }
-    if let Some(setting) = remedy.steps.iter().find_map(corrected_setting) {
+    if let Some(setting) =
+        remedy.steps.iter().find_map(removed_taint).or_else(|| remedy.steps.iter().find_map(corrected_setting))
+    {
         return Some(Cause { reason: setting, places: BTreeSet::new(), fix: Vec::new() });
     }
     let mut fix = vec![remedy.summary.english()];
@@ -183,6 +186,14 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
         places: at.clone(),
         fix,
     })
+}
+
+/// A taint is one cause for every pod that it keeps off a node.
+fn removed_taint(step: &Command) -> Option<String> {
+    match step.writes() {
+        [Mutation::Edit(_, untaint @ Edit::Untaint { .. })] => Some(format!("{untaint:?}")),
+        _ => None,
+    }
 }
 
 /// The object and field of a workload's setting that a step corrects.

@@ -45,7 +45,8 @@ impl<'f, 's> Owners<'f, 's> {
         {
             return self.note_on(kinds::DRIVER, (&object.ns, &object.name), Some(edit));
         }
-        step.operations().iter().find_map(|operation| match operation {
+        // A step may patch a Deployment before the resource that it is written from.
+        step.operations().iter().rev().find_map(|operation| match operation {
             Operation::Edit(target, edit) => self.note(target, Some(edit)),
             Operation::Recreate(target, patch) => self.note(target, Some(&Edit::Merge(patch.clone()))),
             Operation::Ceph(change) if !step.is_continuation() => {

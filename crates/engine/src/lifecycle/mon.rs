@@ -1,26 +1,34 @@
 //! The life of a mon.
 
 use super::{Lifecycle, Outcome};
+use crate::checks::mon::mon_unschedulable::unscheduled;
 use crate::checks::mon::support::exits::failed;
-use crate::checks::mon::support::flapping;
-use crate::checks::mon::{PREFIX, Quorum, mons, quorum};
+use crate::checks::mon::support::{flapping, service};
+use crate::checks::mon::{ENDPOINTS, PREFIX, Quorum, mons, quorum};
 use crate::components::pods::is_lost;
-use crate::facts::{Facts, Gap, MonPod, optional};
+use crate::facts::{Facts, Gap, MonPod, both, optional};
+use crate::objects::address::is_masked;
+use crate::objects::kube::ConfigMap;
 use crate::say;
 use crate::status::repeated_starts;
 use crate::subject::Subject;
 
 pub(super) fn walk(facts: &Facts<'_>, id: &str) -> Result<Option<Lifecycle>, Gap> {
     let walk = Lifecycle::new(say!("mon.{}", id));
-    let Some(mon) = mons(facts)?.into_iter().find(|it| it.id == id) else {
-        let name = format!("{id}-canary");
-        let canary = facts.mon_pods()?.iter().find(|it| it.daemon_id(PREFIX) == Some(&name) && !it.placed);
-        return canary
-            .map(|it| walk.then(say!("node chosen"), || Outcome::unfinished(facts, &Subject::pod(it))))
-            .transpose();
-    };
-    let of_pod = || Outcome::unfinished(facts, &Subject::pod(mon.pod));
-    let walk = walk.then(say!("scheduled"), || if mon.pod.placed { Ok(Outcome::Passed) } else { of_pod() })?;
+    let (mons, address) = both(mons(facts), optional(address(facts, id)))?;
+    let (mon, canary) = (mons.into_iter().find(|it| it.id == id), format!("{id}-canary"));
+    if let Some(pod) = unscheduled(facts)?.into_iter().find(|it| it.daemon_id(PREFIX) == Some(&canary)) {
+        return walk.then(say!("node chosen"), || Outcome::unfinished(facts, &Subject::pod(pod))).map(Some);
+    }
+    if mon.is_none() && address.flatten().is_none() {
+        return Ok(None);
+    }
+    let walk = walk.then(say!("node chosen"), || Ok(Outcome::Passed))?.then(say!("Service"), || {
+        let Some(address) = address.flatten().filter(|it| !is_masked(it)) else { return Ok(Outcome::Unknown) };
+        Ok(Outcome::of(service::finding(facts, id, address)?.is_none()))
+    })?;
+    let unfinished = || Outcome::unfinished(facts, &Subject::daemon("mon", id));
+    let Some(mon) = mon else { return walk.then(say!("pod runs"), unfinished).map(Some) };
     if optional(has_damaged_store(facts, id))? == Some(true) {
         let walk = walk.then(say!("pod starts"), || Ok(Outcome::Passed))?;
         return walk.then(say!("store opens"), || Ok(Outcome::Failed)).map(Some);
@@ -37,10 +45,9 @@ pub(super) fn walk(facts: &Facts<'_>, id: &str) -> Result<Option<Lifecycle>, Gap
         Some(true) => Ok("peon"),
         _ => facts.mon_socket(&MonPod { id, pod: &mon.pod.name }).map(|it| it.state.as_str()),
     };
-    let unfinished = || Outcome::unfinished(facts, &Subject::daemon("mon", id));
     walk.then(say!("pod runs"), || match mon.pod.is_well() {
         true => Ok(Outcome::of(!is_lost(facts.nodes()?, &mon.pod.node))),
-        false => of_pod(),
+        false => Outcome::unfinished(facts, &Subject::pod(mon.pod)),
     })?
     .then(say!("store opens"), || state().map(|_| Outcome::Passed))?
     .then(say!("reaches its peers"), || if state()? == "probing" { unfinished() } else { Ok(Outcome::Passed) })?
@@ -54,6 +61,12 @@ pub(super) fn walk(facts: &Facts<'_>, id: &str) -> Result<Option<Lifecycle>, Gap
         _ => Ok(Outcome::of(flapping::exits(facts, &mon)?.is_empty() && repeated_starts(facts, "mon", id)?.is_none())),
     })
     .map(Some)
+}
+
+/// In Rook's list of mons.
+fn address<'s>(facts: &Facts<'s>, id: &str) -> Result<Option<&'s str>, Gap> {
+    let list = facts.object::<ConfigMap>(&facts.cluster()?.ns, ENDPOINTS)?.and_then(|it| it.data.get("data"));
+    Ok(list.and_then(|it| it.split(',').find_map(|mon| mon.trim().strip_prefix(id)?.strip_prefix('='))))
 }
 
 fn has_damaged_store(facts: &Facts<'_>, id: &str) -> Result<bool, Gap> {

@@ -6,6 +6,7 @@ use crate::checks::common::health::osds_of;
 use crate::checks::common::operator::operator_log;
 use crate::checks::img::upgrade_blocked::{held, refused_osds};
 use crate::checks::osd::by_osd;
+use crate::checks::osd::support::walk::{self, Stop};
 use crate::components::pods::is_lost;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::say;
@@ -13,26 +14,22 @@ use crate::subject::Subject;
 
 pub(super) fn walk(facts: &Facts<'_>, id: i64) -> Result<Option<Lifecycle>, Gap> {
     let tree = || facts.ceph_status().and_then(|_| facts.osd_tree());
-    let in_map = || tree().map(|tree| tree.osds().chain(&tree.stray).find(|it| it.id == id));
-    let (pods, known) = both(facts.osd_pods(), optional(in_map()))?;
-    let pods = by_osd(pods).remove(&id);
-    if pods.is_none() && known.flatten().is_none() {
-        return Ok(None);
-    }
+    let (pods, known) = both(facts.osd_pods(), optional(tree()))?;
+    let Some(osd) = walk::walk(&by_osd(pods), None, known).into_iter().find(|it| it.id == id) else { return Ok(None) };
     let unfinished = || Outcome::unfinished(facts, &Subject::daemon("osd", id));
+    let in_ceph = |stop| tree().map(|_| Outcome::of(osd.stop != Some(stop)));
+    let is_destroyed = osd.in_map.is_some_and(|it| it.status == "destroyed");
     Lifecycle::new(say!("osd.{}", id))
-        .then(say!("ID created"), || Ok(Outcome::of(in_map()?.is_some_and(|it| it.status != "destroyed"))))?
-        .then(say!("pod runs"), || match &pods {
-            Some(pods) if pods.node().is_some_and(|node| facts.nodes().is_ok_and(|all| is_lost(all, node))) => {
+        .then(say!("ID created"), || if is_destroyed { Ok(Outcome::Failed) } else { in_ceph(Stop::NotInMap) })?
+        .then(say!("pod runs"), || match (&osd.pods, osd.stop) {
+            (Some(pods), _) if pods.node().is_some_and(|node| facts.nodes().is_ok_and(|all| is_lost(all, node))) => {
                 Ok(Outcome::Failed)
             }
-            Some(pods) if pods.is_well() => facts.nodes().map(|_| Outcome::Passed),
-            _ => unfinished(),
+            (None, _) | (_, Some(Stop::PodNotReady)) => unfinished(),
+            _ => facts.nodes().map(|_| Outcome::Passed),
         })?
-        .then(say!("{}", "up"), || {
-            if in_map()?.is_some_and(|it| !it.is_down()) { Ok(Outcome::Passed) } else { unfinished() }
-        })?
-        .then(say!("{}", "in"), || Ok(Outcome::of(in_map()?.is_some_and(|it| it.reweight > 0.0))))?
+        .then(say!("{}", "up"), || if osd.stop == Some(Stop::Down) { unfinished() } else { in_ceph(Stop::Down) })?
+        .then(say!("{}", "in"), || in_ceph(Stop::Out))?
         .then(say!("has room"), || {
             let health = facts.ceph_status().and_then(|_| facts.ceph_health())?;
             let mut full =

@@ -40,7 +40,7 @@ impl Analysis {
         };
         best.write(facts, finding);
         finding.evidence.splice(finding.evidence.len().min(1)..finding.evidence.len().min(1), self.measured.clone());
-        finding.remedy = finding.remedy.clone().steps(self.recovery.iter().cloned());
+        finding.remedy = finding.remedy.clone().with_option(self.recovery.clone());
         if best.rank.confidence == Confidence::Low {
             finding.remedy = finding.remedy.clone().steps(self.by_hand.iter().take(2).cloned());
         }

@@ -27,6 +27,7 @@ pub const SECONDS: u32 = 8;
 
 pub(super) const CSI_USERS: &str = "csi-users";
 pub(super) const OSD_KEYS: &str = "osd-keys";
+pub(super) const SAFE_TO_DESTROY: &str = "safe-to-destroy";
 pub(super) const HISTORY: &str = "history";
 pub(super) const IMAGE: &str = "image";
 pub(super) const OSD_LATENCIES: &str = "osd-latencies";
@@ -48,6 +49,7 @@ const AS_ADMIN: &str = r#"unset CEPH_ARGS; admin() { client "$@" --format json -
 /// The keys never leave the pod.
 const LIST_CSI_USERS: &str = r#"require ceph python3; admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([{"entity": it["entity"], "caps": it["caps"]} for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("client.csi-")], sys.stdout)'"#;
 const LIST_OSD_KEYS: &str = r#"require ceph python3; admin ceph auth ls | python3 -I -S -c 'import json, sys; json.dump([it["entity"] for it in json.load(sys.stdin)["auth_dump"] if it["entity"].startswith("osd.")], sys.stdout)'"#;
+const ASK_SAFE_TO_DESTROY: &str = r#"admin ceph osd safe-to-destroy "$1""#;
 const READ_IMAGE: &str =
     r#"set -e; info=$(admin rbd info "$1"); status=$(admin rbd status "$1"); printf '%s,%s' "${info%?}" "${status#?}""#;
 /// Both programs exit with ENOENT.
@@ -60,6 +62,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
     let script = match query {
         CSI_USERS => [CLIENT, AS_ADMIN, LIST_CSI_USERS].concat(),
         OSD_KEYS => [CLIENT, AS_ADMIN, LIST_OSD_KEYS].concat(),
+        SAFE_TO_DESTROY => [CLIENT, AS_ADMIN, ASK_SAFE_TO_DESTROY].concat(),
         IMAGE => [CLIENT, AS_ADMIN, READ_IMAGE].concat(),
         OSD_LATENCIES => [CLIENT, AS_ADMIN, daemons::LIST_LATENCIES].concat(),
         HISTORY => history::READ.to_owned(),
@@ -124,6 +127,11 @@ impl<'s> Facts<'s> {
     #[doc(hidden)]
     pub fn osds_with_key(&self) -> Result<&'s [String], Gap> {
         self.query_mon::<Vec<String>>(OSD_KEYS, "").map(Vec::as_slice)
+    }
+
+    #[doc(hidden)]
+    pub fn is_safe_to_destroy(&self, osd: i64) -> Result<bool, Gap> {
+        Ok(self.query_mon::<Vec<i64>>(SAFE_TO_DESTROY, &osd.to_string())?.contains(&osd))
     }
 
     /// The oldest first.

@@ -43,6 +43,7 @@ failures:
 - id: ceph-osd-start-no-disk-found-osd
   step: osd-start
   says: ['no disk found with OSD ID', 'with osd_fsid', 'failed to read label for']
+  name: missing
   means: 'no disk of its node carries this OSD: gone, renamed, wiped or prepared again'
   cure: look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD following Rook's procedure once all PGs are active+clean without it
   run:
@@ -134,6 +135,7 @@ failures:
 - id: ceph-osd-start-input-output-error
   step: osd-start
   says: ['Input/output error']
+  name: unreadable
   means: its disk fails to read or write
   cure: look at the disk on the host (kernel log, SMART); if it is dead, replace the OSD following Rook's procedure once its data is safe
   run:

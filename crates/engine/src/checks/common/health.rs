@@ -55,11 +55,12 @@ pub(crate) fn osds_of(check: &HealthCheck) -> BTreeSet<i64> {
     texts.flat_map(daemons).filter(|(kind, _)| *kind == "osd").filter_map(|(_, id)| id.parse().ok()).collect()
 }
 
+pub(crate) const FAILING_DISK: &[&str] =
+    &["OSD_TOO_MANY_REPAIRS", "BLUESTORE_SPURIOUS_READ_ERRORS", "DEVICE_HEALTH", "DEVICE_HEALTH_IN_USE"];
+
 /// The OSDs whose disk has read errors, or is predicted to fail. A muted code counts too.
 pub(crate) fn failing_disks(health: &Health) -> BTreeSet<i64> {
-    const CODES: &[&str] =
-        &["OSD_TOO_MANY_REPAIRS", "BLUESTORE_SPURIOUS_READ_ERRORS", "DEVICE_HEALTH", "DEVICE_HEALTH_IN_USE"];
-    raised(health, CODES).into_iter().flat_map(|(_, check)| osds_of(check)).collect()
+    raised(health, FAILING_DISK).into_iter().flat_map(|(_, check)| osds_of(check)).collect()
 }
 
 /// Whether the monitors answer, and do not take the key.

@@ -2,9 +2,7 @@
 
 use super::commands::ceph_command;
 use super::crush::room_on;
-use super::operator;
 use super::recovery::plugin;
-use crate::action::Mutation;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
 use crate::objects::ceph::{CrushRule, Osd, OsdDump, OsdTree, Pool};
 use crate::shell::{Command, quoted};
@@ -12,24 +10,35 @@ use crate::shell::{Command, quoted};
 /// Ceph's default nearfull ratio.
 const NEARFULL: f64 = 0.85;
 
-/// OSDs that are down, and whose removal nothing that was read speaks against.
+/// OSDs whose removal nothing that was read speaks against.
 pub(crate) struct Removal<'s> {
     cluster: &'s Cluster,
-    osds: Vec<&'s Osd>,
+    pub osds: Vec<&'s Osd>,
     /// Too few failure domains are left for a pool, so that safe-to-destroy can never pass.
-    needs_force: bool,
+    pub needs_force: bool,
 }
 
 impl<'s> Removal<'s> {
+    /// Of OSDs that are down.
     pub fn of(facts: &Facts<'s>, ids: &[i64]) -> Result<Option<Self>, Gap> {
+        Self::new(facts, ids, down_osd)
+    }
+
+    /// Of an OSD that is up, if all others are too, and can take its data over.
+    pub fn of_running(facts: &Facts<'s>, id: i64) -> Result<Option<Self>, Gap> {
+        let running = |dump: &'s OsdDump, id| with_uuid(dump, id).filter(|_| dump.osds.iter().all(|it| it.up != 0));
+        Ok(Self::new(facts, &[id], running)?.filter(|it| !it.needs_force))
+    }
+
+    fn new(facts: &Facts<'s>, ids: &[i64], find: fn(&'s OsdDump, i64) -> Option<&'s Osd>) -> Result<Option<Self>, Gap> {
         let maps = optional(both(both(facts.osd_dump(), facts.osd_tree()), both(facts.pools(), facts.ceph_status())));
         let (Some(((dump, tree), (pools, status))), (rules, true)) =
             both(maps, both(optional(facts.crush_rules()), are_down_osds_redundant(facts)))?
         else {
             return Ok(None);
         };
-        let Some(osds) = ids.iter().map(|id| down_osd(dump, *id)).collect() else { return Ok(None) };
-        let up = dump.osds.iter().filter(|osd| osd.up != 0);
+        let Some(osds) = ids.iter().map(|id| find(dump, *id)).collect() else { return Ok(None) };
+        let up = dump.osds.iter().filter(|osd| osd.up != 0 && !ids.contains(&osd.osd));
         let effects: Vec<_> = pools.iter().map(|pool| PoolEffect::of(pool, rules?, tree, ids)).collect();
         let needs_force = effects.iter().flatten().any(|it| it.stays_undersized);
         let backfills = effects.is_empty() || effects.iter().any(|it| it.as_ref().is_none_or(|it| it.backfills));
@@ -50,19 +59,9 @@ impl<'s> Removal<'s> {
         self.osds.iter().map(purge).collect()
     }
 
-    /// Purges them, and has Rook create new ones. `wipe` is the node and the device, if the same disk is used again.
-    pub fn replace(&self, precondition: &str, wipe: Option<(&str, &str)>) -> Vec<Command> {
-        let mut steps = Vec::new();
-        for Osd { osd, uuid, .. } in &self.osds {
-            let stop = Command::from(Mutation::scale(&self.cluster.ns, &format!("rook-ceph-osd-{osd}"), 0));
-            steps.push(if steps.is_empty() { stop.when(precondition) } else { stop.after_that() });
-            // Before the purge, after which the operator may prepare the disk at any time.
-            steps
-                .extend(wipe.map(|(node, device)| Command::destroys(erase_labels(device, uuid)).on(node).after_that()));
-        }
-        steps.extend(self.purge());
-        steps.push(operator::restart(&self.cluster.operator_ns).after_that());
-        steps
+    /// Runs the command only while the ID is still that of the first OSD.
+    pub fn guarded(&self, command: &str) -> Option<Command> {
+        self.osds.first().map(|osd| if_same_osd(self.cluster, osd, command))
     }
 }
 
@@ -95,8 +94,12 @@ pub(crate) fn purge_in_ceph(facts: &Facts<'_>, id: i64) -> Result<Option<Command
 }
 
 fn down_osd(dump: &OsdDump, id: i64) -> Option<&Osd> {
+    with_uuid(dump, id).filter(|osd| osd.up == 0)
+}
+
+fn with_uuid(dump: &OsdDump, id: i64) -> Option<&Osd> {
     let is_uuid = |text: &str| text.len() == 36 && text.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
-    dump.osds.iter().find(|osd| osd.osd == id && osd.up == 0 && is_uuid(&osd.uuid))
+    dump.osds.iter().find(|osd| osd.osd == id && is_uuid(&osd.uuid))
 }
 
 fn if_same_osd(cluster: &Cluster, osd: &Osd, command: &str) -> Command {

@@ -67,15 +67,12 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     let untaint = Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() };
     let daemon = pod.metadata.labels.get("app").map_or("", String::as_str);
     let fix = placement::fix(facts, pod, message)?.filter(|(_, it)| *it == Obstacle::Taint).map(|(fix, _)| fix);
-    let mut summary = match &fix {
+    let summary = match &fix {
         Some(fix) => say!("remove the taint if it is a leftover; otherwise {}", fix.summary),
         None => say!(
             "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
         ),
     };
-    if daemon == "rook-ceph-mon" {
-        summary = say!("{}. Rook may not apply that until this mon is back or failed over", summary);
-    }
     let tolerate = match fix {
         // `fix --yes` may do that for a mgr.
         Some(fix) if daemon == "rook-ceph-mgr" => fix.command,

@@ -1,13 +1,9 @@
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
-use serde_json::json;
-
 use super::support::numbers::too_low;
-use super::{
-    ENDPOINTS, PREFIX, Quorum, by_id, daemon, deployment, existed, failing_over, list, mons, own, quorum, rewrite,
-};
-use crate::action::{Mutation, Object};
+use super::support::service;
+use super::{ENDPOINTS, Quorum, by_id, daemon, existed, failing_over, list, mons, own, quorum, rewrite};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::findings::grouped;
@@ -17,7 +13,7 @@ use crate::objects::ceph::{Mon as MapMon, host};
 use crate::objects::kube::{ConfigMap, Service};
 use crate::objects::rook::CephCluster;
 use crate::say;
-use crate::shell::{Command, quoted};
+use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -90,10 +86,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         Err(unknown) => gaps.extend(unknown),
     }
-    if let Some(services) = known(services, &mut gaps).filter(|_| !cluster.spec.network.multi_cluster_service.enabled) {
-        let on_pod_network = |id: &str| deployments.get(id).is_some_and(|it| !it.spec.template.spec.host_network);
-        let listed = listed.iter().filter(|(id, _)| on_pod_network(id));
-        findings.extend(listed.filter_map(|(id, address)| without_service(ns, id, address, services)));
+    if known(services, &mut gaps).is_some() {
+        for (id, address) in &listed {
+            findings.extend(service::finding(facts, id, address)?);
+        }
     }
     Ok(Answered::judged(findings).blind(gaps))
 }
@@ -230,65 +226,8 @@ fn addresses(mon: &MapMon) -> String {
 }
 
 /// An IPv6 address has more than one spelling.
-fn same(a: &str, b: &str) -> bool {
+pub(super) fn same(a: &str, b: &str) -> bool {
     a == b || a.parse::<IpAddr>().is_ok_and(|a| b.parse() == Ok(a))
-}
-
-/// A monitor on the pod network is reached through a Service with its address.
-fn without_service(ns: &str, id: &str, address: &str, services: &[Service]) -> Option<Finding> {
-    let name = format!("{PREFIX}{id}");
-    let service = services.iter().find(|service| service.metadata.name == name);
-    let port = address.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
-    let object = ObjectRef::new(kinds::SERVICE, ns, &name);
-    let (summary, evidence) = match service {
-        None => (
-            say!("mon.{} has address {}, but its Service does not exist", id, address),
-            Evidence::field(&object, "metadata", "not found"),
-        ),
-        Some(service) if is_masked(&service.spec.cluster_ip) => return None,
-        Some(service) if !same(&service.spec.cluster_ip, host(address)) => (
-            say!("mon.{} has address {}, but its Service has {}", id, address, service.spec.cluster_ip),
-            Evidence::field(&object, "spec.clusterIP", &service.spec.cluster_ip)
-                .at(service.metadata.creation_timestamp),
-        ),
-        Some(service) => {
-            let port = port.filter(|port| service.spec.ports.iter().all(|it| it.port != *port))?;
-            let has: Vec<String> = service.spec.ports.iter().map(|port| port.port.to_string()).collect();
-            (
-                say!("mon.{} has address {}, but its Service has no port {}", id, address, port),
-                Evidence::field(&object, "spec.ports", has.join(", ")),
-            )
-        }
-    };
-    let remedy = Remedy::proved(say!(
-        "recreate Service {} with the address from the monmap (spec.clusterIP {}, ports 3300 and 6789 as for the other monitors), as long as nothing else has taken it; otherwise let Rook fail over mon.{} while the others hold quorum",
-        name,
-        host(address),
-        id
-    ));
-    let whole = service_of(ns, id, host(address));
-    let remedy = remedy.step(match service {
-        None => Mutation::Create(Object::new("service", ns, &name), whole).into(),
-        Some(_) => {
-            Command::changes(format!("echo {} | kubectl -n {ns} replace --force -f -", quoted(&whole.to_string())))
-                .when("if the monmap has this address")
-        }
-    });
-    let listed = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
-    let finding = Finding::warning(object, summary, remedy).also([deployment(ns, id)]).at([daemon(id)]);
-    Some(finding.evidence([evidence, Evidence::field(&listed, "data.data", format!("{id}={address}"))]))
-}
-
-/// A Service as Rook creates it.
-fn service_of(ns: &str, id: &str, address: &str) -> serde_json::Value {
-    let labels = json!({"app": "rook-ceph-mon", "mon": id, "mon_cluster": ns, "rook_cluster": ns});
-    let ports = json!([{"name": "tcp-msgr1", "port": 6789}, {"name": "tcp-msgr2", "port": 3300}]);
-    json!({
-        "apiVersion": "v1",
-        "kind": "Service",
-        "metadata": {"name": format!("{PREFIX}{id}"), "namespace": ns, "labels": labels},
-        "spec": {"clusterIP": address, "ports": ports, "selector": labels},
-    })
 }
 
 #[cfg(test)]

@@ -57,13 +57,7 @@ const WAITING: SignedDuration = SignedDuration::from_mins(1);
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = own(facts)?.ns.as_str();
-    let ids: BTreeSet<&str> = mons(facts)?.iter().map(|mon| mon.id).collect();
-    // A canary of the name of a monitor that exists: MON007 says why Rook tries in vain.
-    let is_taken = |row: &PodRow| {
-        row.daemon_id(PREFIX).and_then(|id| id.strip_suffix("-canary")).is_some_and(|id| ids.contains(id))
-    };
-    let pending = facts.mon_pods()?.iter().filter(|pod| pod.is_pending() && pod.node.is_empty() && !is_taken(pod));
-    let opened = facts.each(pending, |facts, row| facts.pod(ns, &row.name))?;
+    let opened = facts.each(unscheduled(facts)?, |facts, row| facts.pod(ns, &row.name))?;
     // Nodes only supply the location and the remedy: the finding holds without them.
     let nodes = if opened.seen.is_empty() { &[] } else { facts.nodes().settled()?.unwrap_or(&[]) };
     let planned = if opened.seen.is_empty() { BTreeSet::new() } else { in_maintenance(facts)? };
@@ -89,6 +83,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(if waits { Finding { severity: Severity::Info, ..found } } else { found })
     });
     Ok(Answered::judged(findings.collect()).blind(opened.blind).blind(refused.blind))
+}
+
+/// The pods of mons and canaries that have no node.
+pub(crate) fn unscheduled<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap> {
+    let ids: BTreeSet<&str> = mons(facts)?.iter().map(|mon| mon.id).collect();
+    // A canary of the name of a monitor that exists: MON007 says why Rook tries in vain.
+    let is_taken = |row: &PodRow| {
+        row.daemon_id(PREFIX).and_then(|id| id.strip_suffix("-canary")).is_some_and(|id| ids.contains(id))
+    };
+    Ok(facts.mon_pods()?.iter().filter(|pod| pod.is_pending() && pod.node.is_empty() && !is_taken(pod)).collect())
 }
 
 /// `words` is the scheduler's message; `named` adds the taints that it only counts.

@@ -5,4 +5,5 @@ pub(crate) mod exits;
 pub(crate) mod flapping;
 pub(crate) mod numbers;
 pub(crate) mod scaled_down;
+pub(crate) mod service;
 pub(crate) mod switched_network;

@@ -3,12 +3,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::support::lost::{Lost, Sight, look};
 use super::support::lost_findings::{evidence, on_lost_node, remedy, scaled_down, summary, while_cordoned};
 use super::support::unanswered;
-use super::{deployed, deployment, networks};
+use super::{deployment, networks};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::health::is_muted;
 use crate::checks::common::maintenance::in_maintenance;
-use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::facts::{Cluster, Facts, Gap, Settled, both};
 
 check! {
     /// # What it finds
@@ -44,14 +44,7 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
-    let mut sight = look(facts)?;
-    // One that has no Deployment either is OSD005's.
-    if !cluster.external
-        && sight.lost.iter().any(|osd| osd.pods.is_none())
-        && let Some(deployed) = known(facts.daemon_deployments().settled()?, &mut sight.blind).map(deployed)
-    {
-        sight.lost.retain(|osd| osd.pods.is_some() || deployed.contains(&osd.id));
-    }
+    let sight = look(facts)?;
     if sight.lost.is_empty() {
         return Ok(Answered::passed().blind(sight.blind));
     }

@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 
 use super::support::prepare_jobs::short;
 use super::support::prepare_log::{Verdict, parse};
-use super::support::{interrupted_prepare, unused_ids};
+use super::support::walk::{Stop, stopped_at, walk};
+use super::support::{interrupted_prepare, skipped_node, unused_ids};
 use super::{OsdPods, by_osd, deployed, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
@@ -46,7 +47,7 @@ check! {
     /// # References
     /// Rook: CRDs/Cluster, "Storage Selection Settings"; "Ceph OSD Management".
     "OSD005" "osd-missing" Osd,
-    needs: [Discovery, CephClusters, OsdPods, PrepareJobs, PreparePods, Logs, DaemonDeployments, OsdTree, OsdDump, Objects],
+    needs: [Discovery, CephClusters, Nodes, OsdPods, PrepareJobs, PreparePods, Logs, DaemonDeployments, OsdTree, OsdDump, Objects],
     breaks: OsdThere,
 }
 
@@ -69,14 +70,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let at_work = is_new(object, facts.now()) || reconcile(&facts.fresh())?.phase == Phase::InProgress;
     let is_awaited = at_work && prepare.iter().all(|pod| pod.is_well() || pod.is_starting() || pod.is_initializing());
     let severity = if at_work && !is_awaited { Severity::Info } else { Severity::Warning };
-    let few = too_few(cluster, &object.spec.storage, deployed.len(), &osds.values().collect::<Vec<_>>(), severity);
+    let on_hosts = skipped_node::host_osds(facts)?;
+    let few = too_few(cluster, &object.spec.storage, deployed.len(), &Vec::from_iter(on_hosts.values()), severity);
+    let few = few.map(|it| skipped_node::explain(facts, it)).transpose()?;
     // Where the jobs still fail, the OSDs are missing.
     let failing = prepare.iter().filter(|pod| !pod.is_well()).map(|pod| Place::node(&pod.node));
     let few = few.map(|few| if is_awaited { recovering(few) } else { few }.at(failing));
-    // A destroyed OSD awaits its new disk, which OSD013 reports. One that never started has no location in the CRUSH map.
-    let all = tree.iter().flat_map(|tree| tree.osds().chain(&tree.stray));
-    let gone = all.filter(|osd| osd.reweight > 0.0 && osd.status != "destroyed" && !deployed.contains(&osd.id));
-    let mut gone: Vec<&TreeNode> = gone.collect();
+    let mut gone = stopped_at(&walk(&osds, Some(&deployed), tree.as_ref().ok().copied()), Stop::NoDeployment);
     // A prepare job registers an OSD before the operator deploys it.
     let is_prepared = |osd: &&TreeNode| tree.iter().any(|tree| tree.stray.iter().any(|it| it.id == osd.id));
     let (half_made, gaps) = match gone.is_empty() {
@@ -95,7 +95,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// Number of OSDs expected from the devices listed for a node.
-fn expected_on(storage: &Storage, node: &StorageNode) -> usize {
+pub(crate) fn expected_on(storage: &Storage, node: &StorageNode) -> usize {
     // A node without a selection of its own has that of the whole cluster.
     let devices = if node.devices.is_empty() && !node.selects() { &storage.devices } else { &node.devices };
     let per_device = |device: &Device| {

@@ -7,6 +7,7 @@ use crate::subject::Subject;
 use std::collections::BTreeSet;
 
 use super::support::interrupted_prepare;
+use super::support::walk::{Stop, stopped_at, walk};
 use super::support::{marked_out, own_fsid, unused_ids};
 use super::{by_osd, deployed, deployment, of_osds};
 use crate::check;
@@ -96,21 +97,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // A job whose status is unknown may be at work too, but does not explain that Ceph knows no OSD at all.
     let may_be_at_work = at_work || !gaps.is_empty();
     let orphaned = orphans.map(osds_of).unwrap_or_default();
-    let known: BTreeSet<i64> = tree.osds().chain(&tree.stray).map(|osd| osd.id).collect();
-    let idle = tree.osds().chain(&tree.stray).filter(|osd| osd.is_down() && !orphaned.contains(&osd.id));
-    let idle: Vec<&TreeNode> = idle.filter(|osd| osd.reweight == 0.0 || osd.status == "destroyed").collect();
-    let (left, retired): (Vec<&TreeNode>, Vec<&TreeNode>) =
-        idle.into_iter().partition(|osd| !deployed.contains(&osd.id));
-    let (destroyed, left): (Vec<&TreeNode>, Vec<&TreeNode>) =
-        left.into_iter().partition(|osd| osd.status == "destroyed");
-    // A Deployment stopped on purpose is scaled to 0; OSD007 covers existing pods.
-    let stopped = retired.into_iter().filter(|osd| !pods.contains(&osd.id));
+    let mut osds = walk(&by_osd(rows), Some(&deployed), Some(tree));
+    let is_any_known = osds.iter().any(|it| it.in_map.is_some() && deployed.contains(&it.id));
+    osds.retain(|it| it.in_map.is_none() || !orphaned.contains(&it.id));
+    let [left, destroyed, stopped] =
+        [Stop::Removed, Stop::Destroyed, Stop::OutOfService].map(|it| stopped_at(&osds, it));
     let stopped = facts
         .each(stopped, |facts, osd| facts.object::<Deployment>(&cluster.ns, &deployment(&cluster.ns, osd.id).name))?;
     gaps.extend(stopped.blind);
     let replaced = |it: &Option<&Deployment>| it.is_some_and(is_being_replaced);
     let stopped: Vec<&TreeNode> = stopped.seen.iter().filter(|(_, it)| !replaced(it)).map(|(osd, _)| *osd).collect();
-    let unknown = deployed.iter().filter(|osd| !known.contains(osd) && !at_work).copied();
+    let unknown = osds.iter().filter(|it| it.stop == Some(Stop::NotInMap) && !at_work).map(|it| it.id);
+    let unknown = unknown.filter(|id| deployed.contains(id));
     let left = if may_be_at_work { Vec::new() } else { left };
     let (unstarted, left) = unexplained(facts, left, prepare, &pods, &mut gaps)?;
     // While a job fails on a requested OSD's disk, the apparent leftover is that OSD.
@@ -124,10 +122,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         told(cluster, Kind::Destroyed, &destroyed),
         told(cluster, Kind::Stopped, &stopped),
         orphans.map(|check| in_crush_alone(cluster, check, &orphaned)),
-        if deployed.is_disjoint(&known) {
-            forgotten(cluster, object, &unknown.collect())
-        } else {
+        if is_any_known {
             without_osd(cluster, &unknown.filter(|_| !may_be_at_work).collect())
+        } else {
+            forgotten(cluster, object, &unknown.collect())
         },
     ];
     Ok(Answered::judged(findings.into_iter().flatten().collect()).blind(gaps))

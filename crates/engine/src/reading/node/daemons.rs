@@ -3,12 +3,13 @@
 use super::{Inspected, Node, measured, proved};
 use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
 use crate::checks::common::node_access::Access;
-use crate::checks::common::osd_removal::Removal;
 use crate::checks::common::workloads::{Workload, memory};
 use crate::checks::node::memory_limit_too_small::more_memory;
+use crate::checks::osd::osd_crashing::failure_of;
+use crate::checks::osd::support::replacement;
 use crate::checks::osd::{by_osd, env_of};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
-use crate::facts::{Facts, Gap, Inspection, both};
+use crate::facts::{Facts, Gap, Inspection, both, optional};
 use crate::objects::kube::Pod;
 use crate::reading::candidate::{Candidate, Cause, Proximity};
 use crate::say;
@@ -28,13 +29,25 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     if row.status == "Running" && row.is_well() {
         return Ok(Inspected::default());
     }
-    let (pod, removal) = both(node.facts.pod(&row.ns, &row.name), Removal::of(node.facts, &[id]))?;
-    let replace = |precondition, wipe| removal.as_ref().map(|it| it.replace(precondition, wipe)).unwrap_or_default();
-    // The device of an OSD on a PVC or on LVM has no name of the node's kernel here.
+    let pod = node.facts.pod(&row.ns, &row.name)?;
     let path = env_of(pod, "ROOK_BLOCK_PATH").unwrap_or_default();
-    let Some(name) = path.strip_prefix("/dev/").filter(|name| !name.contains('/')) else {
-        return Ok(Inspected::default());
-    };
+    let steps = |disk| replacement::steps(node.facts, id, disk);
+    // The device of an OSD on a PVC or on LVM has no name of the node's kernel here.
+    let name = path.strip_prefix("/dev/").filter(|name| !name.contains('/'));
+    let reason = optional(failure_of(node.facts, row, pod))?.flatten().map_or("", |it| &it.name);
+    let is_unmapped =
+        || node.messages("mapvolume").any(|it| it.contains("no such file") || it.contains("does not exist"));
+    // A plain device that is not found may only have another name.
+    if reason == "unreadable" || (name.is_none() && (reason == "missing" || is_unmapped())) {
+        // Only a message shows it, and several OSDs that fail at once have another cause than their disks.
+        let is_alone = by_osd(node.facts.osd_pods()?).values().all(|osd| osd.id == id || osd.is_well());
+        return Ok(Inspected {
+            recovery: if is_alone { steps(replacement::Disk::Dead)? } else { Vec::new() },
+            ..Inspected::default()
+        });
+    }
+    let Some(name) = name else { return Ok(Inspected::default()) };
+    let (if_dead, if_wiped) = both(steps(replacement::Disk::Dead), steps(replacement::Disk::Wiped(path)))?;
     let judge = |output: &NodeOutput, _| {
         // Device names can change at boot, and Rook then searches all devices.
         let labelled = output.disks.iter().filter(|disk| disk.signature == Signature::Type(BLUESTORE.into())).count();
@@ -45,7 +58,7 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
         let running = here.values().filter(|osd| osd.is_well()).count();
         let is_reliable = labelled >= running && (labelled > 0 || output.detects_bluestore);
         // With more labels than running OSDs, one of them may be this OSD's under another name.
-        let replace = |precondition, wipe| if labelled > running { Vec::new() } else { replace(precondition, wipe) };
+        let replace = |steps| if labelled > running { Vec::new() } else { steps };
         let loss = say!(
             "a purged OSD cannot return, so objects that only it holds are lost; keep its disk until all PGs are clean"
         );
@@ -57,7 +70,7 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
                 Remedy::proved(say!("attach the disk again; the OSD then starts on its own").then_losing(loss, say!("If the disk is dead, purge the OSD once all PGs are active, and add a new disk")))
                     .step(look)
                     .step(Command::reads("dmesg -T").on(node.name))
-                    .steps(replace("if the disk is dead, and a new one is in", None)),
+                    .steps(replace(if_dead)),
                 node.evidence("/sys/class/block", format!("no {name}")),
             ),
             Some(Disk { signature: Signature::None, .. }) if output.is_in_use(name) => proved(
@@ -72,7 +85,7 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
                 say!("its device {} on {} has no BlueStore label: it was wiped or replaced", path, node.name),
                 Remedy::proved(say!("the data of osd.{} is gone, so the OSD must be replaced. First check that this is its disk, and wait until all PGs are active", id).then_losing(say!("if the OSD's disk is another one, objects that only it holds are lost"), say!("Purge it once all PGs are active, and restart the operator, which creates a new OSD on the disk")))
                     .step(look)
-                    .steps(replace("if this is the disk of the OSD", Some((node.name, path)))),
+                    .steps(replace(if_wiped)),
                 node.evidence(&format!("blkid -p {path}"), "no signature"),
             ),
             Some(Disk { signature: Signature::Type(other), .. }) if other != BLUESTORE => {

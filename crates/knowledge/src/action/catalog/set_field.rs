@@ -6,7 +6,8 @@ use crate::operation::keys;
 action! {
     /// Sets or removes fields of one object. The table below lists them all; a rollback has no way around it. Of the
     /// ConfigMaps only `rook-ceph-operator-config` and that of the CSI images are changed. Rook owns the pod templates of its daemons and of the CSI
-    /// drivers, and another image of the operator is an upgrade. Topology labels are not changed.
+    /// drivers, and another image of the operator is an upgrade. The exception is the tolerations of a mon, as Rook updates no mon without a quorum.
+    /// Topology labels are not changed.
     ///
     /// **Reach.** That of the field.
     ///
@@ -74,12 +75,17 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
         is_rollback && fields.iter().any(|(path, _)| path.ends_with(&["replicated".into(), "size".into()]));
     let stops_cleanup = fields.iter().all(|(path, _)| path.starts_with(&["spec".into(), "cleanupPolicy".into()]));
     let can_reconcile = if stops_cleanup { Precondition::MonsAreKnown } else { Precondition::OperatorCanStart };
+    let mon = object.name.strip_prefix("rook-ceph-mon-").filter(|_| object.is(Resource::Deployment));
     Some(
         Terms::applied(is_applied)
             .requiring(restarts_plugins.then_some(Precondition::MountsSurvive(plugins)))
             .requiring(
                 (write.starts_reconcile() && !restarts_plugins && !stops_cleanup)
                     .then_some(Precondition::KeepsNodePlugins),
+            )
+            .requiring(
+                mon.filter(|_| fields.iter().any(|(path, _)| path.ends_with(&["tolerations".into()])))
+                    .map(|id| Precondition::MonCanStop(id.into())),
             )
             .requiring(write.starts_csi_operator().then_some(Precondition::CsiOperatorCanStart))
             .requiring(restores_size.then_some(Precondition::PgsAreWhole))
@@ -140,6 +146,7 @@ fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool
                 || (key(3) == "priorityClassName" && object.is(Resource::Deployment));
             let is_named = |names: &[&str]| names.iter().any(|it| object.name.starts_with(it));
             match role::of(&object.name) {
+                Role::Mon if key(3) == "tolerations" && !is_rollback => Some(false),
                 _ if is_placement && !is_rollback => {
                     let is_operator = [OPERATOR, "ceph-csi-controller-manager"].contains(&&*object.name);
                     (is_operator || is_named(MULTUS) || is_named(KUBE_OVN)).then_some(false)

@@ -5,15 +5,18 @@ use serde_json::{Map, Value, json};
 
 use super::setting::{Field, Setting, settings};
 use super::{Fix, Origin, Workload, jobs};
+use crate::action::{Mutation, Object};
 use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::meant_for;
 use crate::checks::common::quantity::{bytes, text};
 use crate::checks::common::taints::{is_custom, is_tolerated};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, optional};
+use crate::checks::mon::{PREFIX, mons};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, PodSpec, Taint, Toleration};
 use crate::say;
+use crate::shell::Command;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 /// What Rook's chart requests for most pods, where no other value is known.
@@ -96,6 +99,11 @@ fn any_matches(terms: &[Value], node: &Node) -> bool {
             || term.matches(&node.metadata.labels)
     };
     terms.is_empty() || terms.iter().any(matches)
+}
+
+/// Whether the node has the labels that a `nodeAffinity` requires.
+pub(crate) fn has_required_labels(node_affinity: &Value, node: &Node) -> bool {
+    any_matches(terms(node_affinity), node)
 }
 
 fn has_labels(spec: &PodSpec, node: &Node) -> bool {
@@ -191,6 +199,24 @@ fn query(terms: &[Value]) -> String {
     Vec::from_iter(terms.iter().filter_map(|it| Some(LabelSelector::deserialize(it).ok()?.query()))).join("; ")
 }
 
+/// The patches that add tolerations to the mons that have no node. Rook updates a mon only while the others have a quorum without it.
+fn waiting_mons(facts: &Facts<'_>, workload: &Workload<'_>, added: &[Value]) -> Result<Vec<Mutation>, Gap> {
+    if workload.label("app") != "rook-ceph-mon" || workload.name.ends_with("-canary") {
+        return Ok(Vec::new());
+    }
+    let waiting = optional(mons(facts))?.into_iter().flatten().filter(|it| !it.pod.placed);
+    let names = waiting.map(|it| format!("{PREFIX}{}", it.id));
+    let read = facts.each(names, |facts, name| facts.whole(kinds::DEPLOYMENT, workload.ns, name))?;
+    let patches = read.seen.into_iter().filter_map(|(name, whole)| {
+        let mut all = whole?["spec"]["template"]["spec"]["tolerations"].as_array().cloned().unwrap_or_default();
+        all.retain(|it| !added.contains(it));
+        all.extend_from_slice(added);
+        let patch = json!({"spec": {"template": {"spec": {"tolerations": all}}}});
+        Some(Mutation::patch(Object::deployment(workload.ns, &name), patch))
+    });
+    Ok(patches.collect())
+}
+
 fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
     // The taints of Kubernetes and of known controllers show another fault, or a node that is not meant for storage.
     let mut candidates = nodes.iter().filter(|it| untolerated(it, workload.spec).all(is_custom));
@@ -205,13 +231,8 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
         (settings(facts, workload, Field::Tolerations)?, Vec::from_iter(untolerated(node, workload.spec)));
     let configured =
         Vec::from_iter(all.iter().flat_map(|it| Vec::<Toleration>::deserialize(&it.value).unwrap_or_default()));
-    // The pod may be older than its settings.
-    let Some(setting) = all.into_iter().next().filter(|_| !taints.iter().any(|it| is_tolerated(it, &configured)))
-    else {
-        return Ok(None);
-    };
-    let mut tolerations = setting.value.as_array().cloned().unwrap_or_default();
-    tolerations.extend(taints.iter().map(|taint| {
+    let Some(setting) = all.into_iter().next() else { return Ok(None) };
+    let added = Vec::from_iter(taints.iter().map(|taint| {
         let old =
             previous.iter().flat_map(|it| &it.tolerations).find(|it| it.covers(taint) && origin == Origin::Previous);
         let fields =
@@ -219,10 +240,19 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
         let set = ["key", "operator", "value", "effect"].into_iter().zip(fields).filter(|(_, it)| !it.is_empty());
         Value::from(Map::from_iter(set.map(|(key, value)| (key.to_owned(), value.into()))))
     }));
+    let tolerations = [setting.value.as_array().cloned().unwrap_or_default(), added.clone()].concat();
+    let of_mons = waiting_mons(facts, workload, &added)?;
     let names = listed(taints.iter().map(ToString::to_string));
     let summary = say!("add a toleration for {} to {} in {}", names.clone(), setting.field(&[]), setting.object());
     let culprit = (taints[0].key.clone(), say!("it does not tolerate the taint {}", names));
-    let fix = Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)?;
+    // The pod may be older than its settings.
+    let fix = if taints.iter().any(|it| is_tolerated(it, &configured)) {
+        let summary = say!("add the toleration to the Deployments of the mons that wait, which Rook has not updated");
+        (!of_mons.is_empty()).then(|| Fix::of_command(summary, Command::of(of_mons), setting.evidence(&[]), origin))
+    } else {
+        Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)?
+            .map(|fix| Fix { command: Command::of(of_mons.into_iter().chain(fix.command.writes().to_vec())), ..fix })
+    };
     match fix.map(|fix| Fix { culprit, ..fix }) {
         Some(fix) if workload.component.selects_disks() => with_disk_hazard(facts, fix).map(Some),
         fix => Ok(fix),

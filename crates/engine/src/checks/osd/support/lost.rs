@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::walk::{Osd, Stop, walk};
 use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::osds::{is_crush_host, is_osd_starting};
-use crate::checks::osd::{OsdPods, by_osd};
+use crate::checks::osd::{OsdPods, by_osd, deployed};
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known};
 use crate::objects::ceph::{OsdTree, Status, TreeNode};
 
@@ -20,11 +21,6 @@ pub(crate) struct Lost<'s> {
 }
 
 impl Lost<'_> {
-    /// Out of service or destroyed for disk replacement, with nothing that should run. OSD013 reports these.
-    fn is_retired(&self) -> bool {
-        self.pods.is_none() && self.ceph.is_some_and(|osd| osd.reweight == 0.0 || osd.status == "destroyed")
-    }
-
     pub fn is_starting(&self) -> bool {
         self.is_in_progress
     }
@@ -59,7 +55,13 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     let are_down = status.is_some_and(|status| status.osdmap.num_up_osds < status.osdmap.num_osds);
     let tree = if are_down { known(facts.osd_tree().settled()?, &mut gaps) } else { None };
     let mut sight = Sight { lost: Vec::new(), pods, status, tree, blind: gaps };
-    sight.find();
+    sight.find(None);
+    if !facts.cluster()?.external
+        && sight.lost.iter().any(|osd| osd.pods.is_none())
+        && let Some(deployed) = known(facts.daemon_deployments().settled()?, &mut sight.blind).map(deployed)
+    {
+        sight.find(Some(&deployed));
+    }
     sight.find_hosts(facts)?;
     let starting = facts.each(&mut sight.lost, |facts, osd| is_osd_starting(facts, osd.id))?;
     starting.seen.into_iter().for_each(|(osd, is_starting)| osd.is_in_progress = is_starting);
@@ -67,18 +69,18 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
 }
 
 impl<'s> Sight<'s> {
-    fn find(&mut self) {
-        let all = self.tree.into_iter().flat_map(|tree| tree.osds().chain(&tree.stray));
-        let ceph: BTreeMap<i64, &TreeNode> = all.filter(|osd| osd.is_down()).map(|osd| (osd.id, osd)).collect();
-        let not_ready = self.pods.values().filter(|pods| !pods.is_well()).map(|pods| pods.id);
-        let ids: BTreeSet<i64> = ceph.keys().copied().chain(not_ready).collect();
-        let lost = ids.into_iter().map(|id| {
-            let pods = self.pods.get(&id).cloned();
-            let by_pod = pods.as_ref().and_then(OsdPods::node);
-            let host = by_pod.or_else(|| self.tree?.host_of(id)).unwrap_or_default().to_owned();
-            Lost { id, ceph: ceph.get(&id).copied(), pods, host, is_in_progress: false }
-        });
-        self.lost = lost.filter(|osd| !osd.is_retired()).collect();
+    fn find(&mut self, deployed: Option<&BTreeSet<i64>>) {
+        let is_lost = |osd: &Osd<'_>| {
+            matches!(osd.stop, Some(Stop::PodNotReady | Stop::Down))
+                || osd.pods.as_ref().is_some_and(|it| !it.is_well())
+        };
+        let lost = walk(&self.pods, deployed, self.tree).into_iter().filter(is_lost).map(
+            |Osd { id, in_map, pods, .. }| {
+                let host = pods.as_ref().and_then(OsdPods::node).or_else(|| self.tree?.host_of(id)).unwrap_or_default();
+                Lost { id, ceph: in_map.filter(|it| it.is_down()), pods, host: host.to_owned(), is_in_progress: false }
+            },
+        );
+        self.lost = lost.collect();
     }
 
     /// A pod that is not placed names its node in its selector.

@@ -8,23 +8,17 @@ use crate::objects::kube::{Pod, ReplicaSet};
 use crate::say;
 
 /// The container in which Rook opens an encrypted PVC.
-const OPENS: &str = "encryption-open";
+pub(crate) const OPENS: &str = "encryption-open";
 const DEVICE_SET: &str = "ceph.rook.io/DeviceSet";
 
 /// Explains an OSD on a PVC that finds no data, where the last Deployment opened an encrypted disk and this one does not.
 pub(crate) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -> Result<Finding, Gap> {
-    let Some(set) = pod.metadata.labels.get(DEVICE_SET) else { return Ok(finding) };
-    if pod.spec.init_containers.iter().any(|container| container.name == OPENS) {
+    let (Some(set), Ok(Some(before))) =
+        (pod.metadata.labels.get(DEVICE_SET), last_encrypted(facts, id, pod).settled()?)
+    else {
         return Ok(finding);
-    }
+    };
     let ns = &pod.metadata.namespace;
-    let sets = Select::label(format!("app=rook-ceph-osd,ceph-osd-id={id}"));
-    let Ok(sets) = facts.list::<ReplicaSet>(Some(ns), sets).settled()? else { return Ok(finding) };
-    let opened = sets.iter().filter(|set| {
-        let containers = set.spec.template["spec"]["initContainers"].as_array();
-        containers.into_iter().flatten().any(|container| container["name"] == OPENS)
-    });
-    let Some(before) = opened.max_by_key(|set| set.metadata.creation_timestamp) else { return Ok(finding) };
     let summary = say!(
         "osd.{} does not start: its disk is encrypted, and nothing unlocks it, as device set {} no longer has encrypted: true",
         id,
@@ -38,4 +32,17 @@ pub(crate) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -
     let seen = Evidence::field(&ObjectRef::of::<ReplicaSet>(&before.metadata), "spec.template", format!("had {OPENS}"));
     let gone = Evidence::field(&deployment(ns, id), "spec.template", format!("has no {OPENS}"));
     Ok(Finding { summary, remedy, ..finding }.evidence([seen, gone]))
+}
+
+/// The newest ReplicaSet that opened the disk, if this pod of a device set does not.
+pub(crate) fn last_encrypted<'s>(facts: &Facts<'s>, id: i64, pod: &Pod) -> Result<Option<&'s ReplicaSet>, Gap> {
+    if !pod.metadata.labels.contains_key(DEVICE_SET) || pod.spec.init_containers.iter().any(|it| it.name == OPENS) {
+        return Ok(None);
+    }
+    let sets = Select::label(format!("app=rook-ceph-osd,ceph-osd-id={id}"));
+    let opened = facts.list::<ReplicaSet>(Some(&pod.metadata.namespace), sets)?.iter().filter(|set| {
+        let containers = set.spec.template["spec"]["initContainers"].as_array();
+        containers.into_iter().flatten().any(|container| container["name"] == OPENS)
+    });
+    Ok(opened.max_by_key(|set| set.metadata.creation_timestamp))
 }

@@ -4,7 +4,8 @@ use crate::check::{Evidence, Finding, Remedy, Severity};
 use crate::checks::common::commands::ceph;
 use crate::checks::common::health::failing_disks;
 use crate::checks::common::osds::names;
-use crate::checks::osd::of_osds;
+use crate::checks::osd::support::walk::{Stop, stopped_at, walk};
+use crate::checks::osd::{by_osd, of_osds};
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::ceph::Status;
 use crate::operation::CephChange;
@@ -15,8 +16,8 @@ pub(crate) fn finding(facts: &Facts<'_>, status: &Status) -> Result<Option<Findi
     if status.osdmap.num_in_osds.is_none_or(|count| count >= status.osdmap.num_up_osds) {
         return Ok(None);
     }
-    let out = facts.osd_tree()?.osds().filter(|osd| osd.status == "up" && osd.reweight == 0.0);
-    let out: Vec<i64> = out.map(|osd| osd.id).collect();
+    let osds = walk(&by_osd(facts.osd_pods()?), None, Some(facts.osd_tree()?));
+    let out: Vec<i64> = stopped_at(&osds, Stop::Out).iter().map(|osd| osd.id).collect();
     let states = &status.pgmap.pgs_by_state;
     let is_settled = states.iter().all(|it| it.state_name.starts_with("active+clean"));
     let Some(stuck) = states.iter().find(|it| is_settled && !out.is_empty() && it.state_name.contains("remapped"))
