@@ -8,5 +8,5 @@ patch:
 expect:
   finds:
   - {code: MON006, says: [patch deployment rook-ceph-mon-b, patch cephcluster]}
-  - {code: NODE008, says: [kubectl taint node birch-w2]}
+  - {code: NODE008, says: [kubectl taint node birch-w2, Other daemons or nodes need the same]}
   roots: [NODE008]

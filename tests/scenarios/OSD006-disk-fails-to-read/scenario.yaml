@@ -8,4 +8,4 @@ write:
     ERROR: osd init failed: (5) Input/output error
 expect:
   finds:
-  - {code: OSD006, says: [purge-osd 2, "if the disk is dead, and a new one is in"], never: [osd.rook.io/replace]}
+  - {code: OSD006, says: [purge-osd 2, "if the disk is dead, and a new one is in"], never: [osd.rook.io/replace, --replicas=0]}

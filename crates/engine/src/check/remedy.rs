@@ -4,8 +4,10 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
+use crate::action::Mutation;
 use crate::knowledge::Change;
 use crate::lang::Text;
+use crate::operation::Edit;
 use crate::shell::{Command, lines};
 
 /// The action to take.
@@ -105,9 +107,12 @@ impl Remedy {
         self.step(Command::undeclared(command).when(when))
     }
 
-    /// Adds these steps, in place of a shorter option that begins as they do.
+    /// Adds these steps, in place of a shorter option that begins as they do, or only stops the daemon.
     pub(crate) fn with_option(mut self, option: Vec<Command>) -> Self {
-        if let Some(at) = self.steps.iter().position(|it| option.first().is_some_and(|first| first.text == it.text)) {
+        let Some(first) = option.first() else { return self };
+        let is_replaced =
+            |it: &Command| it.text == first.text || matches!(it.writes(), [Mutation::Edit(_, Edit::Scale(0))]);
+        if let Some(at) = self.steps.iter().position(is_replaced) {
             self.edit_steps(|steps| {
                 drop(steps.drain(at..=at + steps[at + 1..].iter().take_while(|it| it.follows()).count()))
             });

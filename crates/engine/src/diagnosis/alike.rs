@@ -117,10 +117,18 @@ pub(super) fn incidents(
             findings[at].finding.remedy.commands.is_empty(),
         )
     });
-    let mut first = BTreeMap::new();
+    let (mut first, mut tainted) = (BTreeMap::new(), BTreeSet::new());
     for at in roots {
         let root = cause(&findings[at], analyses).map_or(at, |cause| *first.entry(cause).or_insert(at));
         findings[at].causes.extend((root != at).then(|| (root, say!("it has the same cause"))));
+        let (own, of_root) = (&findings[at].finding.remedy, &findings[root].finding.remedy);
+        if own.commands != of_root.commands && own.steps.iter().any(|it| removed_taint(it).is_some()) {
+            tainted.insert(root);
+        }
+    }
+    for root in tainted {
+        let summary = &mut findings[root].finding.remedy.summary;
+        *summary = say!("{}. Other daemons or nodes need the same: `fix` goes on with them", *summary);
     }
 
     without_the_others(findings, &stands_for)

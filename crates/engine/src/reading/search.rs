@@ -12,6 +12,7 @@ use super::{
 use crate::check::{Confidence, Evidence, Finding, Source};
 use crate::checks::common::known::running;
 use crate::checks::common::workloads::component::sidecar_key;
+use crate::checks::osd::support::replacement;
 use crate::components::daemons::daemon_of_pod;
 use crate::facts::{Facts, Gap, both};
 use crate::knowledge::{self, Versions};
@@ -39,6 +40,8 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     let (backend, around) = nearby?;
     let said: Vec<&Observation> = backend.iter().chain(&quoted).chain(&around).collect();
     let inspected = node::inspect(facts, state(check, finding), finding, &said);
+    let inspected = both(inspected, replacement::of_failing_disk(facts, finding))
+        .map(|(it, steps)| node::Inspected { recovery: [it.recovery, steps].concat(), ..it });
     let ((), inspected) = both(add(facts, finding, said.iter().copied(), &versions, &mut analysis), inspected)?;
     add(facts, finding, inspected.messages.iter(), &versions, &mut analysis)?;
     analysis.others.extend(inspected.candidates);

@@ -6,9 +6,8 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::changed_options;
-use crate::checks::common::health::{FAILING_DISK, daemons, osds_of};
+use crate::checks::common::health::daemons;
 use crate::checks::common::known::{named_by, remedy_by};
-use crate::checks::osd::support::replacement::{self, Disk};
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Unknown, Why, kinds};
 use crate::knowledge::health_message;
 use crate::objects::ceph::HealthCheck;
@@ -42,7 +41,7 @@ check! {
     /// # References
     /// Ceph: "Health checks", "CephFS health messages".
     "CEPH001" "health-code" Ceph,
-    needs: [Discovery, CephHealth, CephStatus, CephClusters, Operators, Objects, OsdPods, OsdDump, OsdTree, Pools, CrushRules],
+    needs: [Discovery, CephHealth, CephStatus, CephClusters, Operators, Objects],
     breaks: Clean,
 }
 
@@ -64,11 +63,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let finding = finding(facts, cluster, code, check, &said);
         match code.as_str() {
             _ if finding.severity == Severity::Info => Ok(finding),
-            _ if FAILING_DISK.contains(&code.as_str()) && !cluster.external => {
-                let Some(osd) = osds_of(check).first().copied() else { return Ok(finding) };
-                let steps = replacement::steps(facts, osd, Disk::Failing)?;
-                Ok(Finding { remedy: finding.remedy.clone().with_option(steps), ..finding })
-            }
             trimming::CODE => trimming::explain(facts, health, finding),
             "PG_NOT_SCRUBBED" | "PG_NOT_DEEP_SCRUBBED" => {
                 changed_options::blamed(facts, code, finding.summary.clone(), None, finding)

@@ -142,12 +142,16 @@ pub(super) fn failed<'p>(facts: &Facts<'_>, pod: &'p Pod) -> Option<&'p Containe
 }
 
 /// Why the pod of an OSD keeps failing, by its log.
-pub(crate) fn failure_of(facts: &Facts<'_>, row: &PodRow, pod: &Pod) -> Result<Option<&'static Failure>, Gap> {
+pub(crate) fn failure_of<'s>(
+    facts: &Facts<'s>,
+    row: &PodRow,
+    pod: &Pod,
+) -> Result<Option<(&'static Failure, &'s LogLine)>, Gap> {
     let is_killed = |status: &&ContainerStatus| {
         pod.container(&status.name).is_some_and(|it| memory::has_lost_child(pod, it, status))
     };
     let Some(status) = failed(facts, pod).filter(|it| !is_killed(it)) else { return Ok(None) };
-    Ok(last_words(facts, row, status)?.and_then(reason).map(|(failure, _)| failure))
+    Ok(last_words(facts, row, status)?.and_then(reason))
 }
 
 /// Log of the failed run. It gives the reason; the crash itself is known without it.

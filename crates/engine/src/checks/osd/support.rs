@@ -4,6 +4,7 @@ pub(crate) mod changed_chunks;
 pub(crate) mod claimed_device;
 pub(crate) mod coarse_pool;
 pub(crate) mod crash_reasons;
+pub(crate) mod dead_disk;
 pub(crate) mod drains_held;
 pub(crate) mod full_ratio;
 pub(crate) mod ghost_space;

@@ -5,8 +5,7 @@ use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
 use crate::checks::common::node_access::Access;
 use crate::checks::common::workloads::{Workload, memory};
 use crate::checks::node::memory_limit_too_small::more_memory;
-use crate::checks::osd::osd_crashing::failure_of;
-use crate::checks::osd::support::replacement;
+use crate::checks::osd::support::{dead_disk, replacement};
 use crate::checks::osd::{by_osd, env_of};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
 use crate::facts::{Facts, Gap, Inspection, both, optional};
@@ -34,20 +33,11 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     let steps = |disk| replacement::steps(node.facts, id, disk);
     // The device of an OSD on a PVC or on LVM has no name of the node's kernel here.
     let name = path.strip_prefix("/dev/").filter(|name| !name.contains('/'));
-    let reason = optional(failure_of(node.facts, row, pod))?.flatten().map_or("", |it| &it.name);
-    let is_unmapped =
-        || node.messages("mapvolume").any(|it| it.contains("no such file") || it.contains("does not exist"));
-    // A plain device that is not found may only have another name.
-    if reason == "unreadable" || (name.is_none() && (reason == "missing" || is_unmapped())) {
-        // Only a message shows it, and several OSDs that fail at once have another cause than their disks.
-        let is_alone = by_osd(node.facts.osd_pods()?).values().all(|osd| osd.id == id || osd.is_well());
-        return Ok(Inspected {
-            recovery: if is_alone { steps(replacement::Disk::Dead)? } else { Vec::new() },
-            ..Inspected::default()
-        });
+    if let Some(disk) = optional(dead_disk::by_message(node.facts, row, pod, name.is_some()))?.flatten() {
+        return Ok(Inspected { recovery: steps(disk)?, ..Inspected::default() });
     }
     let Some(name) = name else { return Ok(Inspected::default()) };
-    let (if_dead, if_wiped) = both(steps(replacement::Disk::Dead), steps(replacement::Disk::Wiped(path)))?;
+    let (if_dead, if_wiped) = both(steps(replacement::Disk::Missing), steps(replacement::Disk::Wiped(path)))?;
     let judge = |output: &NodeOutput, _| {
         // Device names can change at boot, and Rook then searches all devices.
         let labelled = output.disks.iter().filter(|disk| disk.signature == Signature::Type(BLUESTORE.into())).count();

@@ -240,13 +240,14 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
         let set = ["key", "operator", "value", "effect"].into_iter().zip(fields).filter(|(_, it)| !it.is_empty());
         Value::from(Map::from_iter(set.map(|(key, value)| (key.to_owned(), value.into()))))
     }));
-    let tolerations = [setting.value.as_array().cloned().unwrap_or_default(), added.clone()].concat();
+    let missing = taints.iter().zip(&added).filter(|(it, _)| !is_tolerated(it, &configured)).map(|(_, it)| it);
+    let tolerations = Vec::from_iter(setting.value.as_array().into_iter().flatten().chain(missing).cloned());
     let of_mons = waiting_mons(facts, workload, &added)?;
     let names = listed(taints.iter().map(ToString::to_string));
     let summary = say!("add a toleration for {} to {} in {}", names.clone(), setting.field(&[]), setting.object());
     let culprit = (taints[0].key.clone(), say!("it does not tolerate the taint {}", names));
     // The pod may be older than its settings.
-    let fix = if taints.iter().any(|it| is_tolerated(it, &configured)) {
+    let fix = if taints.iter().all(|it| is_tolerated(it, &configured)) {
         let summary = say!("add the toleration to the Deployments of the mons that wait, which Rook has not updated");
         (!of_mons.is_empty()).then(|| Fix::of_command(summary, Command::of(of_mons), setting.evidence(&[]), origin))
     } else {

@@ -50,7 +50,13 @@ pub(crate) fn finding(facts: &Facts<'_>, id: &str, address: &str) -> Result<Opti
             ),
         ),
         Some(service) => {
-            let Some((summary, field, value)) = wrong_field(service, own, id, address) else { return Ok(None) };
+            // A bundle may lack the selectors of all Services.
+            let has_selectors = services.iter().any(|it| !it.spec.selector.is_empty());
+            let unselected = (has_selectors && service.spec.selector.is_empty())
+                .then(|| (say!("the Service of mon.{} has no selector", id), "spec.selector", "not set".to_owned()));
+            let Some((summary, field, value)) = wrong_field(service, own, id, address).or(unselected) else {
+                return Ok(None);
+            };
             let remedy = Remedy::proved(say!("restart the operator, which writes the Service {} again", name));
             (summary, Evidence::field(&object, field, value), remedy.step(operator::restart(&cluster.operator_ns)))
         }
@@ -64,7 +70,8 @@ pub(crate) fn finding(facts: &Facts<'_>, id: &str, address: &str) -> Result<Opti
 fn wrong_field(service: &Service, own: &Deployment, id: &str, address: &str) -> Option<(Text, &'static str, String)> {
     let ports = &service.spec.ports;
     let port = address.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
-    if let Some(port) = port.filter(|port| ports.iter().all(|it| it.port != *port)) {
+    let mut required = port.into_iter().chain((!ports.is_empty()).then_some(3300));
+    if let Some(port) = required.find(|port| ports.iter().all(|it| it.port != *port)) {
         let summary = say!("mon.{} has address {}, but its Service has no port {}", id, address, port);
         return Some((summary, "spec.ports", Vec::from_iter(ports.iter().map(|it| it.port.to_string())).join(", ")));
     }

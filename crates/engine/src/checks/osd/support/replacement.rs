@@ -1,8 +1,12 @@
 //! The steps that replace the disk of an OSD: a plain device, a logical volume or a PVC, encrypted or not.
 
+use serde_json::Value;
+
 use super::lost_encryption::{OPENS, last_encrypted};
 use crate::action::Mutation;
+use crate::check::Finding;
 use crate::checks::common::ceph_commands::mark_out;
+use crate::checks::common::health::FAILING_DISK;
 use crate::checks::common::operator::{self, rook_version};
 use crate::checks::common::osd_removal::{Removal, erase_labels};
 use crate::checks::osd::{by_osd, deployment, env_of};
@@ -17,7 +21,9 @@ const PVC: &str = "ceph.rook.io/pvc";
 pub(crate) enum Disk<'d> {
     /// Its OSD still runs.
     Failing,
-    Dead,
+    /// It is still in the node.
+    Unreadable,
+    Missing,
     /// This device has lost its label, and is used again.
     Wiped(&'d str),
 }
@@ -26,6 +32,15 @@ pub(crate) enum Disk<'d> {
 pub(crate) fn steps(facts: &Facts<'_>, id: i64, disk: Disk<'_>) -> Result<Vec<Command>, Gap> {
     let facts = &facts.fresh();
     Ok(optional(read(facts, id, disk))?.flatten().unwrap_or_default())
+}
+
+/// For a finding about a health code that names the disk of one OSD.
+pub(crate) fn of_failing_disk(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Command>, Gap> {
+    let osds = Vec::from_iter(finding.at.iter().filter_map(|it| it.as_daemon("osd")?.parse().ok()));
+    match (&osds[..], finding.detail.as_deref()) {
+        ([id], Some(code)) if FAILING_DISK.contains(&code) => steps(facts, *id, Disk::Failing),
+        _ => Ok(Vec::new()),
+    }
 }
 
 fn read(facts: &Facts<'_>, id: i64, disk: Disk<'_>) -> Result<Option<Vec<Command>>, Gap> {
@@ -45,20 +60,24 @@ fn read(facts: &Facts<'_>, id: i64, disk: Disk<'_>) -> Result<Option<Vec<Command
     let restart = operator::restart(&cluster.operator_ns);
     let has_procedure = version.flatten().is_some_and(|it| it >= (1, 21, 0)) && suits_procedure(object);
     // It waits for safe-to-destroy, and needs the old disk until then.
-    if has_procedure && pvc.is_none() && !removal.needs_force && !matches!(disk, Disk::Wiped(_)) {
+    if has_procedure && pvc.is_none() && !removal.needs_force && matches!(disk, Disk::Failing | Disk::Unreadable) {
         let annotate =
             format!("kubectl -n {ns} annotate deployment {name} osd.rook.io/replace=yes-really-replace-osd-{id}");
         let ready = r"'--for=jsonpath={.metadata.annotations.osd\.rook\.io/replace-ready-for-swap}=true'";
         return Ok(removal.guarded(&annotate).map(|annotate| {
             vec![
-                annotate.when("to replace the disk").note("Rook destroys the OSD once it is safe to destroy"),
+                annotate
+                    .when("if the disk is failing, and still in the node")
+                    .note("Rook destroys the OSD once it is safe to destroy"),
                 Command::reads(format!("kubectl -n {ns} wait deployment {name} {ready} --timeout=72h")).after_that(),
                 restart.next_when("when that has returned, and you have then swapped the disk"),
             ]
         }));
     }
     // A purge would leave its volume on the shared device, where ceph-volume then finds no room for the new one.
-    if pvc.is_none() && ["ROOK_METADATA_DEVICE", "ROOK_WAL_DEVICE"].iter().any(|it| is_set(pod, it)) {
+    let has_metadata_device = configured(object, "metadataDevice").any(|it| it != "")
+        || ["ROOK_METADATA_DEVICE", "ROOK_WAL_DEVICE"].iter().any(|it| is_set(pod, it));
+    if pvc.is_none() && has_metadata_device {
         return Ok(None);
     }
     let is_safe = optional(facts.is_safe_to_destroy(id))?;
@@ -94,8 +113,8 @@ fn read(facts: &Facts<'_>, id: i64, disk: Disk<'_>) -> Result<Option<Vec<Command
     });
     steps[0] = steps[0].clone().when(match disk {
         Disk::Failing => "to replace the disk",
-        Disk::Dead if pvc.is_some() => "if the volume of the OSD is lost",
-        Disk::Dead => "if the disk is dead, and a new one is in",
+        Disk::Unreadable | Disk::Missing if pvc.is_some() => "if the volume of the OSD is lost",
+        Disk::Unreadable | Disk::Missing => "if the disk is dead, and a new one is in",
         Disk::Wiped(_) => "if this is the disk of the OSD",
     });
     Ok(Some(steps))
@@ -106,15 +125,21 @@ fn is_set(pod: &Pod, variable: &str) -> bool {
     all.any(|it| it.name == variable && !it.value.is_empty())
 }
 
-/// Rook refuses its own procedure for several OSDs on one device, and runs it in its health check.
-fn suits_procedure(cluster: &CephCluster) -> bool {
-    let (spec, storage) = (&cluster.spec.all, &cluster.spec.storage);
+/// The values of a key in all the `config` sections of `spec.storage`.
+fn configured<'c>(cluster: &'c CephCluster, key: &'c str) -> impl Iterator<Item = &'c Value> {
+    let storage = &cluster.spec.storage;
     let devices = storage.devices.iter().chain(storage.nodes.iter().flat_map(|it| &it.devices));
     let configs =
         storage.nodes.iter().map(|it| &it.config).chain(devices.map(|it| &it.config)).chain([&storage.config]);
+    configs.filter_map(move |it| it.get(key))
+}
+
+/// Rook refuses its own procedure for several OSDs on one device, and runs it in its health check.
+fn suits_procedure(cluster: &CephCluster) -> bool {
+    let spec = &cluster.spec.all;
     spec["removeOSDsIfOutAndSafeToRemove"] != true
         && spec["healthCheck"]["daemonHealth"]["osd"]["disabled"] != true
-        && configs.filter_map(|it| it.get("osdsPerDevice")).all(|it| it == "1")
+        && configured(cluster, "osdsPerDevice").all(|it| it == "1")
 }
 
 /// The device-mapper name that outlives the OSD's pod: of its encrypted PVC, or of a logical volume that ceph-volume has created for it.
