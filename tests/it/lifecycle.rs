@@ -28,12 +28,19 @@ fn screen_and_why_show_the_first_step_that_has_not_happened() {
             "on node3: ✔ node selected · ✔ prepare job ran · ✖ device accepted",
         ),
         ("leftover-key-blocks-new-osd", "node/node1", "✔ device accepted · ✖ ID and key created"),
+        ("bootstrap-osd-has-other-caps", "node/node1", "✔ device accepted · ✖ ID and key created"),
     ] {
         for arguments in ["diagnose", &format!("why {object}")] {
             let screen = output(capture(name), arguments);
             assert!(screen.contains(steps), "{name}, {arguments}: {screen}");
         }
     }
+}
+
+#[test]
+fn failed_update_is_the_step_of_the_osd_that_the_error_names() {
+    let why = |osd: &str| output(capture("device-class-set-twice"), &format!("why {osd}"));
+    assert!(why("osd.2").contains("✖ may be updated") && !why("osd.1").contains("may be updated"), "{}", why("osd.2"));
 }
 
 #[test]

@@ -212,3 +212,6 @@ reused-disk-has-lvm-label: {truth: The new disk of node3 has the label of an LVM
 vm-encrypted-osd-disk-swapped: {truth: The disk of an encrypted OSD was swapped for an empty one., roots: [OSD006], says: [no disk of its node], lacks_data: true}
 taint-keeps-two-mons-off: {truth: 'One taint on two nodes keeps their mons off, so there is no quorum. Ceph still warned of the heartbeats of a removed OSD.', roots: [MON006], confidence: high, says: [dedicated=storage], lacks_data: true}
 taint-evicts-a-node: {truth: A NoExecute taint has evicted every daemon of node3., roots: [NODE008], confidence: high, says: [dedicated=gpu]}
+noup-left-on-a-host: {truth: 'noup is set on node2, so its OSD cannot boot again.', roots: [OSD011], says: [noup is set on node2]}
+bootstrap-osd-has-other-caps: {truth: 'client.bootstrap-osd has read-only caps, so the new disk of node1 gets no id.', roots: [OSD002], says: [other caps], never: [no quorum], lacks_data: true}
+device-class-set-twice: {truth: 'A label and the spec both set the device class of node3, so osd.2 is not updated.', roots: [OPR004], says: [set twice]}

@@ -38,8 +38,12 @@ pub(super) fn walk(facts: &Facts<'_>, node: &str) -> Result<Option<Lifecycle>, G
     let accepted = |device: &str| after_job(device)?.then(say!("device accepted"), || Ok(Outcome::Passed));
     if has_failed {
         let free = Vec::from_iter(read.devices.iter().filter(|it| it.verdict == Verdict::Free));
-        let ([device], Some(command)) = (&free[..], prepare_error::last_command(log)) else { return at_job() };
-        let step = if command.contains(" osd new ") { say!("ID and key created") } else { say!("disk prepared") };
+        let [device] = free[..] else { return at_job() };
+        let step = match prepare_error::last_command(log) {
+            Some(command) if !command.contains(" osd new ") => say!("disk prepared"),
+            None if !prepare_error::lacks_bootstrap_key(log) => return at_job(),
+            _ => say!("ID and key created"),
+        };
         return accepted(&device.name)?.then(step, || Ok(Outcome::Failed)).map(Some);
     }
     // With all devices, one that is skipped may be the host's own.

@@ -5,6 +5,7 @@ use crate::check::{Finding, Severity};
 use crate::checks::common::health::osds_of;
 use crate::checks::common::operator::operator_log;
 use crate::checks::img::upgrade_blocked::{held, refused_osds};
+use crate::checks::opr::reconcile_failing::error_of_cluster;
 use crate::checks::osd::by_osd;
 use crate::checks::osd::support::walk::{self, Stop};
 use crate::components::pods::is_lost;
@@ -40,6 +41,9 @@ pub(super) fn walk(facts: &Facts<'_>, id: i64) -> Result<Option<Lifecycle>, Gap>
             })
         })
         .and_then(|walk| match optional(held_update(facts, id))?.flatten() {
+            None if optional(has_failed_update(facts, id))? == Some(true) => {
+                walk.then(say!("may be updated"), || Ok(Outcome::Failed))
+            }
             // Nothing shows that an OSD may be updated until Rook tries.
             None => Ok(walk),
             Some(it) if it.severity == Severity::Info => walk.then(say!("may be updated"), || Ok(Outcome::InProgress)),
@@ -53,4 +57,15 @@ fn held_update(facts: &Facts<'_>, id: i64) -> Result<Option<Finding>, Gap> {
     let Some(finding) = held(facts, facts.ceph_cluster()?)? else { return Ok(None) };
     let refused = operator_log(facts)?.map(|(_, log)| refused_osds(facts, log)).unwrap_or_default();
     Ok(refused.iter().any(|it| i64::from(*it) == id).then_some(finding))
+}
+
+/// Whether the operator's current error is about the update of this OSD.
+fn has_failed_update(facts: &Facts<'_>, id: i64) -> Result<bool, Gap> {
+    let messages = [format!("failed to update OSD {id}"), format!("failed to rotate cephx key for OSD {id}")];
+    let names_it = |error: &str, message: &String| error.split(message).skip(1).any(|it| it.starts_with([':', '.']));
+    // In the log, the errors of single OSDs are on lines of their own.
+    let of_cluster = facts.cluster_events()?.iter().filter(|it| it.involved_object.kind == "CephCluster");
+    let newest = of_cluster.filter(|it| it.reason == "ReconcileFailed").max_by_key(|it| it.last_seen());
+    Ok(newest.is_some_and(|event| messages.iter().any(|it| names_it(&event.message, it)))
+        && error_of_cluster(facts)?.is_some())
 }

@@ -103,6 +103,17 @@ messages:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the node reaches the mons'}
   seen: 'failed to configure devices: failed to generate osd keyring: failed to get or create auth key for client.bootstrap-osd: failed get-or-create-key client.bootstrap-osd: exit status 1'
   source: https://github.com/rook/rook/issues/13471
+- id: rook-bootstrap-osd-has-other-caps
+  says: 'failed to get or create auth key for client.bootstrap-osd: failed get-or-create-key client.bootstrap-osd: exit status 22'
+  lasts: true
+  means: client.bootstrap-osd has other caps than the prepare job asks for, so the mons refuse its key
+  cure: Give client.bootstrap-osd only the cap mon "allow profile bootstrap-osd". Then restart the operator.
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.bootstrap-osd | grep caps'}
+  - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth caps client.bootstrap-osd mon "allow profile bootstrap-osd"', if: 'if it has other caps'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: then}
+  seen: 'failed to configure devices: failed to generate osd keyring: failed to get or create auth key for client.bootstrap-osd: failed get-or-create-key client.bootstrap-osd: exit status 22'
+  source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/init.go
 - id: rook-initializing-pool
   says: 'initializing pool "{pool}"'
   in: [rook-ceph-operator]

@@ -200,7 +200,8 @@ fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow
         }
         None => finding(severity, ObjectRef::cluster(cluster), summary, vec![unset]).detail(bucket),
     };
-    found.evidence([line])
+    let below = tree.filter(|_| flags.iter().any(|it| it == NOUP)).into_iter().flat_map(|it| it.osds_below(bucket));
+    found.at(below.filter(|osd| osd.is_down()).map(|osd| Place::daemon("osd", osd.id))).evidence([line])
 }
 
 fn on_classes_and_osds(cluster: &Cluster, dump: &OsdDump) -> Vec<Finding> {

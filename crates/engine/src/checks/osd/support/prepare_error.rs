@@ -20,6 +20,11 @@ pub(crate) fn last_command(log: &Log) -> Option<&str> {
     Some(&last_run(log)?.first()?.text)
 }
 
+/// Whether it has not got the key with which it creates ids.
+pub(crate) fn lacks_bootstrap_key(log: &Log) -> bool {
+    last_message(log).and_then(<[_]>::first).is_some_and(|it| it.text.contains("failed to generate osd keyring"))
+}
+
 /// The error of that program.
 pub(crate) fn of_command(log: &Log) -> Option<(&str, &LogLine)> {
     let mut errors = last_run(log)?.iter().filter_map(|line| Some((line.text.split_once("stderr: ")?.1.trim(), line)));

@@ -55,8 +55,8 @@ pub(crate) fn host_osds<'s>(facts: &Facts<'s>) -> Result<BTreeMap<i64, OsdPods<'
     Ok(osds)
 }
 
-/// The finding about missing OSDs with its cause, if they are all of one node that `spec.placement` excludes. Other checks report
-/// a node that is cordoned or not Ready.
+/// The finding about missing OSDs with its cause, if they are all of one node that is cordoned, or that `spec.placement`
+/// excludes. Another check reports a node that is not Ready.
 pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
     let (facts, cluster) = (&facts.fresh(), facts.cluster()?);
     let nodes = Vec::from_iter(finding.at.iter().filter_map(|it| it.as_node()));
@@ -73,6 +73,14 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
             .step(edit_cluster(cluster).when("to add the toleration"));
             let cause = say!("Rook skips {}, as spec.placement does not tolerate its taint {}", name, taint);
             (cause, remedy, Evidence::field(&ObjectRef::node(name), "spec.taints", taint))
+        }
+        Some(Refusal::Cordoned) => {
+            let remedy =
+                Remedy::proved(say!("uncordon {} when its maintenance is over, and restart the operator", name))
+                    .step(Command::from(Mutation::uncordon(name)).when("if no maintenance is in progress"))
+                    .step(operator::restart(&cluster.operator_ns).after_that());
+            let cause = say!("Rook skips {}, as it is cordoned", name);
+            (cause, remedy, Evidence::field(&ObjectRef::node(name), "spec.unschedulable", true))
         }
         Some(Refusal::Affinity(key)) => {
             let field = format!("spec.placement.{key}.nodeAffinity");
