@@ -1,16 +1,19 @@
 //! From a finding to a cluster that works again.
 //!
-//! A fix is a pure function from facts and a finding to a [`Plan`]: steps as data. The plan is shown ([`preview`],
-//! [`script`]), and only [`apply`] executes it: before each step it rechecks the [`condition`]s with fresh facts, and
+//! A fix is a pure function from facts and a finding to a [`Plan`]: steps as data. The plan is shown (in a dialog, as a
+//! [`preview`] for programs, or as a [`script`]), and only [`apply`] executes it: before each step it rechecks the [`condition`]s with fresh facts, and
 //! records the step and its outcome in the [`journal`]. Manual steps are a [`runbook`].
 
 pub mod apply;
+pub(crate) mod clean_pgs;
 pub mod condition;
 pub mod consumers;
+pub(crate) mod dialog;
 pub(crate) mod goal;
 pub mod hazard;
 pub mod journal;
 pub mod object;
+pub(crate) mod outlook;
 mod pause;
 pub mod plans;
 pub mod preview;
@@ -24,6 +27,7 @@ pub mod running;
 pub mod script;
 pub(crate) mod trust;
 pub mod undo;
+pub(crate) mod words;
 
 use std::collections::BTreeMap;
 

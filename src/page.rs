@@ -67,6 +67,10 @@ impl Page {
         self.text.lines().map(|line| display_width(line).div_ceil(self.width.max(1)).max(1)).sum()
     }
 
+    pub(crate) fn ends_with_blank(&self) -> bool {
+        self.text.ends_with("\n\n")
+    }
+
     pub fn finish(self) -> String {
         self.text
     }

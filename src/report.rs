@@ -18,7 +18,8 @@ pub mod junit;
 mod maintenance;
 pub mod markdown;
 mod need;
-mod next;
+pub(crate) mod next;
+pub(crate) mod planned;
 pub mod prometheus;
 pub mod sarif;
 mod seen;
@@ -173,6 +174,12 @@ pub struct Report {
     /// For the id of each finding, the parts of its summary.
     #[serde(skip)]
     pub(crate) summaries: std::collections::BTreeMap<String, title::Parts>,
+    /// For the id of each finding that repeats a warning of Ceph, what that states.
+    #[serde(skip)]
+    pub(crate) health: std::collections::BTreeMap<String, maintenance::Health>,
+    /// What `fix` would do about the first root cause.
+    #[serde(skip)]
+    pub(crate) planned: Option<planned::Planned>,
     /// What the fix of the first root cause changes.
     #[serde(skip)]
     pub(crate) diff: Option<diff::Diff>,
@@ -500,6 +507,10 @@ impl Report {
 
     fn diff_of(&self, finding: &Finding) -> Option<&diff::Diff> {
         self.diff.as_ref().filter(|_| self.root_causes.first() == Some(&finding.id))
+    }
+
+    fn planned_for(&self, finding: &Finding) -> Option<&planned::Planned> {
+        self.planned.as_ref().filter(|_| self.root_causes.first() == Some(&finding.id))
     }
 
     /// How Ceph is, in a line of short parts.

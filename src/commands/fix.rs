@@ -2,6 +2,7 @@
 
 mod all;
 mod answers;
+mod ask;
 mod full_osds;
 mod guided;
 mod listing;
@@ -23,9 +24,9 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use self::answers::{Assigned, accepted};
+pub(super) use self::ask::answer;
 use self::guided::{Guided, guide};
 use self::offer::{Extent, offer};
-pub(super) use self::running::answer;
 use super::baseline::Baseline;
 use super::opening::{Opened, Reach, is_there, open, or_interrupt, scope, target};
 use super::progress::Progress;
@@ -36,18 +37,21 @@ use crate::cli::{Cli, Command, DryRun, Fix, FixAction, Format};
 use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose_since};
 use crate::exit::{Exit, Failed};
 use crate::facts::Source;
+use crate::fix::dialog::{Context, manual};
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
 use crate::fix::journal::{ClusterId, Journal, What};
 use crate::fix::plans;
 use crate::fix::propose::{comes_first, propose, roots};
-use crate::fix::runbook::{self, runbook};
+use crate::fix::runbook::runbook;
 use crate::fix::script::{GOAL, commented};
 use crate::fix::{Plan, Proposal};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
-use crate::operation::{Answers, can_apply};
+use crate::operation::{Answers, can_apply, procedure};
 use crate::report::ApiVersion;
+use crate::report::next::names;
+use crate::report::title::Title;
 use crate::say;
 use crate::screen::Screen;
 use crate::shell::Aim;
@@ -144,6 +148,13 @@ impl<'s> Session<'s> {
     /// Says a result that is one sentence.
     fn say(&self, text: &Text) -> Result<(), Failed> {
         Ok(self.screen.show(&(text.told(self.lang) + "\n"))?)
+    }
+
+    /// The context of a dialog about a finding.
+    fn context(&self, diagnosis: &Diagnosis, placed: &Placed) -> Context {
+        let namespace = diagnosis.cluster.as_ref().map(|it| it.ns.clone()).unwrap_or_default();
+        let (title, lang) = (Title::of_placed(placed, &namespace, self.lang), self.lang);
+        Context { title, severity: placed.finding.severity, namespace, width: self.screen.width, lang }
     }
 
     /// Says something beside the result.
@@ -253,6 +264,17 @@ fn is_interactive(session: &Session<'_>, flags: &Fix) -> bool {
     applies && !flags.yes && io::stdin().is_terminal() && session.cli.output.output == Format::Human
 }
 
+/// Whether a person reads what `fix` would do, and nothing can be applied: in a dry run, or on a bundle.
+fn is_preview(session: &Session<'_>, flags: &Fix) -> bool {
+    let only_shows = flags.dry_run.is_some() || session.opened.live().is_none();
+    only_shows && !flags.yes && !flags.script && flags.repo.is_none() && session.cli.output.output == Format::Human
+}
+
+/// Whether it is a preview of the dialog in a terminal, and not of what `--yes` applies in a script.
+fn previews_dialog(session: &Session<'_>, flags: &Fix) -> bool {
+    is_preview(session, flags) && (io::stdin().is_terminal() || session.opened.live().is_none())
+}
+
 /// The plans for a finding as documents: a dry run with no prompts and no writes.
 pub(super) async fn planned(cli: &Cli, finding: &str, screen: &Screen) -> Result<Vec<Value>, Failed> {
     let check = check_of(finding)?;
@@ -287,7 +309,8 @@ async fn of_check(session: &Session<'_>, flags: &Fix, check: &'static Check) -> 
         let of_check = diagnosis.findings.iter().filter(|placed| placed.check == check);
         let chosen = of_check.filter(|placed| {
             let object = flags.object.as_deref();
-            id.is_none_or(|id| placed.id == id) && object.is_none_or(|object| is_about(placed, object))
+            id.is_none_or(|id| names(&placed.id).iter().any(|it| it == id))
+                && object.is_none_or(|object| is_about(placed, object))
         });
         wanted.extend(chosen.map(|placed| (diagnosis, placed)));
     }
@@ -430,7 +453,7 @@ async fn one(
     {
         return Ok(went);
     }
-    let mut needs = None;
+    let (mut needs, given) = (None, answers.clone());
     let mut proposal = match rollback {
         Some(plan) => Proposal::Plan(plan),
         None => or_interrupt(session.propose(diagnosis, placed)).await?,
@@ -464,6 +487,10 @@ async fn one(
             }
             Guided::Needs(needed) => needs = Some(needed),
             Guided::Runbook | Guided::Part(..) => {}
+            Guided::Stopped(why) => {
+                session.complain(&why);
+                return Ok(Went::ByHand);
+            }
             Guided::Fixed => {
                 session.say(&say!("fixed and verified: {}", placed.id))?;
                 return Ok(Went::Fixed);
@@ -489,13 +516,23 @@ async fn one(
         runbook.needs = needs;
         runbook.before.splice(..0, first.map(comes_first));
         runbook.steps.iter_mut().for_each(|step| step.aim(&session.aim));
-        session.print(&runbook, |it| {
-            let page = runbook::human(it, session.screen.width, session.lang);
-            if flags.script { commented(&page) } else { page }
+        let context = session.context(diagnosis, placed);
+        session.print(&runbook, |it| match flags.dry_run {
+            Some(_) if is_preview(session, flags) && !session.cli.output.verbose => {
+                let next = retry::in_terminal(session, diagnosis, placed, &given);
+                manual::preview(&context, it, &procedure(placed.check, &placed.finding), &next)
+            }
+            _ if flags.script => commented(&manual::runbook(&context, it)),
+            _ => manual::runbook(&context, it),
         })?;
         return Ok(Went::ByHand);
     };
-    offer(session, flags, (diagnosis, placed), (plan, Extent::Whole(goal.as_ref())), (&answers, accepted)).await
+    let has_assumed = is_preview(session, flags) && answers != given;
+    let answers = if previews_dialog(session, flags) { &given } else { &answers };
+    let went =
+        offer(session, flags, (diagnosis, placed), (plan, Extent::Whole(goal.as_ref())), (answers, accepted)).await?;
+    // Without the answers it is a runbook, and has the exit status of one.
+    Ok(if has_assumed { Went::ByHand } else { went })
 }
 
 fn is_attended(plan: &Plan) -> bool {

@@ -1,4 +1,4 @@
-//! Reads what a person is shown of the first root cause beside its finding: how far its mon, OSD or disk has got, and the diff of its fix or
+//! Reads what a person is shown of the first root cause beside its finding: how far its mon, OSD or disk has got, and the plan and diff of its fix or
 //! the path of its object.
 
 use std::time::Duration;
@@ -8,6 +8,7 @@ use rookdoctor_engine::lifecycle::{self, Lifecycle};
 use crate::check::{Area, Confidence};
 use crate::diagnosis::{Diagnosis, Placed, ask};
 use crate::facts::{Facts, Gap, Source};
+use crate::fix::outlook::outlook;
 use crate::report::diff::Diff;
 use crate::report::{Report, headline};
 use crate::subject::Subject;
@@ -24,6 +25,8 @@ pub(super) async fn illustrate(source: &dyn Source, diagnosis: &Diagnosis, repor
     if placed.finding.explanation.confidence > Confidence::Low {
         if headline::first_root(report).is_some_and(|it| it.remedy.can_apply) {
             report.diff = ask(source, cluster, timeout, |facts| Diff::read(facts, placed)).await.unwrap_or_default();
+            let planned = outlook(source, diagnosis, placed, report.diff.is_some(), timeout);
+            report.planned = tokio::time::timeout(timeout, planned).await.unwrap_or_default();
         }
     } else if let Some(subject) = placed.finding.objects.first().and_then(Subject::of_object) {
         report.path = ask(source, cluster, timeout, |facts| failing_branch(facts, &subject, &report.concerns, lang))

@@ -151,7 +151,7 @@ impl Question {
 fn leave_risky_advice_to_runbook(Placed { check, finding, .. }: &mut Placed) {
     let remedy = &mut finding.remedy;
     if remedy.summary.remove_risky() {
-        remedy.summary = say!("{}. A further step has risks: see `fix {} --dry-run`", remedy.summary, check.code);
+        remedy.summary = say!("{}. A further step has risks: `fix {}` shows it", remedy.summary, check.code);
         remedy.edit_steps(|steps| {
             let risky = steps.iter().position(|it| matches!(it.hazard(), Some(Hazard::LoseData | Hazard::StopIo)));
             // With the steps that prepare it.

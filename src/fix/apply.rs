@@ -29,6 +29,7 @@ use crate::fix::goal::{Goal, Progress};
 use crate::lang::Text;
 use crate::products::kubernetes::exec_verbs;
 
+pub(crate) use guards::obstacles;
 pub use guards::{refusals, unseen};
 pub use lease::{HELD_FOR, Lease, Unrenewed};
 pub(crate) use working::is_worse;

@@ -75,6 +75,19 @@ pub struct Hazard {
     /// Whether a person must type its name. No name says that I/O may stop.
     #[serde(skip)]
     pub(crate) is_typed: bool,
+    #[serde(skip)]
+    pub(crate) source: Source,
+}
+
+/// What a hazard is about.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Source {
+    #[default]
+    Effect,
+    /// A field that the diff of the plan shows.
+    Field,
+    /// No effect: only that a person must have read the plan.
+    NeedsReader,
 }
 
 impl PartialEq for Hazard {
@@ -85,11 +98,15 @@ impl PartialEq for Hazard {
 
 impl Plan {
     pub(super) fn add_hazard(&mut self, accept: Accept, effect: Text) {
-        self.add(Hazard { accept, effect, is_typed: accept.is_harm() });
+        self.add_hazard_of(Source::Effect, accept, effect);
+    }
+
+    pub(super) fn add_hazard_of(&mut self, source: Source, accept: Accept, effect: Text) {
+        self.add(Hazard { accept, effect, is_typed: accept.is_harm(), source });
     }
 
     pub(super) fn add_harm(&mut self, harm: Harm, effect: Text) {
-        self.add(Hazard { accept: Accept::of(harm), effect, is_typed: true });
+        self.add(Hazard { accept: Accept::of(harm), effect, is_typed: true, source: Source::Effect });
     }
 
     fn add(&mut self, hazard: Hazard) {
@@ -198,7 +215,7 @@ fn patch(
             (None, Class::Routine) => {}
             (None, Class::Rollout | Class::Marker) => plan.disrupts(),
             (None, _) if field.before.is_null() => plan.disrupts(),
-            (None, _) => plan.add_hazard(Accept::OverrideSetting, effect),
+            (None, _) => plan.add_hazard_of(Source::Field, Accept::OverrideSetting, effect),
         }
     }
     Ok(())

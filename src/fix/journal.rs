@@ -196,6 +196,16 @@ impl Run {
         changed && !all && !is_over && self.undone_by.is_none()
     }
 
+    /// Whether a cordon, a flag, a stopped daemon or a deleted object may still wait for the step that ends it.
+    pub(crate) fn has_paused(&self) -> bool {
+        let is_paused = |at| {
+            let has_ended = |end: usize| matches!(self.steps[end], Stand::Done | Stand::Already);
+            self.steps[at] != Stand::Open
+                && super::pause::end(&self.begun.plan.steps, at).is_some_and(|end| !has_ended(end))
+        };
+        self.is_unfinished() && (0..self.steps.len()).any(is_paused)
+    }
+
     /// The first step that is not known to be done.
     pub fn next(&self) -> usize {
         let open = |stand: &Stand| !matches!(stand, Stand::Done | Stand::Already);

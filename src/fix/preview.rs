@@ -1,4 +1,6 @@
-//! A plan for people and programs: each step as text, as an equivalent command, and as a diff of the object.
+//! A plan as a document: each step as text, as an equivalent command, and as a diff of the object.
+
+use std::collections::BTreeSet;
 
 use rookdoctor_knowledge::action::{CephTask, Mutation};
 use schemars::JsonSchema;
@@ -6,18 +8,17 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use similar::TextDiff;
 
+use super::dialog::{self, Context};
 use super::hazard::Hazard;
 use super::plans::of_operations::is_request;
 use super::{Act, Condition, Object, Plan, Risk, Step};
 use crate::check::Text;
 use crate::checks::common::commands::{ceph_command, ceph_shell};
-use crate::clean::{self, clean};
 use crate::diagnosis::owners::is_set_by_hand;
 use crate::facts::{Cluster, kinds};
 use crate::lang::Lang;
 use crate::objects::kube::Meta;
 use crate::operation::fields::changes;
-use crate::page::{Ink, Page};
 use crate::report::ApiVersion;
 use crate::say;
 use crate::shell::{Command, quoted};
@@ -188,97 +189,34 @@ fn yaml(object: &Value) -> Option<String> {
     serde_saphyr::to_string(&crate::redact::value(object)).ok()
 }
 
-/// The page of a plan.
+/// The page of a plan, with all its details.
 pub fn human(shown: &Shown, width: usize, lang: Lang) -> String {
-    let mut page = Page::new(width);
-    let told = |text: Text| text.told(lang);
-    let title = format!("{} {} · {}", shown.code, shown.name, shown.risk.text().told(lang));
-    page.hang(&[], Ink::Bold, &title);
-    page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean(&shown.told.told(lang), clean::SENTENCE));
-    page.label(&told(say!("Plan")));
-    said(&mut page, "", &shown.does, lang);
-    // A part of a plan can do harm by itself, so none of its commands can be pasted.
-    let harm = shown.hazards.iter().map(|it| it.accept).find(|it| it.is_harm());
-    let comment = harm.map(|it| format!("# {}: ", it.name())).unwrap_or_default();
-    for (at, step) in shown.steps.iter().enumerate() {
-        self::step(&mut page, at, step, &comment, lang);
-    }
-    section(&mut page, &say!("What it interrupts"), &shown.interrupts, lang);
-    section(&mut page, &say!("Before you confirm"), &shown.warnings, lang);
-    let hazards: Vec<Text> = shown.hazards.iter().map(|it| say!("{}: {}", it.accept.name(), it.effect)).collect();
-    section(&mut page, &say!("What you must accept"), &hazards, lang);
-    section(&mut page, &say!("Checked before each step"), &shown.guards, lang);
-    section(&mut page, &say!("Conditions not met"), &shown.refusals, lang);
-    section(&mut page, &say!("If it does not help"), &shown.next, lang);
-    page.finish()
-}
-
-fn step(page: &mut Page, at: usize, shown: &ShownStep, comment: &str, lang: Lang) {
-    page.blank();
-    said(page, &format!("{}. ", at + 1), &shown.does, lang);
-    for guard in &shown.guards {
-        let only_if = say!("only if {}", guard).told(lang);
-        page.hang(&[(Ink::Plain, "       ")], Ink::Dim, &clean(&only_if, clean::SENTENCE));
-    }
-    // Checks that need several shell commands are only for scripts.
-    let told = |command: &&String| command.len() <= clean::COMMAND && (shown.act != "wait" || !command.contains('|'));
-    for command in shown.commands.iter().filter(told) {
-        page.line("       ", Ink::Command, &format!("{comment}{}", clean(command, clean::COMMAND)));
-    }
-    for line in shown.diff.iter().flat_map(|diff| diff.lines()).skip(2) {
-        let ink = match line.chars().next() {
-            Some('+') => Ink::Good,
-            Some('-') => Ink::Critical,
-            _ => Ink::Dim,
-        };
-        // A clean line loses the blanks that it begins with, which mean something in YAML.
-        let (mark, rest) = line.split_at(line.chars().next().map_or(0, char::len_utf8));
-        let text = rest.trim_start_matches(' ');
-        let indent = " ".repeat((rest.len() - text.len()).min(40));
-        page.line("       ", ink, &format!("{mark}{indent}{}", clean(text, clean::SENTENCE)));
-    }
-    if let Some(said) = &shown.dry_run {
-        let said = if said == ACCEPTED { say!("accepted") } else { say!("{}", said) };
-        let said = say!("dry run: {}", said).told(lang);
-        page.hang(&[(Ink::Plain, "       ")], Ink::Plain, &clean(&said, clean::SENTENCE));
-    }
-}
-
-pub(super) fn section(page: &mut Page, title: &Text, items: &[Text], lang: Lang) {
-    if items.is_empty() {
-        return;
-    }
-    page.label(&title.told(lang));
-    for item in items {
-        said(page, "- ", item, lang);
-    }
-}
-
-pub(super) fn said(page: &mut Page, mark: &str, text: &Text, lang: Lang) {
-    page.hang(&[(Ink::Plain, "    "), (Ink::Plain, mark)], Ink::Plain, &clean(&text.told(lang), clean::SENTENCE));
+    dialog::plan::details(&Context::of_summary(&shown.told, width, lang), shown, None)
 }
 
 /// Plans say which object they change, and who will put it back.
 pub fn owners(plan: &Plan) -> Vec<Text> {
-    let mut owners: Vec<Text> = Vec::new();
-    for step in &plan.steps {
-        let (object, whole) = match &step.act {
-            Act::Patch { before, after, .. } if reverts_manual_change(before, after) => continue,
-            Act::Patch { object, before, .. } => (object, before),
-            Act::Delete { object, saved: Some(saved) } => (object, saved),
-            _ => continue,
-        };
-        let Some(owner) = Object::owner_outside(whole) else { continue };
-        let warning = say!(
+    let warning = |(object, whole, _)| {
+        let owner = Object::owner_outside(whole)?;
+        Some(say!(
             "{} is managed by {}, which reverts the change at the next sync: make the same change there",
             object,
             owner
-        );
-        if !owners.contains(&warning) {
-            owners.push(warning);
-        }
-    }
-    owners
+        ))
+    };
+    reverted(plan).filter_map(warning).collect()
+}
+
+/// The objects whose owner, if they have one, would revert the plan: each once, before and after its patch.
+pub(super) fn reverted(plan: &Plan) -> impl Iterator<Item = (&Object, &Value, Option<&Value>)> {
+    let changed = plan.steps.iter().filter_map(|step| match &step.act {
+        Act::Patch { before, after, .. } if reverts_manual_change(before, after) => None,
+        Act::Patch { object, before, after } => Some((object, before, Some(after))),
+        Act::Delete { object, saved: Some(saved) } => Some((object, saved, None)),
+        _ => None,
+    });
+    let mut seen = BTreeSet::new();
+    changed.filter(move |(object, ..)| seen.insert(object.to_string()))
 }
 
 fn reverts_manual_change(before: &Value, after: &Value) -> bool {

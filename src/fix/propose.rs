@@ -13,7 +13,7 @@ use super::{Act, Case, Condition, Fix, Plan, Proposal, Step, consumers, preview,
 use crate::checks::net::attachment_missing;
 use crate::diagnosis::{Diagnosis, Placed, Scope, ask};
 use crate::facts::{Facts, Gap, Source, both};
-use crate::lang::Text;
+use crate::lang::{Text, phrase};
 use crate::operation::RemedyStep;
 use crate::preflight::manifests::caused_by;
 use crate::say;
@@ -111,7 +111,7 @@ async fn reviewed(
     draft: impl Fn(&Facts<'_>) -> Result<Proposal, Gap>,
 ) -> Proposal {
     let Some(cluster) = &diagnosis.cluster else { return Proposal::Guided(say!("this needs human judgment")) };
-    let unread = |gap| Proposal::Guided(say!("data for the plan cannot be read: {}", unseen(&gap)));
+    let unread = |gap| Proposal::Guided(unread(&unseen(&gap)));
     let proposed =
         ask(source, cluster, at_most, |facts| match both(draft(facts), consumers_work(facts, diagnosis, placed))? {
             (Proposal::Plan(plan), work) => {
@@ -158,6 +158,25 @@ async fn reviewed(
     Proposal::Plan(plan)
 }
 
+fn unread(what: &str) -> Text {
+    say!("data for the plan cannot be read: {}", what)
+}
+
+/// Whether this reason for a refusal says nothing about the cluster.
+pub(super) fn is_unread(why: &Text) -> bool {
+    why.template == unread("").template
+}
+
+/// The warning of a plan whose confirmation is also the judgment of this condition.
+pub(crate) fn only_if(condition: &str) -> Text {
+    say!("confirm this only if its condition holds: {}", phrase(condition))
+}
+
+/// The condition of such a warning.
+pub(super) fn condition_of(warning: &Text) -> Option<Text> {
+    (warning.template == only_if("").template).then(|| Text { args: warning.args.clone(), ..say!("{}", "") })
+}
+
 /// The condition that the pods and PVCs which a finding affects work again; `None` if it affects none.
 fn consumers_work(facts: &Facts<'_>, diagnosis: &Diagnosis, placed: &Placed) -> Result<Option<Condition>, Gap> {
     let consumers = consumers::of(facts, &[vec![placed], consequences(diagnosis, placed)].concat())?;
@@ -179,6 +198,10 @@ pub fn roots<'d>(diagnosis: &'d Diagnosis, placed: &Placed) -> Vec<&'d str> {
 /// To fix a symptom alone does not last.
 pub fn comes_first(root: &str) -> Text {
     say!("{} causes this: fix that first, and this may go away", root)
+}
+
+pub(super) fn is_comes_first(text: &Text) -> bool {
+    text.template == comes_first("").template
 }
 
 /// The findings that go when this one is fixed.

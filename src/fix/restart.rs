@@ -303,9 +303,5 @@ pub fn operator_steps(facts: &Facts<'_>, ns: &str, label: &str) -> Result<Vec<St
 pub fn reconcile_warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
     let cluster = facts.ceph_cluster()?;
     let disks = restart_operator::disks(facts, &cluster.spec.storage)?;
-    let mut warnings =
-        vec![say!("Rook then reconciles the whole cluster: it also applies earlier changes that are still pending")];
-    warnings.extend(waits(cluster));
-    warnings.extend(disks);
-    Ok(warnings)
+    Ok(waits(cluster).into_iter().chain(disks).collect())
 }

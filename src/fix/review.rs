@@ -58,7 +58,7 @@ pub(super) fn review(
         }
     }
     if let Origin::Rollback(recorded) = origin {
-        plan.does = say!("roll back that change");
+        plan.does = rollback();
         plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));
         if recorded == Recorded::InLog {
             plan.add_hazard(Accept::LoggedValue, say!("only the operator's log records the old value"));
@@ -112,6 +112,16 @@ pub(super) fn review(
         }
     }
     Ok(Proposal::Plan(plan))
+}
+
+fn rollback() -> Text {
+    say!("roll back that change")
+}
+
+impl Plan {
+    pub(super) fn is_rollback(&self) -> bool {
+        self.does == rollback()
+    }
 }
 
 /// The settings outside Kubernetes that Rook would overwrite, and that no undo restores.

@@ -4,14 +4,13 @@ use rookdoctor_knowledge::action::Mutation;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::preview::{said, section};
+use super::dialog::{self, Context};
 use crate::check::{Finding, Text};
-use crate::clean::{self, clean};
+use crate::clean;
 use crate::facts::Cluster;
 use crate::lang::Lang;
 use crate::operation::Resource;
-use crate::page::{Ink, Page};
-use crate::report::{ApiVersion, Declaration, Location, Step};
+use crate::report::{ApiVersion, Declaration, Step};
 use crate::say;
 use crate::shell::{Aim, Command, Effect, as_pasted};
 
@@ -65,6 +64,10 @@ impl Instruction {
     fn new(line: &str, step: &Command) -> Self {
         let Step { command, declaration } = step.into();
         Self { command: line.to_owned(), bare_command: command, declaration, expect: expect(step.effect) }
+    }
+
+    pub(super) fn has_placeholder(&self) -> bool {
+        !Command::reads(&self.bare_command).placeholders().is_empty()
     }
 
     /// Makes it reach its cluster wherever it is pasted.
@@ -145,64 +148,9 @@ fn expect(effect: Effect) -> Text {
     }
 }
 
-/// A step's effect and location: `changes something, on worker-2`.
-pub(crate) fn heading(declaration: &Declaration) -> Text {
-    let effect = match declaration.effect {
-        Effect::Reads => say!("read-only"),
-        Effect::Changes => say!("makes a change"),
-        Effect::Disrupts => say!("disruptive"),
-        Effect::Destroys => say!("CAN LOSE DATA"),
-    };
-    match (declaration.runs_on, &declaration.host) {
-        (Location::ExternalCeph, _) => say!("{}; run it on the external Ceph cluster", effect),
-        (_, Some(host)) => say!("{}; run it on {}", effect, host),
-        (_, None) => say!("{}; run it on your workstation", effect),
-    }
-}
-
 /// The page of a runbook.
 pub fn human(runbook: &Runbook, width: usize, lang: Lang) -> String {
-    let mut page = Page::new(width);
-    page.hang(&[], Ink::Bold, &clean(&runbook.finding, clean::SENTENCE));
-    page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean(&runbook.summary.told(lang), clean::SENTENCE));
-    if let Some(why) = &runbook.why_by_hand {
-        page.label(&say!("Why it was not applied").told(lang));
-        said(&mut page, "", why, lang);
-    }
-    page.label(&say!("Manual fix").told(lang));
-    said(&mut page, "", &runbook.remedy, lang);
-    section(&mut page, &say!("First"), &runbook.before, lang);
-    for (at, step) in runbook.steps.iter().enumerate() {
-        let Declaration { effect, runs_on, precondition, .. } = &step.declaration;
-        let is_comment = *effect != Effect::Reads && (precondition.is_some() || *runs_on != Location::Workstation);
-        instruction(&mut page, at + 1, step, if is_comment { "# " } else { "" }, lang);
-    }
-    section(&mut page, &say!("Stop when"), &runbook.stop_when, lang);
-    if let Some(Needed { name, question, values }) = &runbook.needs {
-        page.label(&say!("To let fix apply this, answer").told(lang));
-        said(&mut page, "", question, lang);
-        let values = if values.is_empty() { "VALUE".to_owned() } else { values.join("|") };
-        page.line("    ", Ink::Command, &clean(&format!("--set {name}={values}"), clean::COMMAND));
-    }
-    page.finish()
-}
-
-/// The command is on its own line so that it can be copied.
-fn instruction(page: &mut Page, number: usize, step: &Instruction, comment: &str, lang: Lang) {
-    const INDENT: &str = "       ";
-    let Declaration { effect, precondition, note, .. } = &step.declaration;
-    let detail = |page: &mut Page, text: Text| page.hang(&[(Ink::Plain, INDENT)], Ink::Plain, &text.told(lang));
-    let ink = if *effect == Effect::Destroys { Ink::Critical } else { Ink::Bold };
-    page.blank();
-    page.hang(&[(Ink::Plain, &format!("    {number}. "))], ink, &heading(&step.declaration).told(lang));
-    if let Some(precondition) = precondition {
-        detail(page, say!("condition: {}", precondition));
-    }
-    page.line(INDENT, Ink::Command, &format!("{comment}{}", step.bare_command));
-    if let Some(note) = note {
-        detail(page, say!("note: {}", note));
-    }
-    detail(page, say!("expect: {}", step.expect));
+    dialog::manual::runbook(&Context::of_summary(&runbook.summary, width, lang), runbook)
 }
 
 #[cfg(test)]
@@ -218,16 +166,16 @@ mod tests {
 
     #[test]
     fn only_a_step_that_is_declared_so_is_said_to_read() {
-        assert!(page(Command::reads("ceph osd tree")).contains("it only reads"));
-        assert!(!page(Command::changes("ceph osd add-noout osd.1")).contains("it only reads"));
-        assert!(!page(Command::undeclared("kubectl get pods")).contains("it only reads"));
+        assert!(page(Command::reads("ceph osd tree")).contains("read-only"));
+        assert!(!page(Command::changes("ceph osd add-noout osd.1")).contains("read-only"));
+        assert!(!page(Command::undeclared("kubectl get pods")).contains("read-only"));
     }
 
     #[test]
     fn advice_shows_its_declaration_and_stays_a_comment() {
         let page = page(Command::disrupts("systemctl restart kubelet").on("w1").when("if the host answers"));
         let lines: Vec<&str> = page.lines().map(str::trim).collect();
-        let step = ["1. disruptive; run it on w1", "condition: if the host answers", "# systemctl restart kubelet"];
+        let step = ["1. disruptive; run it on w1", "if the host answers", "# systemctl restart kubelet"];
         assert!(lines.windows(3).any(|window| window == step), "{page}");
     }
 

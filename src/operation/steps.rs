@@ -38,6 +38,15 @@ impl Question {
     }
 }
 
+/// The answer that needs no question of its own, because the confirmation of the plan or step shows its condition.
+pub(crate) fn assumed(question: &Question) -> Option<String> {
+    match question {
+        Question::Maintenance => Some("no".to_owned()),
+        Question::Choice(options) if options.len() == 1 => Some(options[0].number.to_string()),
+        _ => None,
+    }
+}
+
 pub(crate) enum Resolved {
     Ask(Question),
     /// The answer to this question is not valid.

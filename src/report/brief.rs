@@ -7,7 +7,7 @@ use textwrap::core::display_width;
 
 use crate::clean::telling;
 
-pub(super) const BECAUSE: &[&str] =
+const BECAUSE: &[&str] =
     &[", because ", ", probably because ", ": probably because ", "，因为", "，可能因为", "：可能因为"];
 
 /// Separators that end a self-contained clause, strongest first.
@@ -59,6 +59,28 @@ pub(crate) fn gist(text: &str, room: usize) -> String {
         return first.to_owned();
     }
     clause(first, room).map_or_else(|| brief(first, room), str::to_owned)
+}
+
+/// With the short names of kinds that operators use.
+pub(crate) fn abbreviated(text: &str) -> String {
+    let kinds = [("PersistentVolumeClaim ", "PVC "), ("PersistentVolume ", "PV "), ("ObjectBucketClaim ", "OBC ")];
+    kinds.iter().fold(text.to_owned(), |text, (kind, short)| text.replace(kind, short))
+}
+
+/// Without the end of a UUID, the hash in the name of a pod, and the driver of a PVC.
+pub(crate) fn without_ids(text: &str) -> String {
+    static IDS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        let hash = "-[2456789bcdfghjklmnpqrstvwxz]";
+        let uuid = "(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
+        Regex::new(&format!(r"(?-u){uuid}|{hash}{{8,10}}{hash}{{5}}\b|(PVC [\w./-]+) of [\w.-]+\.csi\.ceph\.com")).ok()
+    });
+    let replaced = |found: &regex::Captures<'_>| found.get(1).map_or("-…", |it| it.as_str()).to_owned();
+    IDS.as_ref().map_or(text.into(), |ids| ids.replace_all(text, replaced)).into_owned()
+}
+
+pub(super) fn without_parentheses(text: &str) -> String {
+    static PARENTHESES: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r" \([^()]*\)|（[^（）]*）").ok());
+    PARENTHESES.as_ref().map_or(text.into(), |it| it.replace_all(text, "")).into_owned()
 }
 
 /// Log line prefixes of klog, Rook and Ceph.

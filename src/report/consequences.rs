@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::{Finding, Report};
+use crate::checks::net::multus_init_crash;
 
 /// Areas of what people notice: a monitor, an OSD, data, a volume. They are chosen before the machinery between.
 const NOTICED: [&str; 4] = ["MON", "OSD", "CEPH", "CSI"];
@@ -34,7 +35,8 @@ pub(super) fn all<'r>(report: &'r Report, root: &'r Finding, shown: &mut BTreeSe
     tree
 }
 
-/// At most so many, of different checks first. Each hangs below the nearest of its causes that is among them.
+/// At most so many, of different checks first, and a Multus that crashes before all: that is what its user has seen.
+/// Each hangs below the nearest of its causes that is among them.
 pub(super) fn chosen<'r>(tree: &[Consequence<'r>], count: usize) -> Vec<Consequence<'r>> {
     let mut order = Vec::from_iter(0..tree.len());
     order.sort_by_cached_key(|&at| {
@@ -43,6 +45,7 @@ pub(super) fn chosen<'r>(tree: &[Consequence<'r>], count: usize) -> Vec<Conseque
         let is_first = |area: &str| area == finding.area && tree[..at].iter().all(|it| it.finding.area != area);
         (
             is_repeated,
+            finding.code != multus_init_crash::CHECK.code,
             !NOTICED.contains(&&*finding.area),
             Reverse(finding.severity),
             !NOTICED.into_iter().any(is_first),

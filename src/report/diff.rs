@@ -23,11 +23,11 @@ pub(crate) struct Diff {
     parent: String,
     /// The precondition and the hazard of the step.
     conditions: Vec<Text>,
-    pub(super) lines: Vec<Line>,
+    pub lines: Vec<Line>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Line {
+pub(crate) struct Line {
     pub is_added: bool,
     /// The evidence quotes this value, or the change that is rolled back has set it.
     pub is_fault: bool,
@@ -64,10 +64,24 @@ impl Diff {
         Ok(diff.map(|it| Self { conditions: conditions.collect(), ..it }))
     }
 
+    /// `None` if they do not differ.
+    pub fn between(object: &str, before: &Value, after: &Value) -> Option<Self> {
+        let mut diff = Self::new(object, &[before.clone(), after.clone()].map(redact::value), |_| false)?;
+        // Fields with a new value come first, then those that go, then those that come.
+        let lines = diff.lines.clone();
+        let is_paired = |line: &Line| lines.iter().any(|it| it.field == line.field && it.is_added != line.is_added);
+        diff.lines.sort_by_key(|it| if is_paired(it) { 0 } else { 1 + u8::from(it.is_added) });
+        Some(diff)
+    }
+
+    /// The object, and the path that its fields share.
+    pub fn place(&self) -> String {
+        if self.parent.is_empty() { self.object.clone() } else { format!("{} · {}", self.object, self.parent) }
+    }
+
     /// The object, and what must hold for the change.
     pub(super) fn caption(&self, lang: Lang) -> String {
-        let place =
-            if self.parent.is_empty() { self.object.clone() } else { format!("{} · {}", self.object, self.parent) };
+        let place = self.place();
         let caption = match &self.conditions[..] {
             [] => say!("{}, with the fix", place),
             conditions => say!("{}, {}", place, clauses(conditions)),
@@ -81,31 +95,45 @@ impl Diff {
 
     /// Whether it has the current value of this field of evidence.
     pub(super) fn shows(&self, object: &str, field: &str) -> bool {
-        let is_it = |line: &Line| !line.is_added && line.field.split(".0").next().is_some_and(|it| names(field, it));
+        let is_it = |line: &Line| !line.is_added && line.field.split('[').next().is_some_and(|it| names(field, it));
         object == self.object && self.lines.iter().any(|it| it.is_fault && is_it(it))
     }
 
     /// The faulty fields come first. `is_fault` gets the key of a field, or of the list that it is in.
     fn new(object: &str, [before, after]: &[Value; 2], is_fault: impl Fn(&str) -> bool) -> Option<Self> {
-        let is_fault = |path: &[String]| {
-            path.iter().take_while(|it| it.parse::<usize>().is_err()).last().is_some_and(|it| is_fault(it))
-        };
+        let is_fault =
+            |path: &[String]| path.iter().take_while(|it| !is_index(it)).last().is_some_and(|it| is_fault(it));
         let mut changes = changed(&[], before, after);
         changes.sort_by_key(|(path, _)| !is_fault(path));
         let (first, _) = changes.first()?;
         let is_shared = |at: &usize| changes.iter().all(|(path, _)| *at + 1 < path.len() && path[*at] == first[*at]);
         let shared = (0..first.len()).take_while(is_shared).count();
+        // An index stays with its list.
+        let shared = shared - usize::from(shared > 0 && changes.iter().any(|(path, _)| is_index(&path[shared])));
         let lines = changes.iter().flat_map(|(path, values)| {
             let set = values.iter().zip([false, true]).filter(|(value, _)| !value.is_null());
             set.map(|(value, is_added)| {
                 let value = value.as_str().filter(|it| !it.is_empty()).map_or_else(|| value.to_string(), str::to_owned);
-                let (field, value) = (sentence(path[shared..].join(".")), clean(&clean::quote(&value), VALUE_LENGTH));
+                let (field, value) = (sentence(written(&path[shared..])), clean(&clean::quote(&value), VALUE_LENGTH));
                 Line { is_added, is_fault: !is_added && is_fault(path), field, value }
             })
         });
-        let (lines, parent) = (lines.collect(), sentence(first[..shared].join(".")));
+        let (lines, parent) = (lines.collect(), sentence(written(&first[..shared])));
         Some(Self { object: sentence(object), parent, conditions: Vec::new(), lines })
     }
+}
+
+fn is_index(key: &str) -> bool {
+    key.parse::<usize>().is_ok()
+}
+
+/// As kubectl writes it: `routes[0].dst`.
+pub(crate) fn written(path: &[String]) -> String {
+    path.iter().fold(String::new(), |text, key| match key {
+        _ if text.is_empty() => key.clone(),
+        _ if is_index(key) => format!("{text}[{key}]"),
+        _ => format!("{text}.{key}"),
+    })
 }
 
 /// Whether a field of evidence ends with these keys.

@@ -10,6 +10,7 @@ use super::ask::ask_for;
 use super::concerns::Concerns;
 use super::degraded::Degraded;
 use super::explanation::{Alternative, Reason, RecentChange, RuledOut};
+use super::maintenance::Health;
 use super::need::need;
 use super::seen::Seen;
 use super::suppressed::Decided;
@@ -95,6 +96,12 @@ impl Report {
                 .cloned()
                 .zip(diagnosis.findings.iter().map(|it| Parts::of(&it.finding.summary, lang)))
                 .collect(),
+            health: ids
+                .iter()
+                .zip(&diagnosis.findings)
+                .filter_map(|(id, it)| Some((id.clone(), Health::of(it)?)))
+                .collect(),
+            planned: None,
             diff: None,
             path: Vec::new(),
             lifecycle: None,

@@ -107,7 +107,7 @@ fn signs(vitals: &Vitals, report: &Report) -> [Option<Text>; 6] {
     };
     [
         vitals.silent.then(|| say!("Ceph is not responding")),
-        Some(health),
+        (vitals.from.is_some() || !vitals.silent).then_some(health),
         vitals.mons.map(|mons| say!("mon {}/{}", mons.count, mons.of)),
         vitals.osds.map(|osds| say!("osd {}/{} up", osds.count, osds.of)),
         vitals.used_percent.map(|used| say!("{}% used", used)),
@@ -121,9 +121,13 @@ fn signs(vitals: &Vitals, report: &Report) -> [Option<Text>; 6] {
 /// The same without the cluster's own namespace before each name: there is little room.
 pub(crate) fn near(report: &Report, text: &str) -> String {
     match &report.cluster {
-        Some(cluster) => text.replace(&format!(" {}/", cluster.namespace), " "),
+        Some(cluster) => without_namespace(&cluster.namespace, text),
         None => text.to_owned(),
     }
+}
+
+pub(crate) fn without_namespace(namespace: &str, text: &str) -> String {
+    text.replace(&format!(" {namespace}/"), " ")
 }
 
 /// `What follows from it: 12 findings`

@@ -5,12 +5,11 @@ use std::collections::BTreeSet;
 
 use super::{Finding, Report};
 use crate::check::Severity;
+use crate::checks::ceph::health_code;
+use crate::diagnosis::Placed;
 
 /// Checks that report a node that is down or drained.
 const NODE: &[&str] = &["NODE001", "NODE011", "OSD007"];
-/// Ceph's codes for it, when only the operator was queried.
-const SAID: &[&str] = &["OSD_DOWN", "OSD_HOST_DOWN", "PG_DEGRADED"];
-const FLAGS: &[&str] = &["OSDMAP_FLAGS", "OSD_FLAGS"];
 
 /// The root causes that maintenance explains; empty if no maintenance is in progress.
 pub(super) fn explained(report: &Report) -> Vec<&Finding> {
@@ -19,17 +18,20 @@ pub(super) fn explained(report: &Report) -> Vec<&Finding> {
     }
     let away = away(report);
     let of_node = |root: &Finding| {
-        let is_said = |code: &str| SAID.contains(&code) || (code == "MON_DOWN" && is_one_monitor(root));
-        away.is_some_and(|any| NODE.contains(&&*root.code) || (any && health_code(root).is_some_and(is_said)))
+        let is_of_one_node = matches!(
+            report.health.get(&root.id),
+            Some(Health::OsdsDown(_) | Health::HostsDown { .. } | Health::PgsDegraded | Health::MonsDown(1))
+        );
+        away.is_some_and(|any| NODE.contains(&&*root.code) || (any && is_of_one_node))
     };
     let roots = report.root_causes.iter().filter_map(|id| report.finding(id));
-    roots.filter(|root| is_flag(root) || of_node(root)).collect()
+    roots.filter(|root| is_flag(report, root) || of_node(root)).collect()
 }
 
 /// Flags that hold OSDs. Those that stop all clients are no maintenance.
-fn is_flag(root: &Finding) -> bool {
-    let is_said = health_code(root).is_some_and(|code| FLAGS.contains(&code)) && !root.summary.contains("pause");
-    root.severity < Severity::Critical && (root.code == "OSD011" || is_said)
+fn is_flag(report: &Report, root: &Finding) -> bool {
+    let holds_osds = report.health.get(&root.id) == Some(&Health::Flags { stop_clients: false });
+    root.severity < Severity::Critical && (root.code == "OSD011" || holds_osds)
 }
 
 /// Whether a node is away; none if it is more than one, or took along what must not stop.
@@ -39,26 +41,50 @@ fn away(report: &Report) -> Option<bool> {
     let nodes: BTreeSet<&str> =
         of_nodes.flat_map(|finding| &finding.at).filter_map(|place| place.strip_prefix("node:")).collect();
     let stops = counted().any(|finding| finding.severity == Severity::Critical && finding.code != "NODE001");
-    let numbers = |code: &str| counted().find(|it| health_code(it) == Some(code)).map(|it| numbers(&it.summary));
-    // `2 osds down`, `1 host (2 osds) down`
-    let one_host = match (numbers("OSD_DOWN").as_deref(), numbers("OSD_HOST_DOWN").as_deref()) {
-        (None | Some([1]), None) => true,
-        (Some([osds]), Some([1, on_host])) => osds == on_host,
-        _ => false,
-    };
+    let health = Vec::from_iter(counted().filter_map(|it| report.health.get(&it.id)));
+    let down = health.iter().find_map(|it| if let Health::OsdsDown(osds) = it { Some(*osds) } else { None });
+    let one_host = match health.iter().find(|it| matches!(it, Health::HostsDown { .. })) {
+        Some(Health::HostsDown { hosts, osds }) => *hosts == 1 && down == Some(*osds),
+        _ => down.is_none_or(|osds| osds == 1),
+    } && !health.contains(&&Health::Unreadable);
     (nodes.len() <= 1 && !stops && one_host).then_some(!nodes.is_empty())
 }
 
-/// `1/3 mons down, quorum a,c`
-fn is_one_monitor(finding: &Finding) -> bool {
-    numbers(&finding.summary).first() == Some(&1)
+/// What a warning of Ceph states, as far as maintenance can explain it. Only CEPH001 repeats these, if only the operator was queried.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Health {
+    Flags {
+        stop_clients: bool,
+    },
+    OsdsDown(u64),
+    HostsDown {
+        hosts: u64,
+        osds: u64,
+    },
+    MonsDown(u64),
+    PgsDegraded,
+    /// OSDs or hosts are down, and the message does not say how many.
+    Unreadable,
 }
 
-/// The code of Ceph that a finding repeats.
-fn health_code(finding: &Finding) -> Option<&str> {
-    finding.id.rsplit_once('#').filter(|_| finding.code == "CEPH001").map(|(_, code)| code)
-}
-
-fn numbers(text: &str) -> Vec<u64> {
-    text.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
+impl Health {
+    /// From Ceph's own message, which the finding quotes after its code.
+    pub(super) fn of(Placed { check, finding, .. }: &Placed) -> Option<Self> {
+        let code = finding.detail.as_deref().filter(|_| **check == health_code::CHECK)?;
+        let (_, message) = finding.evidence.iter().find_map(|it| it.excerpt.split_once(&format!("] {code}: ")))?;
+        let numbers = Vec::from_iter(message.split(|c: char| !c.is_ascii_digit()).filter_map(|it| it.parse().ok()));
+        Some(match (code, &numbers[..]) {
+            // `pauserd,pausewr,noout flag(s) set`
+            ("OSDMAP_FLAGS" | "OSD_FLAGS", _) => Self::Flags { stop_clients: message.contains("pause") },
+            // `2 osds down`
+            ("OSD_DOWN", &[osds]) => Self::OsdsDown(osds),
+            // `1 host (2 osds) down`
+            ("OSD_HOST_DOWN", &[hosts, osds]) => Self::HostsDown { hosts, osds },
+            ("OSD_DOWN" | "OSD_HOST_DOWN", _) => Self::Unreadable,
+            // `1/3 mons down, quorum a,c`
+            ("MON_DOWN", &[mons, ..]) => Self::MonsDown(mons),
+            ("PG_DEGRADED", _) => Self::PgsDegraded,
+            _ => return None,
+        })
+    }
 }

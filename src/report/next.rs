@@ -4,6 +4,7 @@ use super::headline::is_pasted;
 use super::{Finding, Report, SourceKind, Step};
 use crate::check::{Check, Confidence};
 use crate::checks::ALL;
+use crate::lang::Text;
 use crate::shell::{Effect, Purpose, quoted};
 use crate::state::State;
 
@@ -20,22 +21,24 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
     let elsewhere = || needs_probe(report, finding).then(|| "kubectl rookdoctor probe".to_owned());
     let change = remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
     let is_in_progress = report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
+    let fix = || obstacle(report, finding).is_none().then(|| fix(report, finding));
     match confidence {
         _ if finding.code == "ACC002" => Some("kubectl rookdoctor rbac --check".to_owned()),
         _ if !has_runbook(report, finding) => None,
         Confidence::Low | Confidence::Medium if probes => ours("probe"),
         Confidence::Low => elsewhere().or_else(|| test(report, finding)),
-        _ if remedy.can_apply => Some(fix(report, finding)),
-        Confidence::High if change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some()) => {
-            Some(fix(report, finding))
-        }
+        _ if remedy.can_apply => fix(),
+        Confidence::High if change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some()) => fix(),
         _ if probes => ours("probe"),
-        _ if change.is_some() => {
-            test(report, finding).or_else(|| ours(&format!("fix {} --dry-run", name(report, finding))))
-        }
+        _ if change.is_some() => test(report, finding).or_else(fix),
         _ if is_live && is_in_progress && remedy.commands.is_empty() => ours("--wait --timeout 10m"),
         _ => test(report, finding).or_else(elsewhere),
     }
+}
+
+/// The reason why `fix` would refuse now.
+pub(super) fn obstacle<'r>(report: &'r Report, finding: &Finding) -> Option<&'r Text> {
+    report.planned_for(finding)?.obstacle.as_ref()
 }
 
 /// Whether `fix` can show its steps. It cannot without a way to the cluster, and a paste is not read twice.
@@ -45,12 +48,25 @@ pub(super) fn has_runbook(report: &Report, finding: &Finding) -> bool {
 
 /// The command that shows what to do, and asks before it changes anything.
 pub(super) fn fix(report: &Report, finding: &Finding) -> String {
-    format!("kubectl rookdoctor fix {}{}", name(report, finding), report.again)
+    let name = shortest_name(&finding.id, report.findings.iter().map(|it| it.id.as_str()));
+    format!("kubectl rookdoctor fix {}{}", quoted(&name), report.again)
 }
 
-fn name(report: &Report, finding: &Finding) -> String {
-    let is_one_of_several = report.findings.iter().filter(|other| other.code == finding.code).count() > 1;
-    if is_one_of_several { quoted(&finding.id) } else { finding.code.clone() }
+/// What `fix` takes for the finding of this id, the shortest first: `OSD006`, `OSD006/rook-ceph-osd-1`, the same with its detail,
+/// and the id.
+pub(crate) fn names(id: &str) -> Vec<String> {
+    let (path, detail) = id.split_once('#').map_or((id, None), |(path, detail)| (path, Some(detail)));
+    let code = path.split('/').next().unwrap_or(path);
+    let object = format!("{code}/{}", path.rsplit('/').next().unwrap_or(path));
+    let with_detail = detail.map(|it| format!("{object}#{it}"));
+    [Some(code.to_owned()), Some(object), with_detail, Some(id.to_owned())].into_iter().flatten().collect()
+}
+
+/// The first of its names that no other finding has.
+pub(crate) fn shortest_name<'i>(id: &str, all: impl Iterator<Item = &'i str>) -> String {
+    let own = names(id);
+    let taken = Vec::from_iter(all.filter(|it| *it != id && it.starts_with(&own[0])).flat_map(names));
+    own.into_iter().find(|it| !taken.contains(it)).unwrap_or_else(|| id.to_owned())
 }
 
 /// The steps of a finding, each with its purpose.
@@ -76,4 +92,19 @@ fn needs_probe(report: &Report, finding: &Finding) -> bool {
     steps(report, finding).any(|(step, it)| it == Some(Purpose::Probe) && step.declaration.precondition.is_none())
         || (finding.confidence == Confidence::Low
             && ALL.iter().any(|check| check.code == finding.code && is_of_network(check)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn name_is_as_short_as_the_other_findings_allow() {
+        let id = "CSI005/DaemonSet/ns/plugin#9081";
+        let name = |other: &str| shortest_name(id, [id, other].into_iter());
+        assert_eq!(name("CSI004/DaemonSet/ns/plugin#9081"), "CSI005");
+        assert_eq!(name("CSI005/DaemonSet/ns/other#9081"), "CSI005/plugin");
+        assert_eq!(name("CSI005/DaemonSet/ns/plugin#9080"), "CSI005/plugin#9081");
+        assert_eq!(name("CSI005/Deployment/ns/plugin#9081"), id);
+    }
 }

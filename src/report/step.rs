@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::clean::{self, clean, sentence};
+use crate::lang::Text;
 use crate::shell::{Aim, Command, Effect, RunsOn};
 
 /// A command, and what it declares.
@@ -49,7 +50,7 @@ impl From<&Command> for Step {
             RunsOn::Host(host) => (Location::Host, Some(sentence(host))),
             RunsOn::ExternalCeph => (Location::ExternalCeph, None),
         };
-        let warnings = command.doubt().into_iter().chain(command.hazard().map(|it| it.text())).map(|it| it.english());
+        let warnings = Self::warnings(command).into_iter().map(|it| it.english());
         let conditions = Vec::from_iter(command.precondition.iter().cloned().chain(warnings).map(sentence));
         let declaration = Declaration {
             effect: command.effect,
@@ -63,6 +64,11 @@ impl From<&Command> for Step {
 }
 
 impl Step {
+    /// What is undecided about a command, and its hazard.
+    pub(crate) fn warnings(command: &Command) -> Vec<Text> {
+        command.doubt().into_iter().chain(command.hazard().map(|it| it.text())).collect()
+    }
+
     /// Makes it reach its cluster wherever it is pasted.
     pub(crate) fn aim(&mut self, aim: &Aim) {
         self.command = aim.aimed(&self.command);

@@ -7,6 +7,7 @@ mod audit;
 mod core;
 mod csi;
 mod cures;
+mod dialog;
 mod goals;
 pub mod heal;
 mod interrupted;
@@ -291,12 +292,15 @@ fn every_fix_is_planned_applied_and_undone() {
 
 /// Here, because the name of a snapshot's file has that of its module.
 fn is_planned_as_shown(fixture: &Fixture, case: &Case) {
-    let wait = regex::Regex::new("will replace it in [0-9]+ s").unwrap();
-    let shown = fixture.run(&format!("fix {} --dry-run", case.fix));
-    assert_eq!(shown.code, Some(0), "{}: {shown:?}", case.name);
-    // How long Rook still waits depends on how fast this runs.
-    let shown = wait.replace(&shown.stdout, "will replace it in … s");
-    insta::assert_snapshot!(format!("plan_{}", case.name), shown);
+    let wait = regex::Regex::new(r"(will\s+replace\s+it\s+in\s+)[0-9]+").unwrap();
+    let [short, details, document] = ["", "-v", "-o json"].map(|flag| {
+        let ran = fixture.run(&format!("fix {} --dry-run {flag}", case.fix));
+        assert_eq!(ran.code, Some(0), "{}: {ran:?}", case.name);
+        // How long Rook still waits depends on how fast this runs.
+        Ran { stdout: wait.replace(&ran.stdout, "${1}…").into_owned(), ..ran }
+    });
+    dialog::assert_nothing_is_hidden(&document.json(), &short);
+    insta::assert_snapshot!(format!("plan_{}", case.name), format!("{}\n$ -v\n{}", short.stdout, details.stdout));
 }
 
 #[test]
@@ -311,9 +315,9 @@ fn every_fix_that_is_killed_between_two_steps_is_finished() {
             assert!(fixture.killed_after(at, &format!("fix {} --yes", case.fix)), "{}: write {at}", case.name);
             let again = match fixture.unfinished() {
                 Some(id) => {
-                    let refused = fixture.run(&format!("fix {} --yes", case.fix));
-                    let told = refused.says(&format!("fix finish {id}")) && refused.says(&format!("fix undo {id}"));
-                    assert!(told || refused.says("nothing to fix"), "{}: {refused:?}", case.name);
+                    let next = fixture.run(&format!("fix {} --dry-run", case.fix));
+                    let told = next.says(&format!("fix finish {id}")) && next.says(&format!("fix undo {id}"));
+                    assert!(told, "{}: {next:?}", case.name);
                     fixture.run(&format!("fix finish {id} --yes -o json"))
                 }
                 None => fixture.run(&format!("fix {} --yes -o json", case.fix)),

@@ -51,10 +51,11 @@ fn screen_ends_with_one_next_step_that_fits_the_confidence() {
             "{screen}"
         );
         let first_change = root.remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
-        let is_guided = root.confidence == Confidence::High
-            && first_change.is_some_and(|it| it.effect != Effect::Destroys || it.host.is_some());
-        let applies = next.starts_with("kubectl rookdoctor fix") && !next.contains("--dry-run");
-        assert!(!applies || root.remedy.can_apply || is_guided, "{screen}");
+        let is_fix = next.starts_with("kubectl rookdoctor fix");
+        assert!(
+            !next.contains("--dry-run") && (!is_fix || root.remedy.can_apply || first_change.is_some()),
+            "{screen}"
+        );
         if root.confidence == Confidence::Low {
             assert!(first_change.is_none() && !next.starts_with("kubectl rookdoctor fix"), "{screen}");
         }

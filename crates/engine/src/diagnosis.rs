@@ -315,7 +315,7 @@ fn conclude(
         object: object.cloned(),
         operator_version,
         vitals: cluster.map(|_| vitals(facts, object)),
-        basis: Basis { verified: verified(facts, &findings, &degraded), degraded, ..Basis::default() },
+        basis: Basis { verified: verified(facts, &outcomes, &findings, &degraded), degraded, ..Basis::default() },
         outcomes,
         findings,
         roots,

@@ -2,9 +2,11 @@
 //!
 //! Reads nothing: what the checks have not read is not verified.
 
-use crate::check::outcome::Placed;
-use crate::check::{Activity, Severity};
+use crate::check::outcome::{Outcome, Placed};
+use crate::check::{Activity, Check, Severity};
 use crate::checks::ceph::bucket_claim_pending::unbound;
+use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable, object_user_denied};
+use crate::checks::common::inspections::Incomplete;
 use crate::checks::csi::mount_failing::mounting;
 use crate::checks::csi::support::events::pvcs_named;
 use crate::checks::csi::support::mounts;
@@ -26,9 +28,20 @@ pub struct Verified {
     pub pvcs: bool,
     pub obcs: bool,
     pub mounts: bool,
+    pub incomplete: Uninspected,
 }
 
-pub(crate) fn verified(facts: &Facts<'_>, findings: &[Placed], degraded: &Degraded) -> Verified {
+/// Each is true if its check had more to inspect than it did.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct Uninspected {
+    pub endpoints: bool,
+    pub quotas: bool,
+    pub users: bool,
+}
+
+pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Placed], degraded: &Degraded) -> Verified {
+    let is_incomplete = |check: &Check| outcomes.iter().any(|it| it.check == check && Incomplete::is_reason_of(it));
     let facts = &facts.fresh();
     Verified {
         daemons: are_daemons_ready(facts).unwrap_or(false)
@@ -36,6 +49,11 @@ pub(crate) fn verified(facts: &Facts<'_>, findings: &[Placed], degraded: &Degrad
         pvcs: are_pvcs_bound(facts).unwrap_or(false) && !is_reported(findings, kinds::CLAIM),
         obcs: unbound(facts).is_ok_and(|it| it.is_empty()) && !is_reported(findings, kinds::BUCKET_CLAIM),
         mounts: do_mounts_work(facts).unwrap_or(false),
+        incomplete: Uninspected {
+            endpoints: is_incomplete(&endpoint_unreachable::CHECK),
+            quotas: is_incomplete(&bucket_quota_reached::CHECK),
+            users: is_incomplete(&object_user_denied::CHECK),
+        },
     }
 }
 

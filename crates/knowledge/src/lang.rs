@@ -5,6 +5,7 @@
 
 pub mod catalogue;
 mod cause;
+mod headline;
 pub mod page;
 mod risky;
 

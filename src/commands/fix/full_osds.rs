@@ -73,7 +73,7 @@ pub(super) async fn lead(
     let below = format!("{:.3}", ratio - MARGIN);
     tell(session, &say!("Now delete data. Waiting until every OSD is less full than {}.", below));
     tell(session, &say!("Ctrl-C stops waiting and leaves the ratio at {}; this step sets it back:", raised));
-    show(session, restore);
+    show(session, &session.context(diagnosis, placed), restore.number, &restore.command);
     if let Err(gap) = or_interrupt(async { Ok(wait_for_room(session, cluster, below).await) }).await? {
         tell(session, &say!("the use of the OSDs cannot be read, so the ratio stays at {}: {}", raised, unseen(&gap)));
         return Ok(Some(Went::Stopped(Exit::FixFailed)));
@@ -93,7 +93,7 @@ pub(super) async fn lead(
         }
         Proposal::Guided(why) | Proposal::Later { why, .. } => {
             tell(session, &why);
-            show(session, restore);
+            show(session, &session.context(diagnosis, placed), restore.number, &restore.command);
             Ok(Some(Went::ByHand))
         }
     }

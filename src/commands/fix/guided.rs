@@ -2,22 +2,24 @@
 
 use std::collections::BTreeSet;
 use std::path::Path;
+use std::sync::atomic::AtomicBool;
 
-use super::running::line_typed;
-use super::walk::{Walk, show, tell};
-use super::{Session, is_interactive};
+use super::ask::line_typed;
+use super::walk::{Walk, tell};
+use super::{Session, is_interactive, is_preview};
 use crate::cli::Fix;
 use crate::diagnosis::{Diagnosis, Placed, ask};
 use crate::exit::Failed;
 use crate::facts::{Cluster, Facts, Gap};
+use crate::fix::dialog::{Dialog, Label, manual};
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
-use crate::fix::propose::{Origin, propose_operations};
+use crate::fix::propose::{Origin, only_if, propose_operations};
 use crate::fix::runbook::Needed;
-use crate::fix::{Act, Condition, Plan, Proposal, trust};
-use crate::lang::{Text, phrase};
+use crate::fix::{Act, Condition, Plan, Proposal, trust, words};
+use crate::lang::Text;
 use crate::operation::{
-    Answers, Procedure, Question, RemedyStep, Resolved, next_part, procedure, repo_procedure, resolve,
+    Answers, Procedure, Question, RemedyStep, Resolved, assumed, next_part, procedure, repo_procedure, resolve,
 };
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -34,6 +36,8 @@ pub(super) enum Guided {
     Needs(Needed),
     /// Only the runbook can be shown.
     Runbook,
+    /// The person has seen the steps, and the fix ends here for this reason.
+    Stopped(Text),
 }
 
 pub(super) async fn guide(
@@ -48,7 +52,9 @@ pub(super) async fn guide(
         return Ok(Guided::Runbook);
     };
     let asks = is_interactive(session, flags);
-    let given = answers.len();
+    let context = session.context(diagnosis, placed);
+    // A choice that a person has made also confirms its condition.
+    let (mut is_choice_assumed, mut has_begun) = (false, false);
     loop {
         let question = match resolve(&procedure, answers) {
             None => return Ok(Guided::Runbook),
@@ -61,8 +67,18 @@ pub(super) async fn guide(
                 accepted.extend(is_chosen.then_some(Accept::OverrideSetting));
                 let backups = Path::new(answers.get("backups").map_or(".", String::as_str));
                 let done = answers.get("done").and_then(|number| number.parse().ok()).unwrap_or(0);
-                let walk = Walk { session, diagnosis, cluster, placed, goal, backups, done };
-                return take(&walk, &procedure, (&manual, &typed), flags).await;
+                let chosen = answers.get("choice").filter(|_| !is_choice_assumed).map_or("", String::as_str);
+                let chosen = &Vec::from_iter(chosen.split(',').filter_map(|it| it.trim().parse().ok()))[..];
+                let (context, has_begun) = (&context, &AtomicBool::new(has_begun || done > 0));
+                let walk =
+                    Walk { session, diagnosis, cluster, placed, goal, backups, done, chosen, context, has_begun };
+                let mut guided = take(&walk, &procedure, (&manual, &typed), flags).await?;
+                if let Guided::Proposed(Proposal::Plan(plan)) = &mut guided {
+                    let conditions = words::conditions(&typed, answers);
+                    let warnings = conditions.iter().map(|it| only_if(it)).filter(|it| !plan.warnings.contains(it));
+                    plan.warnings.splice(..0, Vec::from_iter(warnings));
+                }
+                return Ok(guided);
             }
             Some(Resolved::Invalid(question)) if !asks => {
                 let Needed { name, values, .. } = needed(session, cluster, &question).await;
@@ -75,29 +91,54 @@ pub(super) async fn guide(
             Some(Resolved::Ask(question) | Resolved::Invalid(question)) => question,
         };
         let needed = needed(session, cluster, &question).await;
-        if !asks {
-            return Ok(if procedure.steps().any(|step| !step.is_manual) {
-                Guided::Needs(needed)
-            } else {
-                Guided::Runbook
-            });
+        let only_value = if let (Question::Value { .. }, [only]) = (&question, &needed.values[..]) {
+            Some(only.clone())
+        } else {
+            None
+        };
+        if let Some(answer) = assumed(&question).or(only_value)
+            && (asks || is_preview(session, flags))
+            && !answers.contains_key(&needed.name)
+        {
+            is_choice_assumed |= matches!(question, Question::Choice(_));
+            answers.insert(needed.name, answer);
+            continue;
         }
-        if answers.len() == given {
-            tell(session, &say!("{}: {}", placed.check.code, placed.finding.summary));
+        if !asks {
+            let can_apply = procedure.steps().any(|step| !step.is_manual);
+            return Ok(if can_apply || is_preview(session, flags) { Guided::Needs(needed) } else { Guided::Runbook });
+        }
+        let mut dialog = if has_begun { Dialog::empty(&context) } else { Dialog::new(&context, false) };
+        if !std::mem::replace(&mut has_begun, true) {
+            dialog.row(Label::Fix, std::slice::from_ref(&placed.finding.remedy.summary));
         }
         if let Question::Choice(options) = &question {
-            options.iter().for_each(|step| show(session, step));
+            manual::draw_options(&mut dialog, &procedure, options);
         }
-        let values = if needed.values.is_empty() { String::new() } else { format!(" [{}]", needed.values.join(" / ")) };
-        let answer = line_typed(&format!("{}{values}", needed.question.told(session.lang))).await?;
-        match (&question, &needed.values[..]) {
-            _ if !answer.is_empty() => answers.insert(needed.name, answer),
-            (Question::Value { .. }, [default]) if !answers.contains_key(&needed.name) => {
-                answers.insert(needed.name, default.clone())
+        dialog.space();
+        session.screen.tell(&dialog.finish());
+        match answer_to(session, &question, &needed).await? {
+            answer if answer.is_empty() => {
+                return Ok(Guided::Stopped(say!("nothing was changed: {}", say!("no answer was given"))));
             }
-            _ => return Ok(Guided::Runbook),
+            answer => answers.insert(needed.name, answer),
         };
     }
+}
+
+/// As `--set` takes it.
+async fn answer_to(session: &Session<'_>, question: &Question, needed: &Needed) -> Result<String, Failed> {
+    let Question::Choice(options) = question else {
+        let values = if needed.values.is_empty() { String::new() } else { format!(" [{}]", needed.values.join(" / ")) };
+        return line_typed(&format!("{}{values}", needed.question.told(session.lang))).await;
+    };
+    let letters = Vec::from_iter((0..options.len()).map(manual::letter));
+    let typed = line_typed(&say!("Which way? Enter stops [{}]", letters.join("/")).told(session.lang)).await?;
+    // Anything but a letter of the menu is no valid choice, and is asked again.
+    let number = |typed: &str| {
+        letters.iter().position(|it| it.eq_ignore_ascii_case(typed.trim())).map_or(0, |at| options[at].number)
+    };
+    Ok(Vec::from_iter(typed.split_terminator(',').map(|it| number(it).to_string())).join(","))
 }
 
 /// Walks through the manual steps, and plans the typed ones.
@@ -129,8 +170,11 @@ async fn take(
         }
         walk.done = first.number - 1;
     }
-    if let Some(ended) = walk.through(&steps, usize::MAX).await?.or(typed.is_empty().then_some(Guided::Runbook)) {
+    if let Some(ended) = walk.through(&steps, usize::MAX).await? {
         return Ok(ended);
+    }
+    if typed.is_empty() {
+        return Ok(if asks { all_taken() } else { Guided::Runbook });
     }
     let origin = origin(manual, walk.done, usize::MAX);
     let mut proposal =
@@ -147,11 +191,15 @@ async fn take(
         Proposal::Guided(why) if asks && *why == trust::refusal() => {
             tell(session, why);
             steps.iter_mut().for_each(|step| step.is_manual = true);
-            return Ok(walk.through(&steps, usize::MAX).await?.unwrap_or(Guided::Runbook));
+            return Ok(walk.through(&steps, usize::MAX).await?.unwrap_or_else(all_taken));
         }
         _ => {}
     }
     Ok(Guided::Proposed(proposal))
+}
+
+fn all_taken() -> Guided {
+    Guided::Stopped(say!("no step is left, and the fault is not known to be fixed: diagnose again"))
 }
 
 /// Whether a person has just taken one of the steps between these numbers.
@@ -170,7 +218,7 @@ async fn plan_part(walk: &Walk<'_>, steps: &[RemedyStep], part: &[RemedyStep]) -
         Proposal::Guided(why) | Proposal::Later { why, .. } => return Err(why),
     };
     if let Some(condition) = first.command.precondition.as_deref().filter(|_| !first.command.is_continuation()) {
-        plan.warnings.insert(0, say!("confirm this only if its condition holds: {}", phrase(condition)));
+        plan.warnings.insert(0, only_if(condition));
     }
     if steps.iter().all(|it| it.number <= last) && steps.iter().any(|it| !it.command.is_preparation()) {
         return Ok(Guided::Proposed(Proposal::Plan(plan)));
@@ -185,7 +233,7 @@ async fn needed(session: &Session<'_>, cluster: &Cluster, question: &Question) -
     let (text, values) = match question {
         Question::Maintenance => (say!("Is maintenance in progress?"), vec!["no".to_owned(), "yes".to_owned()]),
         Question::Choice(options) => (
-            say!("Which of these steps apply? Separate several with commas:"),
+            say!("Which steps apply? Separate several with commas."),
             options.iter().map(|it| it.number.to_string()).collect(),
         ),
         Question::Value { name, command } => {

@@ -1,21 +1,21 @@
 //! Shows a plan and, with the user's consent, applies it.
 
 use std::collections::BTreeSet;
-use std::io::{self, IsTerminal};
 
 use futures::future::join_all;
 
-use super::running::{Going, answer, apply};
-use super::{Session, Went, is_interactive, repo, retry};
+use super::ask::confirmed;
+use super::running::{Going, apply};
+use super::{Session, Went, is_interactive, is_preview, previews_dialog, repo, retry};
 use crate::clean::{self, clean};
 use crate::cli::{DryRun, Fix, Format};
-use crate::commands::explain;
 use crate::commands::opening::or_interrupt;
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::{Exit, Failed};
 use crate::facts::Cluster;
 use crate::facts::live::Permission;
 use crate::fix::apply::{LATER_STEPS, dry_run, permissions, refusals, rejection};
+use crate::fix::dialog::plan::{Extras, details, short};
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
 use crate::fix::preview::{self, PlanKind, Shown, ShownPermission, ShownStep};
@@ -24,6 +24,7 @@ use crate::fix::script::{script, script_with_goal};
 use crate::fix::{Condition, Plan};
 use crate::lang::Text;
 use crate::operation::Answers;
+use crate::products::version::parse_version;
 use crate::report::ApiVersion;
 use crate::say;
 
@@ -68,7 +69,7 @@ pub(super) async fn offer(
     let mut shown = or_interrupt(shown(session, flags, cluster, placed, &plan)).await?;
     let is_possible = shown.refusals.is_empty();
     let holds = is_possible && (unaccepted.is_empty() || !flags.yes);
-    if !unaccepted.is_empty() && !is_interactive(session, flags) {
+    if !unaccepted.is_empty() && !is_interactive(session, flags) && !is_preview(session, flags) {
         let names: Vec<String> = unaccepted.iter().map(|it| it.name()).collect();
         let owner = if flags.all { format!("{}:", placed.id) } else { String::new() };
         shown.refusals.push(say!(
@@ -78,9 +79,26 @@ pub(super) async fn offer(
         ));
     }
     let format = session.cli.output.output;
+    let context = session.context(diagnosis, placed);
+    let next = match previews_dialog(session, flags) {
+        true => retry::in_terminal(session, diagnosis, placed, answers),
+        false => retry.clone(),
+    };
+    // What a bundle cannot show does not keep the cluster from being fixed.
+    let next =
+        Some(next.as_str()).filter(|_| is_preview(session, flags) && (is_possible || session.opened.live().is_none()));
+    let extras = Extras {
+        refusals: &shown.refusals,
+        dry_runs: shown.steps.iter().filter_map(|it| it.dry_run.as_deref()).collect(),
+        rook: diagnosis.operator_version.as_deref().and_then(parse_version),
+        next,
+    };
     // A program that applies wants one document: how it ended.
     if !(flags.yes && holds && format != Format::Human && flags.dry_run.is_none()) {
-        session.print(&shown, |it| preview::human(it, session.screen.width, session.lang))?;
+        session.print(&shown, |it| match session.cli.output.verbose {
+            true => details(&context, it, next),
+            false => short(&context, &plan, &extras),
+        })?;
     }
     let waits_for_person = unaccepted.contains(&Accept::Unattended) && flags.dry_run.is_none();
     let refused = |why: Text| {
@@ -94,15 +112,18 @@ pub(super) async fn offer(
         Ok(if waits_for_person { Went::ByHand } else { Went::Stopped(Exit::FixNotApplied) })
     };
     if !holds {
-        return refused(say!("see the unmet conditions"));
+        return refused(say!("the plan is blocked"));
     }
     if flags.dry_run.is_some() {
         let failed = shown.steps.iter().any(|step| step.dry_run.as_ref().is_some_and(|said| said != preview::ACCEPTED));
         return Ok(if failed { Went::Stopped(Exit::FixNotApplied) } else { Went::Fixed });
     }
     let Some(live) = session.opened.live() else { return refused(say!("this is a bundle, not a live cluster")) };
-    match confirmed(session, flags.yes, &unaccepted, placed).await? {
+    match confirmed(session, flags.yes, &unaccepted, || Ok(session.screen.show(&details(&context, &shown, None))?))
+        .await?
+    {
         true => {}
+        false if is_interactive(session, flags) => return refused(say!("the plan was not confirmed")),
         false => return refused(say!("add --yes, or confirm in a terminal")),
     }
     let user = live.user().await.unwrap_or_else(|| "an unknown user".to_owned());
@@ -178,29 +199,4 @@ async fn shown(
         next: plan.next.clone(),
         hazards: plan.hazards.clone(),
     })
-}
-
-/// Asks in a terminal. A script passes `--yes`, which covers no hazard.
-pub(super) async fn confirmed(
-    session: &Session<'_>,
-    yes: bool,
-    hazards: &BTreeSet<Accept>,
-    placed: &Placed,
-) -> Result<bool, Failed> {
-    if yes || !io::stdin().is_terminal() || session.cli.output.output != Format::Human {
-        return Ok(yes && hazards.is_empty());
-    }
-    for name in hazards.iter().map(|it| it.name()) {
-        if answer(&say!("Type {} to accept that, anything else to abort: ", name).told(session.lang)).await? != name {
-            return Ok(false);
-        }
-    }
-    loop {
-        match answer(&say!("Apply? [y]es / [n]o / [e]xplain: ").told(session.lang)).await?.as_str() {
-            "y" | "yes" => return Ok(true),
-            "e" | "explain" => explain::run(placed.check.code, Format::Human, session.lang, session.screen)?,
-            "" | "n" | "no" => return Ok(false),
-            _ => {}
-        }
-    }
 }

@@ -1,5 +1,6 @@
 //! Fixes of the past: what they did, what they left open, and how to take them back.
 
+use std::collections::BTreeSet;
 use std::io::{self, IsTerminal};
 use std::time::Duration;
 
@@ -7,7 +8,8 @@ use serde::Serialize;
 use textwrap::core::display_width;
 use tokio::time::timeout;
 
-use super::running::{Going, answer, apply};
+use super::ask::{answer, confirmed};
+use super::running::{Going, apply};
 use super::{Session, Went};
 use crate::clean::{self, clean};
 use crate::cli::{Cli, Fix, Format};
@@ -15,8 +17,10 @@ use crate::commands::opening::scope;
 use crate::diagnosis::{Diagnosis, diagnose};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::{Options, connect};
+use crate::fix::dialog::Context;
+use crate::fix::dialog::plan::{Extras, short};
 use crate::fix::journal::{Begun, ClusterId, Ended, History, Journal, Run, Stand, What};
-use crate::fix::{Step, undo};
+use crate::fix::{Plan, Step, undo};
 use crate::guard::book;
 use crate::lang::{Lang, Text};
 use crate::page::{Ink, Page};
@@ -179,15 +183,29 @@ fn steps(page: &mut Page, steps: &[Taken], lang: Lang) {
     }
 }
 
-/// An interrupted fix comes first: its leftovers may be the only problem, and no check looks for them. Nothing new starts
-/// until it is finished or rolled back; display-only commands report it and continue.
+/// An interrupted fix is reported first: its leftovers may be the only problem, and no check looks for them. Nothing new starts
+/// while it runs, or has left something paused.
 pub(super) async fn first(session: &Session<'_>, flags: &Fix) -> Result<Option<Exit>, Failed> {
     if session.opened.live().is_none() {
         return Ok(None);
     }
     let history = session.journal.history()?;
-    let broken_off = session.diagnoses.iter().find_map(|diagnosis| Some((diagnosis, open(&history, diagnosis)?)));
-    let Some((diagnosis, run)) = broken_off else { return Ok(None) };
+    let blocks = |run: &&Run| run.has_paused() || (run.is_unfinished() && session.journal.is_running(&run.id));
+    let blocking = session.diagnoses.iter().find_map(|diagnosis| {
+        let ours = ClusterId::of(diagnosis);
+        Some((diagnosis, history.runs.iter().filter(|run| run.begun.cluster == ours).rfind(blocks)?))
+    });
+    let Some((diagnosis, run)) = blocking else {
+        for Run { id, .. } in session.diagnoses.iter().filter_map(|it| open(&history, it)) {
+            let [finish, undo] = ["finish", "undo"].map(|it| format!("kubectl rookdoctor fix {it} {id}"));
+            session.complain(&say!(
+                "an earlier fix is unfinished, with nothing paused: run `{}` or `{}`",
+                finish,
+                undo
+            ));
+        }
+        return Ok(None);
+    };
     let is_running = session.journal.is_running(&run.id);
     session.screen.tell(&left_open(run, is_running, session.screen.width, session.lang));
     if (flags.check.is_none() && !super::goes_through_all(session, flags)) || flags.script || flags.dry_run.is_some() {
@@ -203,14 +221,22 @@ pub(super) async fn first(session: &Session<'_>, flags: &Fix) -> Result<Option<E
     match answer.as_str() {
         "f" | "finish" => resume(session, diagnosis, run).await.map(Some),
         "u" | "undo" => take_back(session, diagnosis, run).await.map(Some),
-        _ => Ok(Some(Exit::FixNotApplied)),
+        _ => {
+            session.complain(&say!("nothing was changed: {}", say!("finish or undo the earlier fix first")));
+            Ok(Some(Exit::FixNotApplied))
+        }
     }
 }
 
-/// The last fix of this cluster that was broken off.
+/// The last fix of this cluster that was broken off, unless it has paused nothing and a later one has fixed its finding.
 pub(super) fn open<'h>(history: &'h History, diagnosis: &Diagnosis) -> Option<&'h Run> {
     let ours = ClusterId::of(diagnosis);
-    history.runs.iter().rfind(|run| run.begun.cluster == ours && run.is_unfinished())
+    let runs = Vec::from_iter(history.runs.iter().filter(|run| run.begun.cluster == ours));
+    let is_superseded = |at: usize| {
+        let fixes = |it: &&Run| it.begun.finding == runs[at].begun.finding && it.begun.undoes.is_none();
+        !runs[at].has_paused() && runs[at..].iter().any(|it| fixes(it) && it.ended == Some(Ended::Verified))
+    };
+    (0..runs.len()).rfind(|&at| runs[at].is_unfinished() && !is_superseded(at)).map(|at| runs[at])
 }
 
 fn left_open(run: &Run, is_running: bool, width: usize, lang: Lang) -> String {
@@ -254,8 +280,8 @@ pub(super) async fn finish(cli: &Cli, screen: &Screen, id: &str, yes: bool) -> R
         ))?;
         return Ok(Exit::FixFailed);
     }
-    if !said_yes(&session, yes, &say!("Continue this fix? [y]es / [n]o: "), &run.begun.plan.steps[run.next()..]).await?
-    {
+    let rest = Plan { steps: run.begun.plan.steps[run.next()..].to_vec(), ..run.begun.plan.clone() };
+    if !is_confirmed(&session, yes, &say!("finish the fix of {}", run.begun.finding), (run, &rest)).await? {
         return Ok(Exit::FixNotApplied);
     }
     resume(&session, diagnosis, run).await
@@ -280,7 +306,7 @@ pub(super) async fn undo(cli: &Cli, screen: &Screen, id: &str, yes: bool) -> Res
         session.say(&say!("{} changed nothing that can be undone", run.id))?;
         return Ok(Exit::Healthy);
     }
-    if !said_yes(&session, yes, &say!("Undo this? [y]es / [n]o: "), &plan.steps).await? {
+    if !is_confirmed(&session, yes, &say!("undo the fix of {}", run.begun.finding), (run, &plan)).await? {
         return Ok(Exit::FixNotApplied);
     }
     take_back(&session, diagnosis, run).await
@@ -301,19 +327,25 @@ fn theirs<'d>(session: &'d Session<'_>, run: &Run) -> Result<&'d Diagnosis, Fail
     })
 }
 
-async fn said_yes(session: &Session<'_>, yes: bool, question: &Text, steps: &[Step]) -> Result<bool, Failed> {
-    for (at, step) in steps.iter().enumerate() {
-        session.screen.complain(&format!("{}. {}", at + 1, step.does.told(session.lang)));
-    }
-    if yes {
-        return Ok(true);
-    }
-    if !io::stdin().is_terminal() {
+async fn is_confirmed(
+    session: &Session<'_>,
+    yes: bool,
+    title: &Text,
+    (run, plan): (&Run, &Plan),
+) -> Result<bool, Failed> {
+    let namespace = run.begun.cluster.namespace.clone();
+    let context = Context { namespace, ..Context::of_summary(title, session.screen.width, session.lang) };
+    session.screen.tell(&short(&context, plan, &Extras::default()));
+    let details = || {
+        let steps = plan.steps.iter().enumerate();
+        steps.for_each(|(at, step)| session.screen.complain(&format!("{}. {}", at + 1, step.does.told(session.lang))));
+        Ok(())
+    };
+    let is_confirmed = confirmed(session, yes, &BTreeSet::new(), details).await?;
+    if !is_confirmed {
         session.complain(&say!("nothing was changed: {}", say!("add --yes, or confirm in a terminal")));
-        return Ok(false);
     }
-    let answer = answer(&question.told(session.lang)).await?;
-    Ok(answer == "y" || answer == "yes")
+    Ok(is_confirmed)
 }
 
 async fn resume(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Result<Exit, Failed> {

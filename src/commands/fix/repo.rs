@@ -6,9 +6,10 @@ use std::path::Path;
 use serde::Serialize;
 
 use super::Session;
-use super::offer::confirmed;
+use super::ask::confirmed;
 use crate::clean::{self, clean, sentence};
 use crate::cli::{Fix, Format};
+use crate::commands::explain;
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::{Exit, Failed};
 use crate::fix::Plan;
@@ -95,7 +96,8 @@ pub(super) async fn run(
             let why = say!("a guard fails, so --yes does not apply: try again later, or confirm in a terminal");
             return refuse(session, document, why.into());
         }
-        if !confirmed(session, flags.yes, unaccepted, placed).await? {
+        let details = || Ok(explain::run(placed.check.code, Format::Human, session.lang, session.screen)?);
+        if !confirmed(session, flags.yes, unaccepted, details).await? {
             let why = match &unaccepted.iter().map(|it| it.name()).collect::<Vec<_>>()[..] {
                 [] => say!("add --yes, or confirm in a terminal"),
                 names => say!("--yes alone does not apply this plan: add --set {}accept={}", "", names.join(",")),

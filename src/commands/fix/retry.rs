@@ -1,4 +1,4 @@
-//! The complete command that applies a plan which lacked only the user's consent.
+//! The commands that apply a plan which was only shown.
 
 use std::collections::BTreeSet;
 
@@ -6,9 +6,10 @@ use super::{Baseline, Session, is_interactive};
 use crate::clean::{self, clean};
 use crate::cli::Fix;
 use crate::commands::question::again;
-use crate::diagnosis::Placed;
+use crate::diagnosis::{Diagnosis, Placed};
 use crate::fix::Plan;
 use crate::operation::Answers;
+use crate::report::next::shortest_name;
 use crate::say;
 use crate::shell::{Aim, quoted};
 
@@ -29,6 +30,18 @@ pub(super) fn command(session: &Session<'_>, flags: &Fix, placed: &Placed, answe
         again(session.cli),
         session.aim
     )
+}
+
+/// The shortest that leads to the same dialog. That of a bundle is for the cluster that it is from.
+pub(super) fn in_terminal(session: &Session<'_>, diagnosis: &Diagnosis, placed: &Placed, answers: &Answers) -> String {
+    let name = shortest_name(&placed.id, diagnosis.findings.iter().map(|it| it.id.as_str()));
+    let own = Aim::new(answers.iter().map(|(name, value)| ("--set", format!("{name}={value}"))));
+    let baseline = session.baseline.as_ref().map(Baseline::flag).unwrap_or_default();
+    let command = format!("kubectl rookdoctor fix {}{own}{baseline}", quoted(&name));
+    match session.opened.live() {
+        Some(_) => format!("{command}{}{}", again(session.cli), session.aim),
+        None => format!("{command}  # {}", say!("on the cluster itself").told(session.lang)),
+    }
 }
 
 /// Not to a person who has just said no.

@@ -1,7 +1,7 @@
 //! Decides whether `fix` rolls back the trigger of a finding, or applies the fix of its cause.
 
 use super::answers::accepted;
-use super::{Session, is_interactive};
+use super::{Session, is_interactive, previews_dialog};
 use crate::check::FixKind;
 use crate::cli::Fix;
 use crate::diagnosis::{Diagnosis, Placed};
@@ -26,6 +26,7 @@ pub(super) async fn plan(
         None => {
             !has_other_fix
                 || is_interactive(session, flags)
+                || previews_dialog(session, flags)
                 || accepted(answers).is_ok_and(|it| it.contains(&Accept::LoggedValue))
         }
     };

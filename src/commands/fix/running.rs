@@ -1,9 +1,9 @@
 //! A fix that is being applied, as a person or a program watches it.
 
-use std::io::{self, Write};
+use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -19,10 +19,12 @@ use crate::fix::apply::{Applying, News, Pace, has_new_root_cause, is_worse, part
 use crate::fix::goal::Goal;
 use crate::fix::journal::{Begun, Ended, Trail, What};
 use crate::fix::preview::owners;
-use crate::fix::undo;
+use crate::fix::{Act, undo};
 use crate::guard::book::Book;
 use crate::lang::{Lang, Text};
+use crate::page::{Ink, Page};
 use crate::report::ApiVersion;
+use crate::report::headline::without_namespace;
 use crate::say;
 use crate::screen::Screen;
 
@@ -70,10 +72,13 @@ pub(super) async fn apply(
     let timer = session.time_left().map(|left| tokio::spawn(stop_after(left, Arc::clone(&stop))));
     let screen = session.screen;
     let (quiet, lang) = (session.cli.output.quiet, session.lang);
-    let seen = Mutex::new(String::new());
+    let progress = Mutex::new(Progress::default());
     let tell = |news: News<'_>| {
-        if let Some(line) = line(&news, quiet, lang, &seen) {
-            screen.tell(&(line + "\n"));
+        if let Some((ink, mark, text)) = progress.lock().unwrap_or_else(PoisonError::into_inner).line(&news, quiet) {
+            let mut page = Page::new(screen.width);
+            let text = without_namespace(&cluster.ns, &clean(&text.told(lang), clean::SENTENCE));
+            page.hang(&[(ink, mark)], Ink::Plain, &text);
+            screen.tell(&page.finish());
         }
     };
     let applying = Applying {
@@ -91,7 +96,7 @@ pub(super) async fn apply(
     listening.abort();
     let mut ended = ended?;
     if let (Ended::Interrupted { step }, true) = (&ended, timer.as_ref().is_some_and(JoinHandle::is_finished)) {
-        let last = seen.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let last = progress.lock().unwrap_or_else(PoisonError::into_inner).seen.clone();
         let why = format!("--timeout has expired{}{last}", if last.is_empty() { "" } else { "; last seen: " });
         ended = match begun.plan.steps[*step..].iter().any(|step| step.act.writes()) {
             true => Ended::Failed { step: *step, why },
@@ -139,25 +144,44 @@ async fn listen(stop: Arc<AtomicBool>, screen: Screen) {
     }
 }
 
-/// The human-readable line. A wait prints an unchanged state only once.
-fn line(news: &News<'_>, quiet: bool, lang: Lang, seen: &Mutex<String>) -> Option<String> {
-    let told = |text: &str| clean(text, clean::SENTENCE);
-    Some(match news {
-        News::Note(text) => told(&say!("note: {}", text).told(lang)),
-        _ if quiet => return None,
-        News::Step { at, of, step } => format!("[{}/{of}] {}", at + 1, told(&step.does.told(lang))),
-        News::Waiting(text) => {
-            let mut seen = seen.lock().unwrap_or_else(PoisonError::into_inner);
-            if *seen == *text {
+/// What a person has been told of the step that is under way.
+#[derive(Default)]
+struct Progress {
+    /// What to say when it is done, and since when it has been a wait.
+    step: Option<(Text, Option<Instant>)>,
+    /// The last state that a wait has seen.
+    seen: String,
+}
+
+impl Progress {
+    /// A step is named when it is done, and a wait prints an unchanged state only once.
+    fn line(&mut self, news: &News<'_>, quiet: bool) -> Option<(Ink, &'static str, Text)> {
+        let text = match news {
+            News::Note(text) => return Some((Ink::Warning, "  ! ", say!("{}", text))),
+            _ if quiet => return None,
+            News::Step { step, .. } => {
+                self.step = Some(match &step.act {
+                    Act::Wait { until, .. } => (until.text(), Some(Instant::now())),
+                    _ => (step.does.clone(), None),
+                });
                 return None;
             }
-            (*text).clone_into(&mut seen);
-            format!("      … {}", told(text))
-        }
-        News::Done { already: true } => format!("      {}", say!("no change needed").told(lang)),
-        News::Done { already: false } => format!("      {}", say!("done").told(lang)),
-        News::Verifying => say!("[verify] waiting for the cluster to recover").told(lang),
-    })
+            News::Waiting(state) if self.seen == *state => return None,
+            News::Waiting(state) => {
+                (*state).clone_into(&mut self.seen);
+                return Some((Ink::Dim, "  … ", say!("{}", state)));
+            }
+            News::Verifying => return Some((Ink::Dim, "  … ", say!("waiting for the cluster to recover"))),
+            News::Done { already } => match self.step.take()? {
+                (does, _) if *already => say!("{}: no change needed", does),
+                (holds, Some(since)) if since.elapsed().as_secs() > 0 => {
+                    say!("{} ({} s)", holds, since.elapsed().as_secs())
+                }
+                (does, _) => does,
+            },
+        };
+        Some((Ink::Good, "  ✔ ", text))
+    }
 }
 
 fn show(session: &Session<'_>, begun: &Begun, id: &str, from: usize, ended: &Ended) -> Result<Exit, Failed> {
@@ -236,22 +260,4 @@ fn human(document: &Document<'_>, begun: &Begun, (exit, ended): (Exit, &Ended), 
         lines.extend(owners(&begun.plan).iter().map(|it| say!("temporary: {}", clean::sentence(it.told(lang)))));
     }
     lines.iter().map(|line| line.told(lang) + "\n").collect()
-}
-
-/// A line that a person types.
-pub(in crate::commands) async fn answer(question: &str) -> Result<String, Failed> {
-    Ok(line_typed(question).await?.to_lowercase())
-}
-
-/// The same with its case kept.
-pub(super) async fn line_typed(question: &str) -> Result<String, Failed> {
-    // A question is not a result: it goes where progress goes.
-    write!(io::stderr(), "{}", clean(question, clean::SENTENCE) + " ")?;
-    io::stderr().flush()?;
-    let read = tokio::task::spawn_blocking(|| {
-        let mut line = String::new();
-        io::stdin().read_line(&mut line).map(|_| line)
-    });
-    let line = super::or_interrupt(async { Ok(read.await??) }).await?;
-    Ok(line.trim().to_owned())
 }

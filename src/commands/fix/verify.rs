@@ -25,7 +25,7 @@ pub(super) async fn of_script(cli: &Cli, screen: &Screen, finding: &str, goal: &
     let Some((live, cluster)) = session.opened.live().zip(cluster) else {
         return Err(Failed::unseen(anyhow!("{finding} cannot be verified: no live cluster with Ceph was found")));
     };
-    tell(&session, &say!("[verify] waiting for the cluster to recover"));
+    tell(&session, &say!("waiting for the cluster to recover"));
     let progress = || async { goal.progress(&live.reopened(), cluster).await };
     let last = or_interrupt(async { Ok(until_reached(&session, Pace::default().verify, progress).await) }).await?;
     if last == Progress::Reached {

@@ -20,11 +20,18 @@ pub(super) struct Refusal {
     pub text: Text,
     /// Nobody answered, which may be over in a moment.
     pub silent: bool,
+    /// What was seen instead; `None` if it is unknown.
+    seen: Option<Text>,
 }
 
 /// The conditions that do not hold now, and what was seen instead. One that cannot be seen does not hold.
 pub async fn refusals(source: &dyn Source, cluster: &Cluster, conditions: &[&Condition]) -> Vec<Text> {
     refused(source, cluster, conditions).await.into_iter().map(|refusal| refusal.text).collect()
+}
+
+/// What was seen in place of the conditions that are known not to hold.
+pub(crate) async fn obstacles(source: &dyn Source, cluster: &Cluster, conditions: &[&Condition]) -> Vec<Text> {
+    refused(source, cluster, conditions).await.into_iter().filter_map(|it| it.seen).collect()
 }
 
 pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: &[&Condition]) -> Vec<Refusal> {
@@ -41,15 +48,17 @@ pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: 
         Ok(judged) => judged,
         Err(gap) => {
             let text = say!("the guards could not be checked: {}", unseen(&gap));
-            return vec![Refusal { text, silent: is_silence(&gap) }];
+            return vec![Refusal { text, silent: is_silence(&gap), seen: None }];
         }
     };
     let refused = conditions.iter().zip(judged).filter_map(|(condition, held)| match held {
         Ok(Held::Yes) => None,
-        Ok(Held::No(seen)) => Some(Refusal { text: say!("{}: no, {}", condition.text(), seen), silent: false }),
+        Ok(Held::No(seen)) => {
+            Some(Refusal { text: say!("{} (required: {})", seen, condition.text()), silent: false, seen: Some(seen) })
+        }
         Err(gap) => {
-            let text = say!("{}: unknown, {}", condition.text(), unseen(&gap));
-            Some(Refusal { text, silent: is_silence(&gap) })
+            let text = say!("it is unknown whether {} ({})", condition.text(), unseen(&gap));
+            Some(Refusal { text, silent: is_silence(&gap), seen: None })
         }
     });
     refused.collect()

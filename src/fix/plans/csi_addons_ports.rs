@@ -103,7 +103,7 @@ fn by_hand(facts: &Facts<'_>, clash: &Clash<'_>, version: Option<Version>) -> Re
         )),
         Some(version) if version >= (1, 20, 0) => Some(say!("Rook 1.20 no longer manages this layout")),
         Some(version) if !knows_ports(version) => Some(say!(
-            "upgrade Rook first: v{}.{}.{} does not support the keys for the provisioner ports, which were added in v1.16.5 and v1.17.0",
+            "to move the ports instead, upgrade Rook first: v{}.{}.{} lacks those settings, which v1.16.5 and v1.17.0 added",
             version.0,
             version.1,
             version.2

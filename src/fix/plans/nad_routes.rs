@@ -19,7 +19,7 @@ use crate::fix::restart::{in_order, take_away, wait_for_successor};
 use crate::fix::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step};
 use crate::objects::kube::Pod;
 use crate::objects::multus::interfaces;
-use crate::say;
+use crate::{plural, say};
 
 pub const REACH: Reach = Reach::Attended("every pod with that network is recreated");
 
@@ -61,9 +61,9 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let mut plan = if pods.is_empty() {
         Plan::new(say!("remove the default route from {}; no pod has it yet", full), Risk::Safe)
     } else {
-        let does = say!("remove the default route from {}, and recreate the {} pods that have it", full, pods.len());
-        Plan::new(does, Risk::Disruptive)
-            .interrupts(say!("each of these pods while it restarts, one at a time; the cluster holds no data yet"))
+        let pods = plural!(pods.len(), "the pod that has it", "the {} pods that have it");
+        let does = say!("remove the default route from {}, and restart {}", full, pods);
+        Plan::new(does, Risk::Disruptive).interrupts(say!("no client is affected: the cluster holds no data yet"))
     };
     plan.guards.extend((!repair.replaces_ipam()).then(|| not_shared(&network.object())));
     repair.doubts().iter().for_each(|it| plan.add_hazard(Accept::Unattended, it.clone()));

@@ -7,7 +7,7 @@ use super::{of_ceph_change, of_restart, raise_memory_limit, remove_shim, roll_ba
 use crate::check::{Check, Finding, Text};
 use crate::checks::common::operator::{DO_NOT_RECONCILE, OPERATOR};
 use crate::facts::{Facts, Gap, Kind, kinds};
-use crate::fix::hazard::Accept;
+use crate::fix::hazard::{Accept, Source};
 use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN};
 use crate::fix::{Act, Condition, Object, Plan, Proposal, Risk, Step};
 use crate::operation::edited::{applied, read};
@@ -48,7 +48,8 @@ pub(crate) fn of_rollback(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyS
 
 fn require_consent(plan: &mut Plan, steps: &[RemedyStep], may_apply: impl Fn(&Command) -> bool) {
     for command in steps.iter().map(|it| &it.command).filter(|it| !may_apply(it)) {
-        plan.add_hazard(Accept::Unattended, say!("fix applies these steps only after a person has read them"));
+        let rule = say!("fix applies these steps only after a person has read them");
+        plan.add_hazard_of(Source::NeedsReader, Accept::Unattended, rule);
         command.hazard().into_iter().for_each(|it| plan.add_harm(it, it.text()));
     }
 }
@@ -150,7 +151,7 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
     guards.extend((kind.group == kinds::CEPH_CLUSTER.group && !scales_operator).then_some(Condition::OperatorRuns));
     if kind == kinds::CEPH_CLUSTER {
         guards.push(Condition::Quorum { without: Vec::new() });
-        plan.interrupts.push(say!("the operator checks every daemon and restarts those that differ from the spec"));
+        plan.interrupts.push(say!("Rook restarts every daemon that then differs from the spec"));
     }
     if kind == kinds::CONFIG_MAP && matches!(edit, Edit::Merge(patch) if patch.to_string().contains("CSI_")) {
         plan.interrupts.push(say!("the CSI driver pods are replaced: volumes mounted with ceph-fuse or rbd-nbd hang until their pods are restarted"));

@@ -54,27 +54,14 @@ pub fn disks(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Text>, Gap> {
     if !takes_blank_disks(storage) {
         return Ok(Vec::new());
     }
-    let mut warnings = vec![say!(
-        "a new blank disk may become an OSD: the CephCluster uses useAllDevices or a filter, and not all such disks are visible from here"
-    )];
-    match devices::blank(facts).settled()? {
-        Ok((blank, gaps)) => {
-            if !blank.is_empty() {
-                warnings.push(say!("known to be blank: {}", listed(blank)));
-            }
-            if let Some(unknown) = gaps.first() {
-                warnings.push(say!(
-                    "some information about blank disks could not be read: {}: {}",
-                    unknown.fact.text(),
-                    unknown.why.text()
-                ));
-            }
-        }
-        Err(unknown) => warnings.push(say!(
-            "could not determine which disks are blank: {}: {}",
-            unknown.fact.text(),
-            unknown.why.text()
-        )),
-    }
+    let (blank, gap) = match devices::blank(facts).settled()? {
+        Ok((blank, gaps)) => (blank, !gaps.is_empty()),
+        Err(_) => (Vec::new(), true),
+    };
+    let mut warnings = vec![match gap {
+        true => say!("any selected blank disk becomes an OSD; which are blank is unknown"),
+        false => say!("any new blank disk that the CephCluster selects becomes an OSD"),
+    }];
+    warnings.extend((!blank.is_empty()).then(|| say!("known to be blank: {}", listed(blank))));
     Ok(warnings)
 }

@@ -53,18 +53,12 @@ fn draft(case: &Case<'_>, ends_back_off: bool) -> Result<Proposal, Gap> {
     let (cni, multus) = if ends_back_off { agent_restarts(facts, ns, node)? } else { Default::default() };
     let lasts = Condition::OvnLasts { ns: ns.clone(), node: node.clone() };
     let mut plan = Plan::new(
-        say!("recreate the ovs-ovn pod on {} and wait until the node's network is back", node),
+        say!("restart the ovs-ovn pod on {}, and wait until the node's network is back", node),
         Risk::Disruptive,
     )
     .guard(Condition::OvnLeads)
-    .interrupts(say!(
-        "pods on {} that are not on the host network have no network until ovs-ovn is Ready, usually a minute",
-        node
-    ))
-    .interrupts(say!(
-        "{} itself cannot reach any pod until kube-ovn-cni is Ready again: its path to them (ovn0) also goes down",
-        node
-    ));
+    .interrupts(say!("the pod network on {} is down, usually for a minute", node))
+    .interrupts(say!("{} itself reaches no pod until kube-ovn-cni is Ready", node));
     if is_control_plane(facts, node)? {
         plan = plan.interrupts(say!(
             "{} is a control plane node: until then its API server cannot reach any webhook or aggregated API that runs in a pod",
@@ -72,10 +66,7 @@ fn draft(case: &Case<'_>, ends_back_off: bool) -> Result<Proposal, Gap> {
         ));
     }
     if !cni.is_empty() || !multus.is_empty() {
-        plan = plan.interrupts(say!(
-            "no pod can start on {} while its CNI pods are recreated, which happens even if they recover meanwhile",
-            node
-        ));
+        plan = plan.interrupts(say!("no pod can start on {} while its CNI pods restart", node));
     }
     let last_resort = match cni.is_empty() {
         true => say!(

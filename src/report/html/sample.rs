@@ -78,6 +78,8 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         summaries: Default::default(),
         verified: Default::default(),
         concerns: Default::default(),
+        health: Default::default(),
+        planned: None,
         diff: None,
         path: Vec::new(),
         lifecycle: None,

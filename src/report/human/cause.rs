@@ -67,7 +67,7 @@ fn withheld_steps(page: &mut Page, report: &Report, finding: &Finding) {
         page.hang(
             &[(Ink::Plain, "    ")],
             Ink::Dim,
-            &say!("once you know the cause, `fix {} --dry-run` lists the possible steps", finding.code)
+            &say!("once you know the cause, `fix {} --dry-run -v` lists the possible steps", finding.code)
                 .told(report.lang),
         );
     }

@@ -4,8 +4,10 @@ use textwrap::core::display_width;
 
 use super::format::aligned;
 use crate::check::Confidence;
+use crate::clean::sentence;
 use crate::page::{Ink, Page};
-use crate::report::{Finding, Report, next};
+use crate::report::brief::abbreviated;
+use crate::report::{Finding, Report, headline, next};
 use crate::{lookup, say};
 
 /// Where no runbook has them, the commands are shown. All or none, as a part of them may do harm.
@@ -16,8 +18,11 @@ pub(crate) fn draw(page: &mut Page, report: &Report, root: &Finding, is_whole: b
     let command = next::command(report, root);
     let label = if root.confidence == Confidence::Low { say!("Check") } else { say!("Fix") };
     let [label, next] = aligned([label, say!("Next")].map(|it| format!("{}  ", it.told(report.lang))));
-    let label = if command.is_some() { &label } else { &next };
-    if is_whole {
+    let obstacle = next::obstacle(report, root);
+    let label = if command.is_some() || obstacle.is_some() { &label } else { &next };
+    if let Some(text) = planned(page, report, root) {
+        page.hang(&[(Ink::Bold, label)], Ink::Plain, &text);
+    } else if is_whole {
         fix(page, report, root, label);
     } else {
         let is_of_fix = command.as_ref().is_some_and(|it| it.starts_with("kubectl rookdoctor fix "));
@@ -29,7 +34,17 @@ pub(crate) fn draw(page: &mut Page, report: &Report, root: &Finding, is_whole: b
     }
     if let Some(command) = command {
         page.hang_unwrapped(&[(Ink::Bold, &next)], Ink::Bold, &command);
+    } else if let Some(obstacle) = obstacle {
+        let text = sentence(say!("`fix` would refuse now, as {}", obstacle).told(report.lang));
+        page.hang(&[(Ink::Bold, &next)], Ink::Plain, &headline::near(report, &text));
     }
+}
+
+/// What `fix` would do, if it has a plan.
+fn planned(page: &Page, report: &Report, root: &Finding) -> Option<String> {
+    let is_probable = root.confidence == Confidence::Medium;
+    let text = report.planned_for(root)?.description(page, "Next  ".len(), is_probable, report.lang)?;
+    Some(abbreviated(&headline::near(report, &text)))
 }
 
 /// Below a screen that has shown the remedy already, or is about something else.

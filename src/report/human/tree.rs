@@ -8,8 +8,8 @@ use super::Look;
 use super::format::severity;
 use crate::lang::Lang;
 use crate::page::{Ink, Node, Page};
+use crate::report::brief::{abbreviated, without_ids, without_parentheses};
 use crate::report::consequences::{self, Consequence};
-use crate::report::title::{abbreviated, without_ids, without_parentheses};
 use crate::report::{Finding, Report, brief, headline};
 use crate::say;
 
@@ -28,7 +28,8 @@ pub(super) fn brief(page: &mut Page, report: &Report, root: &Finding, count: usi
 
 /// A finding in one row.
 pub(crate) fn node(page: &Page, report: &Report, finding: &Finding, depth: usize) -> Node {
-    let summary = without_ids(&abbreviated(&headline::near(report, &finding.summary)));
+    let summary = report.summaries.get(&finding.id).map_or(&finding.summary, |it| &it.short);
+    let summary = without_ids(&abbreviated(&headline::near(report, summary)));
     let room = page.room(1).saturating_sub(3 * depth).max(20);
     let first = brief::gist(&summary, usize::MAX);
     let is_whole = first.matches('(').count() == first.matches(')').count();

@@ -1,20 +1,12 @@
 //! The line of a healthy screen that says how much of the applications' storage was verified.
 
-use crate::checks::ceph::{bucket_claim_pending, bucket_quota_reached, endpoint_unreachable, object_user_denied};
+use crate::checks::ceph::{bucket_claim_pending, bucket_quota_reached, endpoint_unreachable};
 use crate::checks::csi::support::mounts::NODES;
 use crate::checks::csi::{mount_hangs, provisioning_failing};
 use crate::lang::listed;
 use crate::page::{Ink, Page};
 use crate::report::{CheckStatus, Report};
 use crate::say;
-
-/// The reasons of a check that had more to inspect.
-const INCOMPLETE: [&str; 4] = [
-    "the image lacks a program that the inspection needs",
-    "not every S3 endpoint was tried",
-    "not every bucket was inspected",
-    "not every S3 user was inspected",
-];
 
 pub(super) fn draw(page: &mut Page, report: &Report) {
     let has = |code, status| report.checks.iter().any(|it| it.code == code && it.status == status);
@@ -31,20 +23,15 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
         passed(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
         passed(bucket_quota_reached::CHECK.code).then(|| say!("a sample of bucket quotas")),
     ];
-    let is_incomplete = |code| {
-        report
-            .checks
-            .iter()
-            .any(|it| it.code == code && it.reason.as_deref().is_some_and(|it| INCOMPLETE.contains(&it)))
-    };
+    let incomplete = report.verified.incomplete;
     let unverified = [
         (!has_daemons).then(|| say!("daemons")),
         (!has_pvcs && applies(provisioning_failing::CHECK.code)).then(|| say!("PVCs")),
         (!has_obcs && applies(bucket_claim_pending::CHECK.code)).then(|| say!("OBCs")),
         (!has_mounts).then(|| say!("mounts")),
-        is_incomplete(endpoint_unreachable::CHECK.code).then(|| say!("S3 endpoints")),
-        is_incomplete(bucket_quota_reached::CHECK.code).then(|| say!("bucket quotas")),
-        is_incomplete(object_user_denied::CHECK.code).then(|| say!("S3 users")),
+        incomplete.endpoints.then(|| say!("S3 endpoints")),
+        incomplete.quotas.then(|| say!("bucket quotas")),
+        incomplete.users.then(|| say!("S3 users")),
         Some(say!("I/O (probe --storage)")),
     ];
     let unverified = listed(unverified.into_iter().flatten());

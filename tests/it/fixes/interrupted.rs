@@ -157,3 +157,18 @@ fn step_before_that_of_a_person_is_applied_and_is_not_called_verified() {
     let finished = fixture.run(&format!("fix finish {id} --yes"));
     assert!(finished.code != Some(0) && finished.says("--set done=1"), "{finished:?}");
 }
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn only_a_fix_that_has_left_something_paused_blocks_the_next() {
+    let killed = |commands: &[&str]| {
+        let (fixture, arguments) = with_remedy(commands);
+        // After the Lease, the first change and its Event.
+        assert!(fixture.killed_after(3, &arguments) && fixture.unfinished().is_some());
+        fixture.run("fix CEPH002 --yes")
+    };
+    let paused = killed(&["kubectl cordon birch-w1", PATCH, "kubectl uncordon birch-w1"]);
+    assert!(paused.code == Some(5) && paused.says("finish or undo the earlier fix first"), "{paused:?}");
+    let free = killed(&[PATCH, &PATCH.replace("9284", "9285")]);
+    assert!(free.code == Some(0) && free.says("unfinished, with nothing paused"), "{free:?}");
+}

@@ -21,7 +21,7 @@ SHOWS_WITHIN = 150  # seconds until Rook has reached the component
 NAMED_WITHIN = 30  # from the first symptom
 FIX_TAKES = 240
 FAILURES = 'Failed|FailedScheduling|FailedCreate|FailedMount|BackOff|InspectFailed'
-CHOICE = re.compile(r'Which of these steps apply[^\n]*\[(\d+)[^\n]*\] \Z')
+CHOICE = re.compile(r'Which way\?[^\n]*\] \Z')
 
 
 class Admin(Person):
@@ -33,17 +33,17 @@ class Admin(Person):
 
     def answer(self, screen: str, terminal: int) -> str | None:
         self.screen = screen
-        if STEP.search(screen):
+        if STEP.search(screen) or screen.endswith('Take this step? [y/N] '):
             return 'q'
         answer = super().answer(screen, terminal)
-        if answer == 'y':
+        if answer is not None and 'Apply?' in screen:
             self.confirmations += 1
         elif answer is not None:
             self.questions += 1
-        if choice := CHOICE.search(screen):
-            steps = re.findall(r'^(\d+)\. [^\n]*\n   ([^\n]*)', screen, re.MULTILINE)
-            return next((number for number, command in steps if re.search(self.choose, command)), choice[1])
-        return 'no' if answer is not None and 'Is maintenance in progress' in screen else answer
+        if CHOICE.search(screen):
+            ways = re.findall(r'^  ([a-z])\) ([^\n]*)', screen, re.MULTILINE)
+            return next((letter for letter, words in ways if re.search(self.choose, words)), 'a')
+        return answer
 
 
 @dataclasses.dataclass

@@ -14,8 +14,8 @@ use crate::facts::{Cluster, Facts};
 use crate::knowledge::{Change, Subject};
 use crate::lang::Text;
 use crate::operation::CephChange;
-use crate::say;
 use crate::shell::Command;
+use crate::{lang, say};
 
 /// At most this many alternatives are kept, and as many causes that were ruled out.
 const KEPT: usize = 3;
@@ -106,7 +106,7 @@ impl Candidate {
                 && self.rank.confidence == Confidence::Medium
                 && let Some(clause) = finding.summary.cause_mut()
             {
-                *clause = say!("probably because {}", *clause);
+                *clause = lang::cause(&say!("probably because {}", *clause));
             }
             return;
         };
@@ -128,7 +128,13 @@ impl Candidate {
         // A generic message is no cause: it stays among the alternatives, and its remedy says what to check.
         if self.rank.specificity == Specificity::Specific {
             finding.summary = match self.only_defines_health_code() && finding.summary != pasted_error::unattributed() {
-                true => say!("{}: {}", finding.summary, cause),
+                true => {
+                    let whole = say!("{}: {}", finding.summary, cause);
+                    match &finding.detail {
+                        Some(code) => whole.with_headline(say!("{}, because {}", say!("Ceph reports {}", code), cause)),
+                        None => whole,
+                    }
+                }
                 false => because(finding.summary.clone(), &cause, self.rank.confidence),
             };
             finding.has_reason = true;
@@ -167,7 +173,7 @@ pub(super) fn because(mut broken: Text, cause: &Text, confidence: Confidence) ->
         return say!("probable cause: {}", cause);
     }
     if let Some(clause) = broken.cause_mut() {
-        *clause = if is_sure { cause.clone() } else { say!("probably because {}", cause) };
+        *clause = lang::cause(&if is_sure { cause.clone() } else { say!("probably because {}", cause) });
         return broken;
     }
     if is_sure { say!("{}, because {}", broken, cause) } else { say!("{}, probably because {}", broken, cause) }

@@ -1,5 +1,6 @@
 //! The preconditions of a remedy's steps, for a reader who sees only its summary.
 
+use super::Mutation;
 use super::command::Command;
 use super::{Precondition, Verdict};
 use crate::lang::{Text, phrase};
@@ -30,6 +31,7 @@ pub fn caveats(steps: &[Command]) -> Vec<Text> {
                 let conditions = all.iter().map(|it| it.condition()).filter(&mut is_new);
                 let conditions = conditions.reduce(|one, next| say!("{}, and {}", one, next));
                 caveats.extend(conditions.map(|conditions| match choice {
+                    _ if matches!(step.writes(), [Mutation::Upgrade(_)]) => say!("Upgrade only {}", conditions),
                     Some(when) => say!("Take the step \"{}\" only {}", phrase(when), conditions),
                     None => say!("Do this only {}", conditions),
                 }));

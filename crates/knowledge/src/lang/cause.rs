@@ -1,5 +1,6 @@
 //! The part of a sentence that states its cause. It is marked, so it need not be parsed out of the text.
 
+use super::headline::WITH_HEADLINE;
 use super::{Arg, Text, Told};
 
 /// Prints its argument and nothing else. No other text has this template.
@@ -28,7 +29,10 @@ impl Text {
                 Arg::Plain(_) | Arg::Phrase(_) => Vec::new(),
             }
         }
-        [self].into_iter().chain(self.args.iter().flat_map(of)).collect()
+        match &self.args[..] {
+            [whole, _] if self.template == WITH_HEADLINE => of(whole),
+            args => [self].into_iter().chain(args.iter().flat_map(of)).collect(),
+        }
     }
 }
 

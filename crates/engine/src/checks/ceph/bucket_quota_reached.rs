@@ -44,7 +44,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let read = facts.each(sample(facts)?, |facts, obc| of_obc(facts, obc))?;
     let has_all = read.seen.len() == sample(facts)?.count();
     let has_bucket = read.seen.iter().any(|(obc, _)| matches!(store_of(facts, obc), Ok(Some(_))));
-    let skipped = if has_all { "no OBC has a quota that can be compared" } else { "not every bucket was inspected" };
+    let skipped =
+        if has_all { "no OBC has a quota that can be compared" } else { inspections::Incomplete::Buckets.reason() };
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
     Ok(inspections::result(findings, read.blind, has_all && has_bucket, skipped))
 }

@@ -46,7 +46,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_complete = !stores.is_empty() && read.seen.len() == stores.len().min(SAMPLE);
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).collect();
     let is_partial = stores.len() > 1 || stores.first().is_some_and(|it| of_urls(facts, it).is_ok());
-    let skipped = if is_partial { "not every S3 endpoint was tried" } else { "no S3 endpoint was tried" };
+    let skipped = if is_partial { inspections::Incomplete::Endpoints.reason() } else { "no S3 endpoint was tried" };
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }
 

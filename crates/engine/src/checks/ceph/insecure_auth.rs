@@ -93,7 +93,8 @@ fn ciphers(facts: &Facts<'_>, cluster: &Cluster, health: &Health) -> Result<Opti
         )),
         _ => Remedy::proved(say!("restrict the allowed ciphers, as no keys of the old type remain")),
     };
-    let summary = say!("keys or tickets use the old aes cipher, with no outage: {}", told(&codes));
+    let summary = say!("keys or tickets use the old aes cipher, with no outage: {}", told(&codes))
+        .with_headline(say!("CephX keys or tickets still use the insecure aes cipher, which causes no outage"));
     Ok(Some(of_codes(cluster, Severity::Warning, &codes, summary, remedy).detail("aes")))
 }
 

@@ -177,6 +177,16 @@ fn finding(
         None if by_ceph => say!("{}: not Ready: {}, though Ceph reports no fault", whose, list),
         None => say!("{}: not Ready: {}", whose, list),
     };
+    let summary = match worst {
+        Some(("MDS_ALL_DOWN", ..)) if failed => {
+            summary.with_headline(say!("{} is offline: a command has marked it as not joinable", whose))
+        }
+        Some(("MDS_ALL_DOWN", ..)) => summary.with_headline(say!("{} is offline, with no active MDS", whose)),
+        None if trouble.laggy.is_empty() => {
+            summary.with_headline(say!("MDS pods of {} are not Ready: {}", whose, list))
+        }
+        _ => summary,
+    };
     let remedy = if !trouble.pods.is_empty() {
         Remedy::advice(say!("fix what keeps the pods from becoming Ready; they then resume serving automatically"))
     } else if failed {

@@ -82,9 +82,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         && !read.seen.is_empty()
         && read.seen.iter().all(|((uid, gateway), _)| has_all_buckets(*uid, *gateway));
     let skipped = match (has_all_users, read.seen.is_empty()) {
-        (false, _) => "not every S3 user was inspected",
+        (false, _) => inspections::Incomplete::Users.reason(),
         (true, true) => "no S3 user was inspected",
-        (true, false) => "not every bucket was inspected",
+        (true, false) => inspections::Incomplete::Buckets.reason(),
     };
     let mut unread_clients = Vec::new();
     let refused = refused_obcs(facts, &mut unread_clients).settled()?;

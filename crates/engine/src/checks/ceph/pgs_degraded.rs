@@ -59,8 +59,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let recovers = status.pgmap.pgs_by_state.iter().any(|state| is_recovering(&state.state_name));
     let mut summary = if recovers {
         say!("replicas are being restored in {}: {}", which, code.summary.message)
+            .with_headline(say!("replicas are being restored in {}", which))
     } else {
         say!("replicas are missing in {}: {}", which, code.summary.message)
+            .with_headline(say!("replicas are missing in {}", which))
     };
     let affected: Vec<&Pool> = all.iter().filter(|pool| pools.contains_key(pool.pool_name.as_str())).collect();
 

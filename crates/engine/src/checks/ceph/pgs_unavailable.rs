@@ -57,7 +57,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             "bring back the OSDs that hold the data; never mark an OSD lost or set min_size 1 instead"
         )),
     };
-    let summary = say!("data is unavailable in {}: {}", which, code.summary.message);
+    let summary = say!("data is unavailable in {}: {}", which, code.summary.message)
+        .with_headline(say!("data is unavailable in {}", which));
     let finding = Finding::new(unless_muted(code, severity), ObjectRef::cluster(cluster), summary, remedy)
         .at(places(&pools))
         .evidence(code.details().take(4).map(|detail| Evidence::ceph("health detail", detail)))

@@ -66,7 +66,8 @@ fn with_owners(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
         return Ok(finding);
     };
     let Some(owners) = optional(largest(facts, &pool.name))?.filter(|it| !it.is_empty()) else { return Ok(finding) };
-    let summary = say!("{}; the largest in {}: {}", finding.summary, pool.name, listed(owners));
+    let summary = say!("{}; the largest in {}: {}", finding.summary, pool.name, listed(owners))
+        .with_headline(finding.summary.clone());
     Ok(Finding {
         summary,
         remedy: finding.remedy.clone().step(Command::reads("kubectl rookdoctor top space")),

@@ -271,7 +271,7 @@ fn without_entry(
         by_id(served.iter().copied()).into_iter().filter(|(id, _)| entries.iter().all(|entry| entry.id != *id));
     let findings = unknown.filter_map(|(id, classes)| {
         let names = listed(class_objects(classes.iter().copied()));
-        let summary = say!("{} has clusterID {}, which CSI has no configuration for (known: {})", names, id, known);
+        let summary = say!("{} has clusterID {}, which CSI has no configuration for (known: {})", names, id, known).with_headline(say!("CSI has no configuration for the clusterID {} of {}", id, names));
         let advice = match entries {
             // The other entries are of other clusters, subvolume groups or RADOS namespaces.
             _ if id == own && !has_own => say!(

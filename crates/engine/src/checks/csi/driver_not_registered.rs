@@ -248,7 +248,8 @@ fn finding(suspect: &Suspect<'_>, lives_in_pod: bool, reason: Option<Reason>) ->
         }
         (None, Some(Reason { words, remedy, evidence })) => {
             let summary =
-                say!("{} has no CSI node plugin for {}, so nothing can be mounted there: {}", node, driver, words);
+                say!("{} has no CSI node plugin for {}, so nothing can be mounted there: {}", node, driver, words)
+                    .with_headline(say!("{}, because {}", say!("{} has no CSI node plugin", node), words));
             (summary, remedy, evidence)
         }
         (None, None) => (

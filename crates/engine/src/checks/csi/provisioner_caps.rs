@@ -117,7 +117,12 @@ fn finding(facts: &Facts<'_>, user: &CephUser, waiting: &[(&Claim, &StorageClass
         object.name,
         user.entity,
         describe(first)
-    );
+    )
+    .with_headline(say!(
+        "{}, because {}",
+        say!("PVCs of StorageClass {} stay Pending", object.name),
+        say!("the caps of {} do not allow {}", user.entity, describe(first))
+    ));
     let evidence = denied
         .iter()
         .map(|it| Evidence::ceph("auth ls", format!("{}: caps {} = \"{}\"", user.entity, it.daemon(), caps_for(it))));

@@ -67,8 +67,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         say!("daemons run different versions ({}) while the operator upgrades them", counts(versions))
     } else {
         say!("daemons run different versions ({}), and no upgrade is in progress", counts(versions))
+            .with_headline(say!("daemons run different Ceph versions, and no upgrade is in progress"))
     };
-    let summary = say!("{}", clauses([summary].into_iter().chain(who)));
+    let summary = say!("{}", clauses([summary.clone()].into_iter().chain(who))).with_headline(summary);
     let deployment = |other: &Other<'_>| ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, other.deployment);
     let remedy = Remedy::guided(say!(
         "remove what is holding these daemons back (a do-not-reconcile label, a manually edited image, OSDs that are not ok to stop), one at a time with clean placement groups in between"

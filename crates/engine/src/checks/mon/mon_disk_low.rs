@@ -97,7 +97,11 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
             let finding = Finding::new(severity, deployment(&cluster.ns, id), summary, remedy);
             return finding.detail(code).at(places(id, mon.and_then(|mon| mon.node))).evidence([quoted]);
         }
-        let summary = say!("the disk holding a monitor's store is filling up: {}", detail);
+        let summary = say!("the disk holding a monitor's store is filling up: {}", detail).with_headline(say!(
+            "the disk with the store of mon.{} is filling up (Ceph: {})",
+            id,
+            detail
+        ));
         runs_full(cluster, id, mon, severity, summary).detail(code).evidence([quoted])
     };
     named.into_iter().map(finding).collect()

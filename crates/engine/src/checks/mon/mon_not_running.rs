@@ -64,16 +64,22 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
     // Its last log lines are only supporting evidence: the finding holds without them.
     let (meaning, words) = failed.reason(facts, "store").settled()?.unwrap_or_default().unzip();
     let event = complaint(facts, ns, &mon.pod.name)?;
-    let reason = match (meaning, event) {
-        (Some(meaning), _) => say!("{}, {}", mon.pod.status, cause(&meaning.why())),
+    let state = match (&meaning, event) {
+        (Some(_), _) => say!("{}", mon.pod.status),
         (None, Some(event)) if event.reason != "BackOff" => say!("{}, {}", mon.pod.status, event.reason),
         (None, _) if mon.pod.status == "Running" => say!("its pod is not Ready"),
         (None, _) => say!("{}", mon.pod.status),
     };
     let summary = match mon.pod.node.as_str() {
-        "" => say!("mon.{} is not running: {}", mon.id, reason),
-        node => say!("mon.{} is not running on {}: {}", mon.id, node, reason),
+        "" => say!("mon.{} is not running: {}", mon.id, state),
+        node => say!("mon.{} is not running on {}: {}", mon.id, node, state).with_headline(say!(
+            "mon.{} is not running on {} ({})",
+            mon.id,
+            node,
+            state
+        )),
     };
+    let summary = meaning.map_or(summary.clone(), |it| say!("{}, {}", summary, cause(&it.why())));
     let unknown = || {
         say!(
             "fix what keeps its pod from running; leave its data alone. If its store is damaged and the others hold quorum, leave that to Rook's failover"

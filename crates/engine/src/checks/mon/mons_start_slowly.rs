@@ -70,7 +70,8 @@ fn none_made(facts: &Facts<'_>, cluster: &CephCluster, wanted: usize) -> Finding
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let age = since.map(|since| ago(facts, since)).unwrap_or_default();
     let summary =
-        say!("the operator has created none of the {} monitors after {}, and nothing that follows them", wanted, age);
+        say!("the operator has created none of the {} monitors after {}, and nothing that follows them", wanted, age)
+            .with_headline(say!("the operator has created none of the {} mons after {}", wanted, age));
     let remedy = Remedy::advice(say!("fix what the operator is stuck on; it then continues automatically"));
     let evidence = Evidence::field(&object, "Deployments app=rook-ceph-mon", "none");
     Finding::warning(object, summary, remedy).since(since).evidence([evidence]).inferred()
@@ -97,7 +98,11 @@ fn finding(
         mons.len(),
         wanted,
         apart
-    );
+    )
+    .with_headline(match widest > APART {
+        true => say!("the mons of the new cluster started up to {} min apart", widest.as_mins()),
+        false => say!("only {} of {} mons of the new cluster have started", mons.len(), wanted),
+    });
     let remedy = Remedy::advice(say!(
         "check the network between the operator and the monitors (routes and gateway of the storage network's NAD, pod network, NetworkPolicies): the operator gets no response from any monitor; waiting longer does not help"
     ));

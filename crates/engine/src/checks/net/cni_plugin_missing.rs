@@ -40,7 +40,10 @@ fn finding(cluster: &Cluster, failure: &Failure<'_>) -> Finding {
     let node = failure.node_name();
     let named = quoted_after(&failure.error, "failed to find plugin ");
     let plugin = named.map_or_else(|| say!("of the network"), |plugin| say!("{}", plugin));
-    let summary = say!("{} has no CNI plugin {}: {} cannot start there", node, plugin, failure.victims(cluster));
+    let summary =
+        say!("{} has no CNI plugin {}: {} cannot start there", node, plugin, failure.victims(cluster)).with_headline(
+            say!("{} cannot start on {}, which lacks the CNI plugin {}", failure.victims(cluster), node, plugin),
+        );
     let remedy = Remedy::advice(say!(
         "install the plugin on {} in the directory from the message, in the same version as on the other nodes; if a DaemonSet installs it, delete its pod there so that it copies the binary again",
         node

@@ -134,7 +134,8 @@ fn is_thin(pod: &Pod) -> bool {
 
 fn not_reached(Failure { node, error, .. }: &Failure<'_>) -> (Text, Text) {
     (
-        say!("pods on {} cannot reach the Multus daemon: {}", node, error),
+        say!("pods on {} cannot reach the Multus daemon: {}", node, error)
+            .with_headline(say!("pods on {} get no network: they cannot reach the Multus daemon", node)),
         say!(
             "delete the Multus pod on {}; if the socket is still missing, compare the shim's socketDir with the daemon's",
             node

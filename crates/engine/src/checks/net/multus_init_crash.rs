@@ -74,6 +74,14 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
         Some(file) => {
             say!("the Multus pod on {} is crashing: its init container cannot replace {}, which is running", node, file)
         }
+        None if status.waiting_reason() == "CrashLoopBackOff" => {
+            say!(
+                "the Multus pod on {} is in Init:CrashLoopBackOff (container {}): {}",
+                node,
+                status.name,
+                cause(&reason)
+            )
+        }
         None => {
             say!("the Multus pod on {} is crashing in its init container {}: {}", node, status.name, cause(&reason))
         }

@@ -99,7 +99,8 @@ fn finding(network: &StorageNetwork<'_>, routes: &[Route], severity: Severity, r
         network.role,
         network.name(),
         list(routes.iter().map(|route| &route.dst))
-    );
+    )
+    .with_headline(say!("NAD {} gives every Ceph pod a default route via the storage network", network.name()));
     // A default route without a next hop of its own takes the gateway of the IPAM.
     let plugins = network.plugins();
     let gateway = plugins.iter().flat_map(|plugin| plugin.ipam.gateways()).next();

@@ -128,7 +128,13 @@ fn finding(
         full,
         pods.len(),
         clauses(pods.iter().map(who))
-    );
+    )
+    .with_headline(say!(
+        "{} pods have the address {} in {}: its IPAM is host-local, which knows only its own node",
+        pods.len(),
+        address,
+        full
+    ));
     let of = |pod: &Pod| osds.iter().find(|osd| daemon_place(pod) == Some(Place::daemon("osd", osd.osd)));
     let is_down = |pod: &&&Pod| of(pod).is_some_and(|osd| osd.up == 0);
     let deleted = doubles.values().filter_map(|pods| pods.iter().find(is_down).or(pods.last()));

@@ -386,7 +386,13 @@ fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
         let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
         let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
         let summary =
-            say!("memory limit of {} is {}, below the {} MiB that it needs to work", daemon, text(limit), minimum);
+            say!("memory limit of {} is {}, below the {} MiB that it needs to work", daemon, text(limit), minimum)
+                .with_headline(say!(
+                    "the {} memory limit is {}, below the {} MiB that it needs",
+                    daemon,
+                    text(limit),
+                    minimum
+                ));
         let patch = json!({"spec": {"resources": {daemon: {"limits": {"memory": format!("{minimum}Mi")}}}}});
         let remedy = Remedy::guided(say!(
             "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one at a time",

@@ -85,7 +85,8 @@ fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
     let mut objects = names.iter().map(|name| ObjectRef::node(name));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
     let summary =
-        say!("every node has just booted ({}) and the monitors have no quorum yet: a cold start", names.join(", "));
+        say!("every node has just booted ({}) and the monitors have no quorum yet: a cold start", names.join(", "))
+            .with_headline(say!("all nodes have just booted, and the mons have no quorum yet"));
     let remedy = Remedy::advice(say!(
         "wait and check again in two minutes: the monitors form quorum as soon as their nodes' network is up, then mgr, OSDs and MDS follow; do not restore quorum manually, delete monitors or change the monmap"
     ));

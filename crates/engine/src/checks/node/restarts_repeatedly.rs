@@ -113,10 +113,16 @@ fn in_new_pods(facts: &Facts<'_>, row: &PodRow) -> Result<Option<Finding>, Gap> 
     let summary = say!("{} keeps restarting: it has {}", format!("{kind}.{id}"), status.state);
     let remedy = Remedy::advice(say!("find out what restarts its Deployment or deletes its pod, and stop that"));
     let finding = match write.filter(|it| !is_controller(&it.manager)) {
-        Some(write) => {
-            Finding::warning(object, say!("{}; {} has last changed its pod template", summary, write.manager), remedy)
-                .inferred()
-        }
+        Some(write) => Finding::warning(
+            object,
+            say!("{}; {} has last changed its pod template", summary, write.manager).with_headline(say!(
+                "{}; its pod template was last changed by {}",
+                summary,
+                write.manager
+            )),
+            remedy,
+        )
+        .inferred(),
         None => Finding::warning(object, summary, remedy),
     };
     let finding = finding.at(daemon_of(row)).at([Place::node(&row.node)]);

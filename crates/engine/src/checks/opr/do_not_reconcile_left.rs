@@ -90,7 +90,11 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
         DO_NOT_RECONCILE,
         set_by(facts, meta),
         freezes
-    );
+    )
+    .with_headline(say!(
+        "the operator ignores {}: it has the label do-not-reconcile, though no maintenance is in progress",
+        meta.name
+    ));
     let remedy = if differs {
         say!(
             "find out why it runs {} and whether {} also solves that; then remove the label, one daemon at a time with clean PGs in between; the operator then updates it to the CephCluster's image",
@@ -147,9 +151,7 @@ pub fn waits(cluster: &CephCluster) -> Option<Text> {
             wanted,
             observed
         )),
-        None => {
-            Some(say!("the CephCluster generation that the operator last observed is unknown: changes may be pending"))
-        }
+        None => Some(say!("Rook also applies any change to the CephCluster that is pending")),
     }
 }
 

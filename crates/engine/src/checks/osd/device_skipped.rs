@@ -227,7 +227,11 @@ fn finding(
         .steps(if severity > Severity::Info { wipes(facts, pod, &asked) } else { Vec::new() });
     let context = (!unlisted.is_empty())
         .then(|| Evidence::field(&ObjectRef::pod_row(pod, &pod.ns, ""), "not asked for", unlisted.join(", ")));
-    let summary = say!("devices on {} are not used: {}", pod.node, reasons);
+    let summary = say!("devices on {} are not used: {}", pod.node, reasons).with_headline(say!(
+        "Rook creates no OSD on these devices of {}: {}",
+        pod.node,
+        reasons
+    ));
     let lines = asked.iter().flat_map(|device| [Some(device.line), device.proof]).flatten();
     let finding = Finding::new(severity, ObjectRef::node(&pod.node), summary, remedy).at([Place::node(&pod.node)]);
     let is_unexplained = asked.iter().all(|device| matches!(device.verdict, Verdict::SomeOsd { .. }));

@@ -148,9 +148,13 @@ fn finding(
     let told = clauses(codes.iter().map(|(code, check)| say!("{} {}", named(&osds_of(check), usage), level(code))));
     let full = health.checks.get("OSD_FULL");
     let summary = match codes.first() {
-        Some(("OSD_FULL", _)) => say!("OSDs are full, and all writes to pools on them hang: {}", told),
+        Some(("OSD_FULL", _)) => say!("OSDs are full, and all writes to pools on them hang: {}", told)
+            .with_headline(say!("OSDs are full and block writes to their pools")),
         Some(("OSD_BACKFILLFULL", _)) => say!("OSDs are too full to accept data from other OSDs: {}", told),
-        _ => say!("OSDs are nearly full: {}", told),
+        _ => say!("OSDs are nearly full: {}", told).with_headline(say!(
+            "OSDs are nearly full: {}",
+            listed(codes.iter().map(|(_, it)| named(&osds_of(it), usage)))
+        )),
     };
     let mut remedy = if full.is_some() {
         full_ratio::remedy(cluster, ratio, usage.and_then(osds::fullest))

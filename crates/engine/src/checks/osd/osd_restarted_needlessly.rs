@@ -116,7 +116,15 @@ fn finding(cluster: &Cluster, what: &str, rollouts: &[&Rollout<'_>]) -> Finding 
             "nothing but the order of fields",
             say!("{} OSDs were restarted without a new image; only the order of fields changed", rollouts.len()),
         ),
-        _ => (what, say!("{} OSDs were restarted without a new image; only this changed: {}", rollouts.len(), what)),
+        _ => (
+            what,
+            say!("{} OSDs were restarted without a new image; only this changed: {}", rollouts.len(), what)
+                .with_headline(say!(
+                    "{} OSDs were restarted without a new image, for this change alone: {}",
+                    rollouts.len(),
+                    what
+                )),
+        ),
     };
     let remedy = Remedy::advice(say!(
         "nothing to fix; save changes to operator settings that affect pod templates for the next upgrade, so that daemons restart only once"

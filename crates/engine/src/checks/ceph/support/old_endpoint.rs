@@ -190,12 +190,22 @@ impl Gateway<'_> {
                 "the S3 endpoint is now {}, and the gateway's log has no recent successful request of {}",
                 it.spec.endpoint.to_string(),
                 names
-            ),
+            )
+            .with_headline(say!(
+                "the S3 endpoint is now {}, and no recent request from {} has succeeded there",
+                it.spec.endpoint.to_string(),
+                names
+            )),
             None => say!(
                 "the S3 gateway's Service was changed (now port {}), and its log has no recent request of {}",
                 history.ports(),
                 names
-            ),
+            )
+            .with_headline(say!(
+                "the S3 gateway has moved to port {}, and no recent request from {} has reached it",
+                history.ports(),
+                names
+            )),
         };
         let (pods, meta) = (silent.iter().map(|it| it.pod), &first.pod.metadata);
         let remedy = match first.bucket.object() {

@@ -36,7 +36,12 @@ pub(crate) fn explain(
         finding.summary,
         names(primaries.iter().copied()),
         listed(nodes.iter().copied())
-    );
+    )
+    .with_headline(say!(
+        "{}, probably because {}",
+        finding.summary,
+        say!("{} on {} cannot be reached", names(primaries.iter().copied()), listed(nodes.iter().copied()))
+    ));
     let remedy = Remedy::proved(say!(
         "test the network on {}: the firewall must allow ports 6800 to 7568, and the MTU must be the same on all links. If the network is healthy, fail over the mgr",
         listed(nodes.iter().copied())

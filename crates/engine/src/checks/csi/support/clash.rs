@@ -202,6 +202,7 @@ impl Clash<'_> {
         let (port, names) = (self.port, self.names());
         let nodes = self.nodes();
         let nodes = if nodes.is_empty() { listed([say!("some nodes")]) } else { listed(nodes) };
+        let sidecars = listed(self.victims().map(|(listener, _)| listener.container).collect::<BTreeSet<_>>());
         match worst {
             Loss::Mounts => say!(
                 "pods compete for host port {} ({}): the node plugin cannot start on {}, where no volume of {} can be mounted",
@@ -209,21 +210,24 @@ impl Clash<'_> {
                 names,
                 nodes,
                 self.drivers(worst)
-            ),
+            )
+            .with_headline(say!("CSI pods compete for host port {}, so no volume can be mounted on {}", port, nodes)),
             Loss::Volumes => say!(
                 "pods compete for host port {} ({}): volumes ({}) cannot be created, deleted, resized or attached",
                 port,
                 names,
                 self.drivers(worst)
-            ),
-            Loss::Pods => say!("pods compete for host port {} ({}): some of them cannot start", port, names),
+            )
+            .with_headline(say!("CSI pods compete for host port {}, so volumes cannot be created, deleted, resized or attached", port)),
+            Loss::Pods => say!("pods compete for host port {} ({}): some of them cannot start", port, names).with_headline(say!("pods compete for host port {}, so some of them cannot start", port)),
             Loss::Sidecars => say!(
                 "pods compete for host port {} ({}): container {} cannot bind on {}; volumes still work",
                 port,
                 names,
-                listed(self.victims().map(|(listener, _)| listener.container).collect::<BTreeSet<_>>()),
+                sidecars,
                 nodes
-            ),
+            )
+            .with_headline(say!("CSI pods compete for host port {}, so the {} sidecar fails on {}; volumes still work", port, sidecars, nodes)),
             Loss::Nothing => {
                 say!(
                     "pods compete for host port {} ({}) on {}: whichever starts second cannot bind",
@@ -231,6 +235,7 @@ impl Clash<'_> {
                     names,
                     nodes
                 )
+                .with_headline(say!("pods compete for host port {} on {}: whichever starts second cannot bind", port, nodes))
             }
         }
     }

@@ -41,7 +41,7 @@ pub(crate) fn explain(facts: &Facts<'_>, volume: &str, error: &str, mut finding:
         return Ok(if is_about_features && !are_disabled(error, image) { finding } else { recovering(finding) });
     };
     if let Some(clause) = finding.summary.cause_mut() {
-        *clause = cause;
+        *clause = crate::lang::cause(&cause);
     }
     finding.evidence.insert(0, Evidence::field(&ObjectRef::new(kinds::PERSISTENT_VOLUME, "", volume), spec, excerpt));
     Ok(Finding { remedy, ..finding }.lacks(Some(&[])))

@@ -48,7 +48,12 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
         driver,
         waiting.len(),
         first.metadata.name
-    );
+    )
+    .with_headline(say!(
+        "VolumeSnapshot {} is not taken: the controller of {} has no csi-snapshotter sidecar",
+        first.metadata.name,
+        driver
+    ));
     let remedy = if controller.is_of_csi_operator() {
         Remedy::proved(say!(
             "set snapshotPolicy in Driver {} to volumeSnapshot; if the ceph-csi-drivers chart created it, do so in the chart values",

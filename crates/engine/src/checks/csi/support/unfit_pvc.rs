@@ -56,7 +56,7 @@ pub(crate) fn explain(
         return Ok(finding);
     }
     let Some(clause) = finding.summary.cause_mut() else { return Ok(finding) };
-    *clause = cause;
+    *clause = crate::lang::cause(&cause);
     let remedy = match owner(pvc, users.as_deref().unwrap_or_default()) {
         Some(owner) => Remedy::proved(say!(
             "change its template in {}: {}. Then delete the PVC, only while it is Pending, and let it be created again",

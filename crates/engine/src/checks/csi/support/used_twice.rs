@@ -32,7 +32,14 @@ pub(crate) fn finding(
             pvc,
             node,
             &user.metadata.name
-        ),
+        )
+        .with_headline(say!(
+            "pod {} waits for PVC {}, which is ReadWriteOnce and in use on {} by pod {}",
+            name,
+            pvc,
+            node,
+            &user.metadata.name
+        )),
         None => say!("pod {} is waiting for {}, which another pod on {} is using", name, pvc, node),
     };
     Ok(held.finding(event, summary, remedy(&pvc, [node, &hostname(facts, node)?], pod, user.copied())))

@@ -89,7 +89,7 @@ pub fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Repair,
         let within = subnets(network);
         let within = if within.is_empty() { say!("it") } else { say!("{}", list(&within)) };
         doubts.push(say!(
-            "hosts outside the network ({}) may reach its daemons over that route: the commands replace it with routes to them, which are not needed if every host that mounts volumes has an address in {}",
+            "hosts in {} may use that route, so they get one of their own; hosts with an address in {} need none",
             list(&instead),
             within
         ));
@@ -103,7 +103,7 @@ pub fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Repair,
         None => None,
     };
     match converted {
-        Some(_) => doubts.push(say!("whereabouts replaces host-local, which gives two pods the same address")),
+        Some(_) => doubts.push(say!("whereabouts replaces host-local, which assigns addresses twice")),
         None if is_shared => reasons.push(say!(
             "fix NET012 on {} before any restart: each restarted pod takes its node's next address, and two pods get the same one",
             network.name()

@@ -9,6 +9,7 @@ use crate::checks::common::osds::names;
 use crate::checks::common::workloads::scaled::ScaledToZero;
 use crate::checks::osd::{meanwhile, restart_osds};
 use crate::facts::{Cluster, Facts, Gap};
+use crate::lang::{Told, listed};
 use crate::objects::kube::Deployment;
 use crate::say;
 use crate::shell::Command;
@@ -24,7 +25,17 @@ pub(crate) fn while_cordoned(finding: Finding, host: &str) -> Finding {
 
 /// The pods of a node that is not Ready keep their last status, so `Running` says nothing there.
 pub(crate) fn on_lost_node(finding: Finding, osds: &[&Lost<'_>], host: &str) -> Finding {
-    Finding { summary: say!("{} down on {}", names(osds.iter().map(|osd| osd.id)), host), ..finding }
+    let names = names(osds.iter().map(|osd| osd.id));
+    Finding { summary: say!("{} down on {}", names, host).with_headline(are_down(osds, &host)), ..finding }
+}
+
+fn are_down(osds: &[&Lost<'_>], host: &impl Told) -> Text {
+    let names = listed(osds.iter().map(|osd| format!("osd.{}", osd.id)));
+    match osds.len() {
+        1 => say!("{} on {} is down", names, *host),
+        2 | 3 => say!("{} on {} are down", names, *host),
+        count => say!("{} OSDs on {} are down", count, *host),
+    }
 }
 
 pub(crate) fn summary(sight: &Sight<'_>, osds: &[&Lost<'_>], host: &str) -> Text {
@@ -38,9 +49,13 @@ pub(crate) fn summary(sight: &Sight<'_>, osds: &[&Lost<'_>], host: &str) -> Text
     } else if osds.iter().any(|osd| osd.is_unheard()) {
         say!("Ceph has marked {} down, although the pod on {} is running", names, host)
     } else if down && states.is_empty() {
-        say!("{} down on {}", names, host)
+        say!("{} down on {}", names, host).with_headline(are_down(osds, &host))
     } else if down {
-        say!("{} down on {} (pod {})", names, host, states)
+        say!("{} down on {} (pod {})", names, host, states).with_headline(say!(
+            "{} (pod {})",
+            are_down(osds, &host),
+            states
+        ))
     } else if sight.status.is_some() {
         say!("{} up in Ceph, but not Ready on {} (pod {})", names, host, states)
     } else {

@@ -1,0 +1,104 @@
+//! The plan that `fix` would offer a person first, for the screen of a diagnosis.
+
+use std::time::Duration;
+
+use super::apply::obstacles;
+use super::journal::History;
+use super::propose::{Origin, is_unread, propose, propose_operations};
+use super::words::{self, Change};
+use super::{Act, Plan, Proposal, trust};
+use crate::check::{FixKind, Text};
+use crate::diagnosis::{Diagnosis, Placed};
+use crate::facts::Source;
+use crate::lang::{clauses, phrase};
+use crate::operation::{Answers, Question, RemedyStep, Resolved, assumed, procedure, resolve, rollback_steps};
+use crate::report::planned::Planned;
+use crate::{plural, say};
+
+/// `None` if a person must act or answer first, or what the plan needs cannot be read. With `has_diff` the screen shows the first
+/// of several choices, so that one is planned.
+pub(crate) async fn outlook(
+    source: &dyn Source,
+    diagnosis: &Diagnosis,
+    placed: &Placed,
+    has_diff: bool,
+    timeout: Duration,
+) -> Option<Planned> {
+    let of_steps = async |steps: &[RemedyStep], origin| {
+        propose_operations(source, diagnosis, placed, (steps, origin), timeout).await
+    };
+    let (mut proposal, mut conditions, mut other_ways) = (None, Vec::new(), 0);
+    if let Some((recorded, steps)) = rollback_steps(&placed.finding) {
+        proposal =
+            Some(of_steps(&steps, Origin::Rollback(recorded)).await).filter(|it| matches!(it, Proposal::Plan(_)));
+    }
+    let mut proposal = match proposal {
+        Some(rollback) => rollback,
+        None => propose(source, diagnosis, placed, &History::default(), timeout).await,
+    };
+    if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
+        let (procedure, mut answers) = (procedure(placed.check, &placed.finding), Answers::new());
+        let steps = loop {
+            let (name, value) = match resolve(&procedure, &answers)? {
+                Resolved::Ready { manual, typed, .. } if manual.is_empty() => break typed,
+                Resolved::Ask(Question::Choice(options)) if options.len() > 1 && has_diff => {
+                    other_ways = options.len() - 1;
+                    ("choice".to_owned(), options[0].number.to_string())
+                }
+                Resolved::Ask(question) => (question.name().to_owned(), assumed(&question)?),
+                _ => return None,
+            };
+            answers.insert(name, value);
+        };
+        conditions = words::conditions(&steps, &answers);
+        // Such a step is often the last, after what the remedy asks of a person.
+        if !conditions.is_empty() && !has_diff && !answers.contains_key("maintenance") {
+            return None;
+        }
+        proposal = of_steps(&steps, Origin::Remedy).await;
+    }
+    match proposal {
+        Proposal::Plan(plan) => {
+            let unmet = obstacles(source, diagnosis.cluster.as_ref()?, &plan.first_guards()).await;
+            let descriptions = descriptions(&plan, placed, &conditions, other_ways);
+            // Another way may be open.
+            Some(Planned { descriptions, obstacle: unmet.into_iter().next().filter(|_| other_ways == 0) })
+        }
+        Proposal::Guided(why) if other_ways == 0 && !is_unread(&why) && why != trust::refusal() => {
+            Some(Planned { descriptions: Vec::new(), obstacle: Some(why) })
+        }
+        _ => None,
+    }
+}
+
+/// None of them lacks a condition, is silent about harm, or has a command of Ceph that can do harm.
+fn descriptions(plan: &Plan, placed: &Placed, conditions: &[String], other_ways: usize) -> Vec<Text> {
+    let (changes, remedy) = (words::changes_of(plan), &placed.finding.remedy.summary);
+    let has_risks = plan.hazards.iter().any(|it| it.is_typed);
+    let mut all = Vec::from_iter((plan.does != *remedy && !plan.is_rollback()).then(|| plan.does.clone()));
+    if !has_risks || !plan.steps.iter().any(|it| matches!(it.act, Act::Ceph { .. })) {
+        let is_specific = changes.iter().all(Change::is_specific) || !plan.is_rollback();
+        all.extend(is_specific.then(|| say!("{}", clauses(changes.iter().map(Change::text)))));
+        let short = Vec::from_iter(changes.iter().map(|it| it.short_text(plan.is_rollback())));
+        all.push(say!("{}", clauses(&short)));
+        if let [first, rest @ ..] = &short[..] {
+            all.push(say!("{}, and {}", first, plural!(rest.len(), "1 more step", "{} more steps")));
+        }
+    }
+    let complete = |text: Text| {
+        let text = if conditions.is_empty() {
+            text
+        } else {
+            say!("{}: {}", clauses(conditions.iter().map(|it| phrase(it))), text)
+        };
+        match () {
+            () if has_risks => say!("{}. `fix` shows the risks first", text),
+            () if other_ways > 0 => {
+                say!("{}. `fix` also offers {}", text, plural!(other_ways, "another way", "{} other ways"))
+            }
+            () if plan.interrupts.is_empty() && plan.warnings.is_empty() => text,
+            () => say!("{}. `fix` shows the impact first", text),
+        }
+    };
+    all.into_iter().map(complete).collect()
+}
