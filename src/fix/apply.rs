@@ -314,8 +314,8 @@ impl Applying<'_> {
     }
 
     async fn refusal(&self, conditions: &[&Condition]) -> Option<String> {
-        let refusals = refusals(&self.live.fresh(), self.cluster, conditions).await;
-        (!refusals.is_empty()).then(|| in_one(refusals))
+        let refused = refused(&self.live.fresh(), self.cluster, conditions).await;
+        (!refused.is_empty()).then(|| in_one(refused.into_iter().map(|it| it.progress.unwrap_or(it.text))))
     }
 
     async fn done(&self, at: usize, outcome: Outcome) -> std::io::Result<()> {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::apply::obstacles;
+use super::hazard::{self, Accept};
 use super::journal::History;
 use super::propose::{Origin, is_unread, propose, propose_operations};
 use super::words::{self, Change};
@@ -10,7 +11,7 @@ use super::{Act, Plan, Proposal, trust};
 use crate::check::{FixKind, Text};
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::facts::Source;
-use crate::lang::{clauses, phrase};
+use crate::lang::clauses;
 use crate::operation::{Answers, Question, RemedyStep, Resolved, assumed, procedure, resolve, rollback_steps};
 use crate::report::planned::Planned;
 use crate::{plural, say};
@@ -28,6 +29,7 @@ pub(crate) async fn outlook(
         propose_operations(source, diagnosis, placed, (steps, origin), timeout).await
     };
     let (mut proposal, mut conditions, mut other_ways) = (None, Vec::new(), 0);
+    let mut is_described = true;
     if let Some((recorded, steps)) = rollback_steps(&placed.finding) {
         proposal =
             Some(of_steps(&steps, Origin::Rollback(recorded)).await).filter(|it| matches!(it, Proposal::Plan(_)));
@@ -52,15 +54,16 @@ pub(crate) async fn outlook(
         };
         conditions = words::conditions(&steps, &answers);
         // Such a step is often the last, after what the remedy asks of a person.
-        if !conditions.is_empty() && !has_diff && !answers.contains_key("maintenance") {
-            return None;
-        }
+        let has_own =
+            steps.iter().any(|it| it.command.precondition.is_some() && !it.completes && !it.command.is_continuation());
+        is_described = !has_own || has_diff || answers.contains_key("maintenance");
         proposal = of_steps(&steps, Origin::Remedy).await;
     }
     match proposal {
         Proposal::Plan(plan) => {
             let unmet = obstacles(source, diagnosis.cluster.as_ref()?, &plan.first_guards()).await;
-            let descriptions = descriptions(&plan, placed, &conditions, other_ways);
+            let descriptions =
+                if is_described { descriptions(&plan, placed, &conditions, other_ways) } else { Vec::new() };
             // Another way may be open.
             Some(Planned { descriptions, obstacle: unmet.into_iter().next().filter(|_| other_ways == 0) })
         }
@@ -72,9 +75,12 @@ pub(crate) async fn outlook(
 }
 
 /// None of them lacks a condition, is silent about harm, or has a command of Ceph that can do harm.
-fn descriptions(plan: &Plan, placed: &Placed, conditions: &[String], other_ways: usize) -> Vec<Text> {
+fn descriptions(plan: &Plan, placed: &Placed, conditions: &[Text], other_ways: usize) -> Vec<Text> {
     let (changes, remedy) = (words::changes_of(plan), &placed.finding.remedy.summary);
     let has_risks = plan.hazards.iter().any(|it| it.is_typed);
+    // Such as settings that Rook then reverts.
+    let has_effects =
+        plan.hazards.iter().any(|it| it.source == hazard::Source::Effect && it.accept == Accept::Unattended);
     let mut all = Vec::from_iter((plan.does != *remedy && !plan.is_rollback()).then(|| plan.does.clone()));
     if !has_risks || !plan.steps.iter().any(|it| matches!(it.act, Act::Ceph { .. })) {
         let is_specific = changes.iter().all(Change::is_specific) || !plan.is_rollback();
@@ -86,18 +92,17 @@ fn descriptions(plan: &Plan, placed: &Placed, conditions: &[String], other_ways:
         }
     }
     let complete = |text: Text| {
-        let text = if conditions.is_empty() {
-            text
-        } else {
-            say!("{}: {}", clauses(conditions.iter().map(|it| phrase(it))), text)
-        };
+        let text = if conditions.is_empty() { text } else { say!("{}: {}", clauses(conditions), text) };
         match () {
-            () if has_risks => say!("{}. `fix` shows the risks first", text),
+            () if has_risks || has_effects => say!("{}. `fix` shows the risks first", text),
             () if other_ways > 0 => {
                 say!("{}. `fix` also offers {}", text, plural!(other_ways, "another way", "{} other ways"))
             }
-            () if plan.interrupts.is_empty() && plan.warnings.is_empty() => text,
-            () => say!("{}. `fix` shows the impact first", text),
+            () if !plan.interrupts.is_empty() || !plan.warnings.is_empty() => {
+                say!("{}. `fix` shows the impact first", text)
+            }
+            () if plan.does == *remedy && conditions.is_empty() => say!("{}. `fix` shows the details first", text),
+            () => text,
         }
     };
     all.into_iter().map(complete).collect()

@@ -168,13 +168,13 @@ pub(super) fn is_unread(why: &Text) -> bool {
 }
 
 /// The warning of a plan whose confirmation is also the judgment of this condition.
-pub(crate) fn only_if(condition: &str) -> Text {
-    say!("confirm this only if its condition holds: {}", phrase(condition))
+pub(crate) fn only_if(condition: &Text) -> Text {
+    say!("confirm this only if its condition holds: {}", condition)
 }
 
 /// The condition of such a warning.
 pub(super) fn condition_of(warning: &Text) -> Option<Text> {
-    (warning.template == only_if("").template).then(|| Text { args: warning.args.clone(), ..say!("{}", "") })
+    (warning.template == only_if(&phrase("")).template).then(|| Text { args: warning.args.clone(), ..say!("{}", "") })
 }
 
 /// The condition that the pods and PVCs which a finding affects work again; `None` if it affects none.

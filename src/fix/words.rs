@@ -11,7 +11,7 @@ use crate::lang::{clauses, listed, phrase};
 use crate::operation::fields::changes;
 use crate::operation::{Answers, Edit, RemedyStep};
 use crate::report::diff::written;
-use crate::shell::{Command, RunsOn};
+use crate::shell::{Command, RunsOn, quoted};
 use crate::{redact, say};
 
 /// A longer value or command is not repeated in a sentence.
@@ -154,6 +154,7 @@ pub(crate) fn of_command(command: &Command) -> Text {
 
 fn of_write(write: &Mutation) -> Text {
     let named = |it: &action::Object| format!("{} {}", it.kind.name(), it.name);
+    let ceph = |words: &[String]| say!("run ceph {}", Vec::from_iter(words.iter().map(|it| quoted(it))).join(" "));
     match write {
         Mutation::Edit(object, Edit::Scale(replicas)) => say!("scale {} to {}", named(object), replicas),
         Mutation::Edit(object, Edit::Cordon(true)) => say!("cordon {}", object.name),
@@ -163,28 +164,43 @@ fn of_write(write: &Mutation) -> Text {
         Mutation::Recreate(object, patch) => edit(&named(object), &Edit::Merge(patch.clone()).fields(), true),
         Mutation::OpenEditor(object) => say!("change {} in an editor", named(object)),
         Mutation::Restart(object) => say!("restart {}", named(object)),
-        Mutation::RestartPods(pods) => say!("restart the pods of {}", listed(&pods.apps)),
+        Mutation::RestartPods(pods) => {
+            let text = match &pods.daemon {
+                Some((label, id)) => say!("restart the pod with {}={}", label, id),
+                None => say!("restart the pods of {}", listed(&pods.apps)),
+            };
+            pods.node.iter().fold(text, |text, node| say!("{} on {}", text, node))
+        }
         Mutation::RollBack(object, _) => say!("roll back {}", named(object)),
         Mutation::Create(object, _) => say!("create {}", named(object)),
         Mutation::Delete(object) => say!("delete {}", named(object)),
         Mutation::Drain(node) => say!("drain {}", node),
         Mutation::RemoveShim { node, file, .. } => say!("remove {} on {}", file, node),
-        Mutation::Ceph(change) => say!("run ceph {}", change.words().join(" ")),
-        Mutation::CephTask(task) => say!("run ceph {}", task.words().join(" ")),
+        Mutation::Ceph(change) => ceph(&change.words()),
+        Mutation::CephTask(task) => ceph(&task.words()),
         Mutation::Upgrade(action::Upgrade::CephImage { .. }) => say!("upgrade Ceph"),
         Mutation::Upgrade(action::Upgrade::DriversChart { .. }) => say!("upgrade the chart of the CSI drivers"),
+        Mutation::Upgrade(action::Upgrade::Manifest { file, version, .. }) => {
+            say!("apply {} of Rook {}", file, version)
+        }
+        Mutation::Upgrade(action::Upgrade::OperatorChart { release, version, .. }) => {
+            say!("run helm upgrade for {}, with chart {}", release, version)
+        }
         Mutation::Upgrade(_) => say!("upgrade Rook"),
         _ => say!("run a command"),
     }
 }
 
 /// What the person who confirms a plan of these steps thereby says to be true.
-pub(crate) fn conditions(steps: &[RemedyStep], answers: &Answers) -> Vec<String> {
+pub(crate) fn conditions(steps: &[RemedyStep], answers: &Answers) -> Vec<Text> {
     let own = steps.iter().filter(|it| !it.completes && !it.command.is_continuation());
-    let mut all = Vec::from_iter(own.filter_map(|it| it.command.precondition.clone()));
-    all.dedup();
-    if answers.contains_key("maintenance") && all.is_empty() {
-        all.push(say!("if no maintenance is in progress").template.to_owned());
+    let own = own.filter_map(|it| it.command.precondition.as_deref().map(phrase));
+    let mut all = Vec::new();
+    for condition in own.chain(steps.iter().flat_map(|it| it.command.conditions_for_person())) {
+        all.extend((!all.contains(&condition)).then_some(condition));
+    }
+    if answers.contains_key("maintenance") && !all.iter().any(|it: &Text| it.english().contains("maintenance")) {
+        all.push(say!("if no maintenance is in progress"));
     }
     all
 }

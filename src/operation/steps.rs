@@ -178,8 +178,13 @@ pub(crate) fn resolve(procedure: &Procedure, answers: &Answers) -> Option<Resolv
     let (required, options) = (procedure.select(&[]), procedure.options());
     let chosen: Vec<usize> = match (answers.get("choice"), &options[..]) {
         (Some(numbers), [_, ..]) => {
-            let find =
-                |number: &str| number.trim().parse().ok().filter(|it| procedure.steps().any(|step| step.number == *it));
+            let lettered = |letter: &str| {
+                ('a'..='z').zip(&options).find(|(it, _)| letter == it.to_string()).map(|(_, it)| it.number)
+            };
+            let find = |number: &str| {
+                let number = number.trim().parse().ok().or_else(|| lettered(number.trim()));
+                number.filter(|it| procedure.steps().any(|step| step.number == *it))
+            };
             match numbers.split(',').map(find).collect() {
                 Some(chosen) => chosen,
                 None => return Some(Resolved::Invalid(Question::Choice(options))),
@@ -258,6 +263,8 @@ mod tests {
         ];
         assert_eq!(resolved(&options, &[]), "ask choice");
         assert_eq!(resolved(&options, &[("choice", "3")]), "invalid choice");
+        assert_eq!(resolved(&options, &[("choice", "c")]), "invalid choice");
+        assert_eq!(resolved(&options, &[("choice", "a")]), "ask node");
         assert_eq!(resolved(&options, &[("choice", "1")]), "ask node");
         assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1 --all")]), "invalid node");
         assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1")]), "0 manual, 1 typed");

@@ -109,7 +109,11 @@ pub(crate) struct Title {
 impl Title {
     pub fn of(report: &Report, finding: &Finding) -> Self {
         let whole = || Parts { symptom: finding.summary.clone(), ..Parts::default() };
-        let mut parts = report.summaries.get(&finding.id).cloned().unwrap_or_else(whole);
+        let with_doubt = |it: &Parts| Parts {
+            is_unexplained: it.is_unexplained || finding.confidence == Confidence::Low,
+            ..it.clone()
+        };
+        let mut parts = report.summaries.get(&finding.id).map_or_else(whole, with_doubt);
         parts.edit(|it| abbreviated(&headline::near(report, it)));
         // A bare error is no cause, and is read in the evidence.
         let is_quoted =

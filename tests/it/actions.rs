@@ -374,7 +374,7 @@ fn plan_of_a_check_does_not_restart_an_operator_that_would_create_a_new_cluster(
     });
     let cluster = Fixture::serve(lost);
     let refused = cluster.run("fix OPR005 --yes");
-    assert!(refused.says("Why it was not applied") && refused.says("create a new cluster"), "{refused:?}");
+    assert!(refused.says("Blocked not now") && refused.says("create a new cluster"), "{refused:?}");
     assert!(cluster.changes_made().is_empty());
 }
 

@@ -123,7 +123,12 @@ fn with_a_second_cluster() -> Tree {
             };
             let moved = |mut object: Value| {
                 object["metadata"]["namespace"] = json!("rook-two");
-                for labels in ["/metadata/labels", "/spec/template/metadata/labels", "/spec/selector/matchLabels"] {
+                for labels in [
+                    "/metadata/labels",
+                    "/spec/template/metadata/labels",
+                    "/spec/selector/matchLabels",
+                    "/spec/selector",
+                ] {
                     if let Some(cluster) = object.pointer_mut(labels).and_then(|labels| labels.get_mut("rook_cluster"))
                     {
                         *cluster = json!("rook-two");

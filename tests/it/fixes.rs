@@ -180,7 +180,8 @@ impl Fixture {
     pub fn typed(&self, arguments: &str, keys: &str) -> Ran {
         const IN_TERMINAL: &str = "import pty, sys; pty.spawn(sys.argv[1:])";
         let (program, typed) = (self.command(arguments), self.home.path().join("typed"));
-        std::fs::write(&typed, keys).unwrap();
+        // Ctrl-D answers any further question, so that the test fails instead of hanging.
+        std::fs::write(&typed, format!("{keys}{}", "\u{4}".repeat(20))).unwrap();
         let mut terminal = Command::new("python3");
         terminal.args(["-c", IN_TERMINAL]).arg(program.get_program()).args(program.get_args());
         terminal.envs(program.get_envs().filter_map(|(name, value)| Some((name, value?))));

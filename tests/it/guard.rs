@@ -101,7 +101,7 @@ fn a_dry_run_only_tells() {
     let mut watcher = Watcher::start(&bed, "--allow OVN007 --dry-run");
     assert_eq!(watcher.until("found")["finding"], "OVN007/Pod/kube-system/ovs-ovn@ash-w2");
     let would = watcher.until("would");
-    assert!(would["text"].as_str().unwrap().starts_with("it would recreate the ovs-ovn pod on ash-w2"), "{would}");
+    assert!(would["text"].as_str().unwrap().starts_with("it would restart the ovs-ovn pod on ash-w2"), "{would}");
     bed.until(|| !bed.double.writes().is_empty());
     assert_eq!(bed.double.writes(), ["POST /api/v1/namespaces/rook-ceph/events"], "one Event, and nothing else");
     fits_its_roles(&bed, "OVN007 --dry-run");

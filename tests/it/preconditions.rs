@@ -28,7 +28,7 @@ fn screen_warns_of_a_deletion_that_the_operator_would_resume() {
     };
     let (deleted, kept) = (with_obc(Some("2024-07-09T07:40:00Z")), with_obc(None));
     assert!(deleted.contains("scale it up") && deleted.contains("bucket is being deleted"), "{deleted}");
-    assert!(kept.contains("scale it up") && !kept.contains("being deleted"), "{kept}");
+    assert!(kept.contains("rook-ceph-operator to 1") && !kept.contains("being deleted"), "{kept}");
 }
 
 #[test]

@@ -254,7 +254,7 @@ fn hazard_is_a_comment_in_the_report_the_runbook_and_the_plan() {
         ("CEPH024-suspended", "-v", "radosgw-admin user enable"),
         ("CEPH024-suspended", "fix CEPH024 --dry-run", "radosgw-admin user enable"),
         ("OSD006-caps-changed", "fix OSD006 --dry-run", "rollout restart"),
-        ("CEPH013-old-crash", "fix CEPH013 --dry-run", "crash archive"),
+        ("CEPH013-old-crash", "fix CEPH013 --dry-run -v", "crash archive"),
     ] {
         let ran = Fixture::of(name).run(arguments);
         let lines: Vec<&str> = ran.stdout.lines().filter(|it| it.contains(command) && it.contains("kubectl")).collect();
@@ -276,7 +276,7 @@ fn fix_plans_for_a_new_pvc_whose_class_was_changed() {
 
 #[test]
 fn a_runbook_warns_of_the_quorum_only_if_a_step_can_reach_it() {
-    let runbook = |tree, code: &str| Fixture::serve(tree).run(&format!("fix {code} --dry-run"));
+    let runbook = |tree, code: &str| Fixture::serve(tree).run(&format!("fix {code} --dry-run -o json"));
     let of_application = runbook(tree("CSI024-deployment-with-rwo-volume"), "CSI024");
     assert!(of_application.says("patch deployment blog") && !of_application.says("out of quorum"));
     assert!(runbook(capture("mon-store-corrupt"), "MON004").says("out of quorum"));

@@ -43,12 +43,21 @@ pub(in crate::commands) async fn answer(question: &str) -> Result<String, Failed
 
 /// The same with its case kept.
 pub(super) async fn line_typed(question: &str) -> Result<String, Failed> {
+    Ok(read_line(question).await?.trim().to_owned())
+}
+
+/// Whether a person pressed only Enter. The end of the input confirms nothing.
+pub(super) async fn is_enter_pressed(question: &str) -> Result<bool, Failed> {
+    let line = read_line(question).await?;
+    Ok(line.ends_with('\n') && line.trim().is_empty())
+}
+
+async fn read_line(question: &str) -> Result<String, Failed> {
     write!(io::stderr(), "{}", clean(question, clean::SENTENCE) + " ")?;
     io::stderr().flush()?;
     let read = tokio::task::spawn_blocking(|| {
         let mut line = String::new();
         io::stdin().read_line(&mut line).map(|_| line)
     });
-    let line = super::or_interrupt(async { Ok(read.await??) }).await?;
-    Ok(line.trim().to_owned())
+    super::or_interrupt(async { Ok(read.await??) }).await
 }

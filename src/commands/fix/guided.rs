@@ -17,7 +17,7 @@ use crate::fix::hazard::Accept;
 use crate::fix::propose::{Origin, only_if, propose_operations};
 use crate::fix::runbook::Needed;
 use crate::fix::{Act, Condition, Plan, Proposal, trust, words};
-use crate::lang::Text;
+use crate::lang::{Text, phrase};
 use crate::operation::{
     Answers, Procedure, Question, RemedyStep, Resolved, assumed, next_part, procedure, repo_procedure, resolve,
 };
@@ -75,7 +75,7 @@ pub(super) async fn guide(
                 let mut guided = take(&walk, &procedure, (&manual, &typed), flags).await?;
                 if let Guided::Proposed(Proposal::Plan(plan)) = &mut guided {
                     let conditions = words::conditions(&typed, answers);
-                    let warnings = conditions.iter().map(|it| only_if(it)).filter(|it| !plan.warnings.contains(it));
+                    let warnings = conditions.iter().map(only_if).filter(|it| !plan.warnings.contains(it));
                     plan.warnings.splice(..0, Vec::from_iter(warnings));
                 }
                 return Ok(guided);
@@ -217,9 +217,9 @@ async fn plan_part(walk: &Walk<'_>, steps: &[RemedyStep], part: &[RemedyStep]) -
         Proposal::Plan(plan) => plan,
         Proposal::Guided(why) | Proposal::Later { why, .. } => return Err(why),
     };
-    if let Some(condition) = first.command.precondition.as_deref().filter(|_| !first.command.is_continuation()) {
-        plan.warnings.insert(0, only_if(condition));
-    }
+    let own = first.command.precondition.as_deref().filter(|_| !first.command.is_continuation()).map(phrase);
+    let open = part.iter().flat_map(|it| it.command.conditions_for_person());
+    plan.warnings.splice(..0, own.into_iter().chain(open).map(|it| only_if(&it)));
     if steps.iter().all(|it| it.number <= last) && steps.iter().any(|it| !it.command.is_preparation()) {
         return Ok(Guided::Proposed(Proposal::Plan(plan)));
     }

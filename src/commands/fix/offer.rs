@@ -14,7 +14,7 @@ use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::{Exit, Failed};
 use crate::facts::Cluster;
 use crate::facts::live::Permission;
-use crate::fix::apply::{LATER_STEPS, dry_run, permissions, refusals, rejection};
+use crate::fix::apply::{LATER_STEPS, dry_run, obstacles, permissions, refusals, rejection};
 use crate::fix::dialog::plan::{Extras, details, short};
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
@@ -85,9 +85,12 @@ pub(super) async fn offer(
         false => retry.clone(),
     };
     // What a bundle cannot show does not keep the cluster from being fixed.
-    let next =
-        Some(next.as_str()).filter(|_| is_preview(session, flags) && (is_possible || session.opened.live().is_none()));
+    let may_apply = is_possible
+        || (session.opened.live().is_none()
+            && obstacles(session.opened.source(), cluster, &plan.first_guards()).await.is_empty());
+    let next = Some(next.as_str()).filter(|_| is_preview(session, flags) && may_apply);
     let extras = Extras {
+        remedy: Some(&placed.finding.remedy.summary),
         refusals: &shown.refusals,
         dry_runs: shown.steps.iter().filter_map(|it| it.dry_run.as_deref()).collect(),
         rook: diagnosis.operator_version.as_deref().and_then(parse_version),

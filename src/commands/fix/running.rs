@@ -151,11 +151,15 @@ struct Progress {
     step: Option<(Text, Option<Instant>)>,
     /// The last state that a wait has seen.
     seen: String,
+    /// The last that was printed, without its numbers, and when.
+    printed: Option<(String, Instant)>,
 }
 
 impl Progress {
     /// A step is named when it is done, and a wait prints an unchanged state only once.
     fn line(&mut self, news: &News<'_>, quiet: bool) -> Option<(Ink, &'static str, Text)> {
+        /// Between two states that differ only in a number, such as an age.
+        const PAUSE: Duration = Duration::from_secs(30);
         let text = match news {
             News::Note(text) => return Some((Ink::Warning, "  ! ", say!("{}", text))),
             _ if quiet => return None,
@@ -169,6 +173,11 @@ impl Progress {
             News::Waiting(state) if self.seen == *state => return None,
             News::Waiting(state) => {
                 (*state).clone_into(&mut self.seen);
+                let words = state.replace(|it: char| it.is_ascii_digit(), "");
+                if self.printed.as_ref().is_some_and(|(last, at)| *last == words && at.elapsed() < PAUSE) {
+                    return None;
+                }
+                self.printed = Some((words, Instant::now()));
                 return Some((Ink::Dim, "  … ", say!("{}", state)));
             }
             News::Verifying => return Some((Ink::Dim, "  … ", say!("waiting for the cluster to recover"))),

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use super::Session;
-use super::ask::{answer, line_typed};
+use super::ask::{answer, is_enter_pressed, line_typed};
 use super::guided::Guided;
 use super::verify::until_reached;
 use crate::check::Text;
@@ -121,7 +121,7 @@ impl Walk<'_> {
         let mut dialog = Dialog::empty(context);
         dialog.command(&format!("{}{}", if is_complete { "" } else { "# " }, session.aim.aimed(&command.text)));
         session.screen.tell(&dialog.finish());
-        Ok(line_typed(&say!("Run it, then press Enter; or type q to stop:").told(session.lang)).await?.is_empty())
+        is_enter_pressed(&say!("Run it, then press Enter; or type q to stop:").told(session.lang)).await
     }
 
     /// Shows the steps that would end what the person has paused.

@@ -20,8 +20,8 @@ pub(super) struct Refusal {
     pub text: Text,
     /// Nobody answered, which may be over in a moment.
     pub silent: bool,
-    /// What was seen instead; `None` if it is unknown.
-    seen: Option<Text>,
+    /// For a wait; `None` if the state is unknown.
+    pub progress: Option<Text>,
 }
 
 /// The conditions that do not hold now, and what was seen instead. One that cannot be seen does not hold.
@@ -29,9 +29,14 @@ pub async fn refusals(source: &dyn Source, cluster: &Cluster, conditions: &[&Con
     refused(source, cluster, conditions).await.into_iter().map(|refusal| refusal.text).collect()
 }
 
-/// What was seen in place of the conditions that are known not to hold.
+/// The same for only those that are known not to hold.
 pub(crate) async fn obstacles(source: &dyn Source, cluster: &Cluster, conditions: &[&Condition]) -> Vec<Text> {
-    refused(source, cluster, conditions).await.into_iter().filter_map(|it| it.seen).collect()
+    refused(source, cluster, conditions)
+        .await
+        .into_iter()
+        .filter(|it| it.progress.is_some())
+        .map(|it| it.text)
+        .collect()
 }
 
 pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: &[&Condition]) -> Vec<Refusal> {
@@ -48,17 +53,18 @@ pub(super) async fn refused(source: &dyn Source, cluster: &Cluster, conditions: 
         Ok(judged) => judged,
         Err(gap) => {
             let text = say!("the guards could not be checked: {}", unseen(&gap));
-            return vec![Refusal { text, silent: is_silence(&gap), seen: None }];
+            return vec![Refusal { text, silent: is_silence(&gap), progress: None }];
         }
     };
     let refused = conditions.iter().zip(judged).filter_map(|(condition, held)| match held {
         Ok(Held::Yes) => None,
         Ok(Held::No(seen)) => {
-            Some(Refusal { text: say!("{} (required: {})", seen, condition.text()), silent: false, seen: Some(seen) })
+            let text = say!("the plan requires that {}, but {}", condition.text(), seen);
+            Some(Refusal { text, silent: false, progress: Some(say!("waiting until {}: {}", condition.text(), seen)) })
         }
         Err(gap) => {
             let text = say!("it is unknown whether {} ({})", condition.text(), unseen(&gap));
-            Some(Refusal { text, silent: is_silence(&gap), seen: None })
+            Some(Refusal { text, silent: is_silence(&gap), progress: None })
         }
     });
     refused.collect()

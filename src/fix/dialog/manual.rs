@@ -4,7 +4,7 @@ use super::{Context, Dialog, Label};
 use crate::fix::propose::is_comes_first;
 use crate::fix::runbook::{Instruction, Needed, Runbook};
 use crate::fix::words;
-use crate::lang::{clauses, phrase};
+use crate::lang::{Arg, clauses, phrase};
 use crate::operation::{Procedure, RemedyStep};
 use crate::page::Ink;
 use crate::report::{Declaration, Location, Step};
@@ -69,8 +69,14 @@ pub(crate) fn preview(context: &Context, runbook: &Runbook, procedure: &Procedur
 fn begin<'c>(context: &'c Context, runbook: &Runbook, is_tight: bool) -> Dialog<'c> {
     let mut dialog = Dialog::new(context, is_tight);
     // An answer may still lead to a plan.
-    dialog.row(if runbook.needs.is_some() { Label::Note } else { Label::Blocked }, runbook.why_by_hand.as_slice());
-    dialog.row(Label::Fix, std::slice::from_ref(&runbook.remedy));
+    let label = if runbook.needs.is_some() { Label::Note } else { Label::Blocked };
+    // A remedy that is held back begins with the reason.
+    if runbook.why_by_hand.as_ref().is_some_and(|why| runbook.remedy.args.first() == Some(&Arg::Text(why.clone()))) {
+        dialog.row(label, std::slice::from_ref(&runbook.remedy));
+    } else {
+        dialog.row(label, runbook.why_by_hand.as_slice());
+        dialog.row(Label::Fix, std::slice::from_ref(&runbook.remedy));
+    }
     dialog.row(Label::Note, &Vec::from_iter(runbook.before.iter().filter(|it| is_comes_first(it)).cloned()));
     dialog
 }
@@ -129,10 +135,14 @@ pub(crate) fn draw_options(dialog: &mut Dialog<'_>, procedure: &Procedure, optio
 fn draw_outcome(dialog: &mut Dialog<'_>, mark: &str, steps: &[RemedyStep]) {
     const NAMED: usize = 2;
     /// A longer command does not help to choose.
-    const QUOTED: usize = 73;
+    const QUOTED: usize = 153;
     let Some(RemedyStep { command: first, .. }) = steps.first() else { return };
-    let mut what = Vec::from_iter(steps.iter().take(NAMED).map(|it| words::of_command(&it.command)));
-    what.extend((steps.len() > NAMED).then(|| plural!(steps.len() - NAMED, "1 more step", "{} more steps")));
+    let is_named = |(at, step): &(usize, &RemedyStep)| *at < NAMED || step.command.effect == Effect::Destroys;
+    let named = Vec::from_iter(steps.iter().enumerate().filter(is_named).map(|(_, it)| &it.command));
+    let mut what = Vec::from_iter(named.iter().map(|it| words::of_command(it)));
+    what.extend(
+        (steps.len() > named.len()).then(|| plural!(steps.len() - named.len(), "1 more step", "{} more steps")),
+    );
     let mut text = say!("{}", clauses(what));
     if let Some(condition) = &first.precondition {
         text = say!("{}: {}", phrase(condition), text);
@@ -146,8 +156,11 @@ fn draw_outcome(dialog: &mut Dialog<'_>, mark: &str, steps: &[RemedyStep]) {
     }
     let destroys = steps.iter().any(|it| it.command.effect == Effect::Destroys);
     dialog.item(mark, if destroys { Ink::Critical } else { Ink::Plain }, &text);
-    if first.writes().is_empty() && first.text.len() <= QUOTED && first.placeholders().is_empty() {
-        dialog.command(&format!("# {}", first.text));
+    named.iter().filter_map(|it| it.note.as_deref()).for_each(|it| dialog.detail(Ink::Dim, &phrase(it)));
+    for command in named.iter().filter(|it| it.writes().is_empty() && it.placeholders().is_empty()) {
+        if command.text.len() <= QUOTED {
+            dialog.command(&format!("# {}", command.text));
+        }
     }
 }
 

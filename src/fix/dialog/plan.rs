@@ -21,6 +21,8 @@ use crate::say;
 /// What is known of a plan beside its steps.
 #[derive(Default)]
 pub(crate) struct Extras<'e> {
+    /// The summary of the finding's remedy.
+    pub remedy: Option<&'e Text>,
     pub refusals: &'e [Text],
     /// The answers of the API server to a dry run.
     pub dry_runs: Vec<&'e str>,
@@ -35,9 +37,10 @@ pub(crate) fn short(context: &Context, plan: &Plan, extras: &Extras<'_>) -> Stri
         let mut dialog = Dialog::new(context, is_tight);
         let of_owners = owners(plan);
         let (conditions, warnings) = conditions(plan.warnings.iter().filter(|it| !of_owners.contains(it)));
-        // Without a diff, only the remedy says how a condition comes to hold.
-        if !conditions.is_empty() && !changes_of(plan).iter().any(|it| matches!(it, Change::Edit { .. })) {
+        // Only its own words have the warnings of a remedy, and say how a condition comes to hold.
+        if extras.remedy == Some(&plan.does) || !conditions.is_empty() {
             dialog.row(Label::Fix, std::slice::from_ref(&plan.does));
+            dialog.space();
         }
         draw_changes(&mut dialog, plan);
         dialog.row(Label::Only, &conditions);
@@ -62,7 +65,9 @@ fn draw_changes(dialog: &mut Dialog<'_>, plan: &Plan) {
     let all = changes_of(plan);
     let diff = |change: &Change<'_>| match change {
         Change::Edit { object, before, after, is_recreated, .. } => {
-            Some((Diff::between(&object.to_string(), before, after)?, *is_recreated))
+            // The diff of a variable would not show its name.
+            let diff = Diff::between(&object.to_string(), before, after).filter(|it| !it.place().contains(".env["));
+            Some((diff?, *is_recreated))
         }
         _ => None,
     };

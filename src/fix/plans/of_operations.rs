@@ -142,7 +142,8 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
     let is_released = edit.fields().iter().any(|(path, _)| path.last().is_some_and(|it| it == DO_NOT_RECONCILE));
     let mut guards = Vec::from_iter((*edit == Edit::Scale(0) || is_released).then(|| may_stop(&target.name)).flatten());
     guards.extend((is_released && target.name.starts_with("rook-ceph-osd-")).then_some(Condition::PgsClean));
-    if kind == kinds::DRIVER || kind == kinds::OPERATOR_CONFIG {
+    let keeps_pods = edit.fields().iter().any(|(_, value)| *value == "OnDelete");
+    if (kind == kinds::DRIVER || kind == kinds::OPERATOR_CONFIG) && !keeps_pods {
         plan.interrupts.push(say!("the ceph-csi-operator replaces the pods of this driver that the field belongs to"));
     }
     // Only the operator applies a change to its resources.

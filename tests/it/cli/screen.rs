@@ -19,7 +19,7 @@ fn the_first_screen_has_room_for_cause_and_cure() {
             "+ CSI_ENABLE_CSIADDONS: false",
             "kubectl rookdoctor fix CSI004",
         ),
-        ("story4b-cold-start", "cold start", "do not restore", "wait and check again"),
+        ("story4b-cold-start", "have just booted", "do not restore", "wait and check again"),
     ] {
         let page = stdout(&program().env("COLUMNS", "80").args(["--example", example]).output().unwrap());
         let rows: usize = page.lines().map(|line| textwrap::core::display_width(line).div_ceil(80).max(1)).sum();
@@ -32,7 +32,7 @@ fn the_first_screen_has_room_for_cause_and_cure() {
 #[test]
 fn diff_leads_with_the_fault_and_has_the_hazard_of_its_step() {
     let page = stdout(&run(&["--example", "story1-nad-default-route"]));
-    assert!(page.contains("- routes.0.dst: 0.0.0.0/0  ← the fault"), "{page}");
+    assert!(page.contains("- routes[0].dst: 0.0.0.0/0  ← the fault"), "{page}");
     let page = stdout(&run(&["--bundle", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/real/pool-size-4.tar.gz")]));
     let words = Vec::from_iter(page.split_whitespace()).join(" ");
     assert!(words.contains("this can lower redundancy - size: 4"), "{page}");

@@ -219,7 +219,7 @@ fn replicas_are_restarted_one_at_a_time_and_only_if_they_can_be_scheduled() {
 fn an_applications_error_cordons_no_node() {
     let fixture = Fixture::of("CSI024-client-shut-out");
     assert!(runbooks(&fixture, "CSI024").contains("uncordon"));
-    let stopped = fixture.typed("fix CSI024", "\nq\n");
+    let stopped = fixture.typed("fix CSI024", "y\n\nq\n");
     assert!(stopped.says("still paused: step 4 resumes it"), "{stopped:?}");
 }
 

@@ -92,7 +92,7 @@ fn a_fix_does_without_the_right_to_write_events() {
     bed.double.deny("create", "events");
     let ran = bed.run("fix OVN007 --yes");
     assert_eq!(ran.code, Some(0), "{ran:?}");
-    assert!(ran.says("note: no Event could be written"), "{ran:?}");
+    assert!(ran.says("! no Event could be written"), "{ran:?}");
 }
 
 #[test]
@@ -192,9 +192,9 @@ fn on_terminal(bed: &Fixture, arguments: &str, typed: &str) -> Ran {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn on_a_terminal_a_person_is_asked() {
     let bed = bed();
-    let no = on_terminal(&bed, "fix OVN007", "explain\nno\n");
+    let no = on_terminal(&bed, "fix OVN007", "details\nno\n");
     assert_eq!(no.code, Some(5), "{no:?}");
-    assert!(no.says("Apply?") && no.says("Why it matters"), "{no:?}");
+    assert!(no.says("Apply?") && no.says("delete pod/ovs-ovn-"), "{no:?}");
     assert_eq!(bed.double.writes(), [] as [&str; 0]);
     let yes = on_terminal(&bed, "fix OVN007", "y\n");
     assert_eq!(yes.code, Some(0), "{yes:?}");

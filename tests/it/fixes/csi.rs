@@ -229,7 +229,7 @@ fn a_deployment_of_another_namespace_has_its_port() {
         "spec": {"selector": {"matchLabels": {"app": "proxy"}}, "template": {"spec": {
             "containers": [{"name": "proxy", "image": "x:1", "ports": [{"containerPort": 80, "hostPort": 9072}]}]}}}});
     tree.write("namespaces/edge/apps/deployments.yaml", deployment.to_string().into_bytes());
-    let shown = Fixture::serve(tree).run("fix CSI004 --dry-run");
+    let shown = Fixture::serve(tree).run("fix CSI004 --dry-run -v");
     assert!(shown.says("CSIADDONS_RBD_PROVISIONER_PORT=9073 and CSIADDONS_CEPHFS_PROVISIONER_PORT=9074"), "{shown:?}");
 }
 
@@ -238,7 +238,7 @@ fn a_deployment_of_another_namespace_has_its_port() {
 fn the_ports_are_moved_only_where_the_operator_sees_it() {
     let fixture = Fixture::of("CSI004-rook-knows-the-ports");
     fixture.double.on(SETTINGS, lose_quorum);
-    stopped(&fixture, "CSI004", "the monitors have quorum: no, only a of 3 would be in quorum");
+    stopped(&fixture, "CSI004", "the monitors have quorum, but only a of 3 would be in quorum");
 
     let fixture = Fixture::of("CSI004-rook-knows-the-ports");
     fixture.double.on(SETTINGS, |cluster| {
@@ -247,7 +247,7 @@ fn the_ports_are_moved_only_where_the_operator_sees_it() {
                 .edit("rook-ceph", "pods", &name, |pod| pod["status"]["containerStatuses"][0]["ready"] = false.into());
         }
     });
-    stopped(&fixture, "CSI004", "the Rook operator is running: no");
+    stopped(&fixture, "CSI004", "the Rook operator is running, but");
 }
 
 #[test]
@@ -283,10 +283,10 @@ fn a_port_of_the_environment_is_changed_there() {
         let env = operator["spec"]["template"]["spec"]["containers"][0]["env"].as_array_mut().unwrap();
         env.push(json!({"name": "CSIADDONS_RBD_PROVISIONER_PORT", "value": "9070"}));
     });
-    let shown = Fixture::serve(tree).run("fix CSI004 --dry-run");
+    let shown = Fixture::serve(tree).run("fix CSI004 --dry-run -v");
     for says in [
-        "set CSIADDONS_CEPHFS_PROVISIONER_PORT=9073 in ConfigMap rook-ceph/rook-ceph-operator-config",
-        "set CSIADDONS_RBD_PROVISIONER_PORT=9072 in the environment of Deployment rook-ceph/rook-ceph-operator",
+        "set CSIADDONS_CEPHFS_PROVISIONER_PORT=9073 in ConfigMap rook-ceph-operator-config",
+        "set CSIADDONS_RBD_PROVISIONER_PORT=9072 in the environment of Deployment rook-ceph-operator",
     ] {
         assert!(shown.says(says), "{says}: {shown:?}");
     }
@@ -296,8 +296,8 @@ fn a_port_of_the_environment_is_changed_there() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
     for (on, code, says) in [
-        ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 does not support the keys"),
-        ("CSI004-rook-too-old", "CSI004", "v1.15.9 does not support the keys"),
+        ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 lacks those settings"),
+        ("CSI004-rook-too-old", "CSI004", "v1.15.9 lacks those settings"),
         ("CSI004-layout-given-up", "CSI004", "Rook 1.20 no longer manages this layout"),
         ("CSI004-foreign-daemonset", "CSI004", "the ceph-csi-operator hardcodes the CSI-Addons"),
         ("story2c-csi-operator-port", "CSI005", "upgrade Rook to v1.18.3 or later"),
@@ -322,7 +322,7 @@ fn a_limit_is_raised_only_where_every_host_has_room() {
     let fault = Fault::at("/api/v1/pods", Act::Refuse(403)).query("spec.nodeName");
     let double = Double::serve(tree("NODE009-mgr-killed"), Faults::some([fault]));
     let fixture = Fixture { double, home: tempfile::tempdir().unwrap() };
-    refused(&fixture, "NODE009", "of memory not requested by other pods: unknown, pods (spec.nodeName=");
+    refused(&fixture, "NODE009", "of memory not requested by other pods (pods (spec.nodeName=");
 }
 
 #[test]
@@ -332,12 +332,12 @@ fn a_limit_is_raised_only_where_the_operator_sees_it() {
     let pods = "namespaces/rook-ceph/core/pods.yaml";
     let name = first_named(&down, pods, "rook-ceph-operator-");
     edit(&mut down, pods, &name, |pod| pod["status"]["containerStatuses"][0]["ready"] = false.into());
-    refused(&Fixture::serve(down), "NODE009", "the Rook operator is running: no");
+    refused(&Fixture::serve(down), "NODE009", "the Rook operator is running, but");
 
     let fixture = Fixture::of("NODE009-mgr-killed");
     fixture.double.on("POST /apis/coordination.k8s.io/v1/namespaces/rook-ceph/leases", lose_quorum);
     let ran = fixture.run("fix NODE009 --yes");
-    assert!(ran.says("the monitors have quorum: no, only a of 3"), "{ran:?}");
+    assert!(ran.says("the monitors have quorum, but only a of 3"), "{ran:?}");
     assert!(fixture.changes_made().is_empty(), "{ran:?}");
 }
 
@@ -396,7 +396,7 @@ fn stopped_at_once(fixture: &Fixture, fix: &str, says: &str) {
 fn the_operator_writes_for_csi_only_with_a_quorum() {
     let fixture = Fixture::serve(told(STALE));
     late(&fixture, lose_quorum);
-    stopped_at_once(&fixture, "CSI009", "the monitors have quorum: no, only a of 3");
+    stopped_at_once(&fixture, "CSI009", "the monitors have quorum, but only a of 3");
 }
 
 #[test]
@@ -408,7 +408,7 @@ fn the_operator_writes_for_csi_only_what_it_knows_right() {
             map["data"]["data"] = "a=10.96.1.1:6789,b=10.96.1.2:6789,c=10.96.1.3:6789".into();
         });
     });
-    stopped_at_once(&fixture, "CSI009", "MON007 finds nothing: no, MON007:");
+    stopped_at_once(&fixture, "CSI009", "MON007 finds nothing, but MON007:");
 }
 
 #[test]
@@ -420,7 +420,7 @@ fn an_entry_that_is_lost_stops_and_fails() {
             map["data"]["csi-cluster-config-json"] = RIGHT.into();
         });
     });
-    stopped_at_once(&fixture, "CSI009", "has an entry for rook-ceph, second: no, there is none for second");
+    stopped_at_once(&fixture, "CSI009", "has an entry for rook-ceph, second, but there is none for second");
 
     let condition = Condition::CsiEntries {
         ns: "rook-ceph".into(),
@@ -428,7 +428,7 @@ fn an_entry_that_is_lost_stops_and_fails() {
         key: "csi-cluster-config-json".into(),
         ids: vec!["rook-ceph".into(), "second".into()],
     };
-    let shown = Fixture::serve(told(STALE)).run("fix CSI009 --dry-run");
+    let shown = Fixture::serve(told(STALE)).run("fix CSI009 --dry-run -v");
     assert!(shown.says("4. check that all entries are present: rook-ceph, second"), "{shown:?}");
     let cluster = super::rook_ceph();
     for (entries, says) in [
@@ -491,8 +491,8 @@ fn an_operator_is_not_restarted_while_one_of_its_crds_is_missing() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_own_entry_that_is_missing_is_written_by_the_operator() {
-    let shown =
-        Fixture::serve(told(r#"[{"clusterID":"second","monitors":["10.96.77.1:6789"]}]"#)).run("fix CSI009 --dry-run");
+    let shown = Fixture::serve(told(r#"[{"clusterID":"second","monitors":["10.96.77.1:6789"]}]"#))
+        .run("fix CSI009 --dry-run -v");
     assert_eq!(shown.code, Some(0), "{shown:?}");
     assert!(shown.says("check that all entries are present: second, rook-ceph"), "{shown:?}");
 }

@@ -133,7 +133,7 @@ fn restart_without_its_cure_is_no_plan_and_is_not_verified_without_a_new_osd() {
     let fixture = Fixture::of("story6-osd-devices-skipped");
     let ran = fixture.run(&format!("{FIX} {CONSENT}"));
     assert!(ran.code == Some(5) && fixture.double.writes().is_empty(), "{ran:?}");
-    let plan = fixture.run(&format!("{FIX} --set choice=2 --dry-run"));
+    let plan = fixture.run(&format!("{FIX} --set choice=2 --dry-run -v"));
     assert!(plan.says("wait until a new OSD on flint-1 is up"), "{plan:?}");
 }
 
@@ -166,8 +166,8 @@ fn default_route_and_host_local_go_in_one_plan_where_whereabouts_runs() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn fix_of_a_symptom_in_a_terminal_takes_its_cause() {
-    let ran = Fixture::serve(capture("csi-wrong-pool")).typed("fix CSI010", "1\nn\nn\n");
-    assert!(ran.says("delete StorageClass") && ran.says("Apply?"), "{ran:?}");
+    let ran = Fixture::serve(capture("csi-wrong-pool")).typed("fix CSI010", "n\n");
+    assert!(ran.says("StorageClass new · parameters, deleted and created again") && ran.says("Apply?"), "{ran:?}");
 }
 
 #[test]

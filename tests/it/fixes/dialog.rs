@@ -115,9 +115,6 @@ fn next_is_no_fix_that_would_refuse() {
     let (ready, status) = screen(1);
     assert!(status == Some(0) && ready.says("Next kubectl rookdoctor fix OVN007"), "{ready:?}");
     let (blocked, status) = screen(0);
-    assert!(
-        status == Some(5) && blocked.says("fix cannot apply this now") && blocked.says("rook-ceph-osd-0"),
-        "{blocked:?}"
-    );
+    assert!(status == Some(5) && blocked.says("would refuse now") && blocked.says("rook-ceph-osd-0"), "{blocked:?}");
     assert!(!blocked.says("rookdoctor fix"), "{blocked:?}");
 }

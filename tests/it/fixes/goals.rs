@@ -29,7 +29,12 @@ impl<'f> Waiting<'f> {
 
     /// The next state that it waits in; empty if it has exited.
     fn state(&mut self) -> String {
-        self.progress.by_ref().lines().map(Result::unwrap).find(|it| it.contains('…')).unwrap_or_default()
+        self.progress
+            .by_ref()
+            .lines()
+            .map(Result::unwrap)
+            .find(|it| it.contains('…') && !it.ends_with("to recover"))
+            .unwrap_or_default()
     }
 
     fn interrupted(mut self) -> Ran {
@@ -203,6 +208,8 @@ fn guided(fixture: &Fixture, timeout: &str, step: impl FnOnce(&mut Changed<'_>))
     terminal.args(["-c", IN_TERMINAL]).arg(program.get_program()).args(program.get_args());
     terminal.envs(program.get_envs().filter_map(|(name, value)| Some((name, value?))));
     let mut child = terminal.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    // The step is not known to be safe, so it is confirmed before its command is shown.
+    std::io::Write::write_all(child.stdin.as_mut().unwrap(), b"y\n").unwrap();
     let mut screen = BufReader::new(child.stdout.take().unwrap());
     assert!(screen.by_ref().lines().any(|it| it.unwrap().contains("kubectl replace")));
     fixture.double.change(step);

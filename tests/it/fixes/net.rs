@@ -213,7 +213,7 @@ fn a_pod_without_its_network_waits_for_multus_on_its_node() {
     refuses(
         without_multus_on("NET016-started-without-multus", "elm-02"),
         fix,
-        "the pod of name=multus in kube-system on elm-02 is Ready: no",
+        "the pod of name=multus in kube-system on elm-02 is Ready, but",
     );
     let mut gone = super::tree("NET016-started-without-multus");
     let path = "namespaces/kube-system/core/pods.yaml";
@@ -243,7 +243,7 @@ fn a_pod_without_its_network_stays_while_addresses_may_be_given_twice() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_pod_is_taken_from_a_node_that_would_not_have_it_back() {
     let tree = cordoned(super::tree("NET016-started-without-multus"), "elm-02");
-    refuses(tree, "NET016", "elm-02 is ready and schedulable: no, it is Ready,SchedulingDisabled");
+    refuses(tree, "NET016", "elm-02 is ready and schedulable, but it is Ready,SchedulingDisabled");
 }
 
 #[test]
@@ -254,7 +254,7 @@ fn a_monitor_goes_only_while_the_others_hold_the_quorum() {
         said["quorum_names"] = json!(["a", "b"]);
         said["quorum"] = json!([0, 1]);
     });
-    refuses(tree, "NET016", "the monitors keep quorum without mon.b: no, only a of 3 would be in quorum");
+    refuses(tree, "NET016", "the monitors keep quorum without mon.b, but only a of 3 would be in quorum");
 }
 
 #[test]
@@ -265,7 +265,7 @@ fn an_osd_goes_only_with_ceph_s_word() {
         said["pgmap"]["pgs_by_state"] =
             json!([{"state_name": "undersized+degraded+peered", "count": said["pgmap"]["num_pgs"]}]);
     });
-    refuses(tree, "NET016", "Ceph reports that osd.1 is OK to stop: no");
+    refuses(tree, "NET016", "Ceph reports that osd.1 is OK to stop, but");
 }
 
 #[test]
@@ -274,9 +274,9 @@ fn nobody_s_maintenance_is_disturbed() {
     let path = "namespaces/rook-ceph/apps/deployments.yaml";
     let stopped =
         with("NET016-started-without-multus", path, "rook-ceph-osd-2", |it| it["spec"]["replicas"] = 0.into());
-    refuses(stopped, "NET016", "no maintenance or deletion is in progress: no");
+    refuses(stopped, "NET016", "no maintenance or deletion is in progress, but");
     let stopped = with(NEW, path, "rook-ceph-mon-b", |it| it["spec"]["replicas"] = 0.into());
-    refuses(stopped, "NET007", "no maintenance or deletion is in progress: no");
+    refuses(stopped, "NET007", "no maintenance or deletion is in progress, but");
 }
 
 #[test]
@@ -296,7 +296,7 @@ fn a_default_route_stays_where_data_is() {
     let object = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "pv-1", "uid": "u"},
         "spec": {"storageClassName": "rook-ceph-block"}, "status": {"phase": "Released"}});
     put(&mut volume, "cluster-scoped-resources/core/persistentvolumes.yaml", vec![object]);
-    refuses(volume, "NET007", "the cluster holds data (PersistentVolume pv-1 exists)");
+    refuses(volume, "NET007", "the cluster holds data (PV pv-1 exists)");
 }
 
 #[test]
@@ -313,7 +313,7 @@ fn a_default_route_stays_while_it_is_not_known_whether_data_is() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_monitor_restarts_while_addresses_may_be_given_twice() {
-    let why = "fix NET012 on rook-ceph/ceph-public before any restart";
+    let why = "fix NET012 on ceph-public before any restart";
     refuses(super::cures::without_whereabouts("story1-nad-default-route"), "NET007", why);
     let mut shared = super::cures::without_whereabouts("NET008-new-cluster");
     edit_in(&mut shared, NETWORKS, "ceph-public", |nad| {
@@ -338,7 +338,7 @@ fn hosts_outside_of_the_network_keep_a_way() {
     let commands = ran.json()["steps"][0]["commands"].to_string();
     assert!(commands.contains("192.168.70.0/24") && commands.contains("10.12.0.1"), "{commands}");
     assert!(!commands.contains("0.0.0.0/0"), "{commands}");
-    refuses(outside.clone(), "NET007", "hosts outside the network (192.168.70.0/24) may reach its daemons");
+    refuses(outside.clone(), "NET007", "hosts in 192.168.70.0/24 may use that route");
     // Nobody mounts from the hosts' network, but the CephCluster has a range elsewhere.
     let mut given = outside;
     edit_in(&mut given, "namespaces/rook-ceph/apps/daemonsets.yaml", "csi-", |set| {
@@ -348,13 +348,13 @@ fn hosts_outside_of_the_network_keep_a_way() {
     edit_in(&mut given, "namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml", "rook-ceph", |cluster| {
         cluster["spec"]["network"]["addressRanges"] = json!({"public": ["10.12.0.0/24", "10.13.0.0/24"]});
     });
-    refuses(given, "NET007", "hosts outside the network (10.13.0.0/24) may reach its daemons");
+    refuses(given, "NET007", "hosts in 10.13.0.0/24 may use that route");
 }
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn monitors_restart_only_where_multus_is_well_and_nodes_take_them() {
-    refuses(without_multus_on(NEW, "quarz-2"), "NET007", "in kube-system on quarz-2 is Ready: no");
+    refuses(without_multus_on(NEW, "quarz-2"), "NET007", "in kube-system on quarz-2 is Ready, but");
     // A change mid-run stops the fix before that node's monitor.
     let fixture = Fixture::of(NEW);
     the_operator_goes_on(&fixture.double);
@@ -363,7 +363,7 @@ fn monitors_restart_only_where_multus_is_well_and_nodes_take_them() {
     });
     let ran = fixture.run("fix NET007 --yes");
     assert_eq!(ran.code, Some(4), "{ran:?}");
-    assert!(ran.says("before step 4") && ran.says("quarz-2 is ready and schedulable: no"), "{ran:?}");
+    assert!(ran.says("before step 4") && ran.says("quarz-2 is ready and schedulable, but"), "{ran:?}");
     let made = fixture.changes_made();
     assert!(made.len() == 2 && made[0].starts_with("PATCH") && made[1].contains("rook-ceph-mon-a-"), "{made:?}");
 }
@@ -604,7 +604,7 @@ fn a_leaked_address_stays_where_its_proof_is_gone() {
         });
     });
     let ran = fixture.run("fix NET015 --yes");
-    assert!(ran.code == Some(5) && ran.says("NET015 still finds the same leaked allocations: no"), "{ran:?}");
+    assert!(ran.code == Some(5) && ran.says("NET015 still finds the same leaked allocations, but"), "{ran:?}");
     assert_eq!(fixture.changes_made(), [] as [&str; 0]);
     // A day later it may have come back in between.
     let fixture = seen_before(25 * 60);

@@ -132,7 +132,7 @@ fn guided(tree: Tree, fix: &str, says: &str) {
     let fixture = Fixture::serve(tree);
     let ran = fixture.run(&format!("fix {fix} --yes"));
     assert_eq!(ran.code, Some(5), "{fix}: {ran:?}");
-    assert!(ran.says("Why it was not applied"), "{fix}: {ran:?}");
+    assert!(ran.says(" Blocked ") || ran.says(" Answer "), "{fix}: {ran:?}");
     assert!(ran.says(says), "{fix}: {says:?} is not in {ran:?}");
     assert!(fixture.double.writes().is_empty(), "{fix}: {:?}", fixture.double.writes());
 }
@@ -254,7 +254,7 @@ fn every_guard_stops_its_fix() {
         "ACC006-webhook-dead",
         "ACC006",
         the_namespace_is_back,
-        "the namespace kyverno does not exist: no, it exists",
+        "the namespace kyverno does not exist, but it exists",
     );
 }
 
@@ -287,7 +287,10 @@ fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
     };
     guided(ago("2024-07-09T07:30:00.000000Z"), "CEPH013", "within the last hour");
     let fixture = Fixture::serve(ago("2024-07-09T05:30:00.000000Z"));
-    assert!(fixture.run("fix CEPH013").says("osd.4 up"), "the plan checks that a daemon that crashed today is healthy");
+    assert!(
+        fixture.run("fix CEPH013 -v").says("osd.4 up"),
+        "the plan checks that a daemon that crashed today is healthy"
+    );
     fixture.double.on(MEANWHILE, an_osd_goes_down);
     let ran = fixture.run("fix CEPH013 --yes --set accept=irreversible");
     assert!(ran.code == Some(5) && ran.says("osd.4 is not up"), "{ran:?}");

@@ -44,7 +44,7 @@ fn no_pod_of_ovs_is_taken_while_ovn_central_has_no_leader() {
             });
         }
     });
-    assert!(ran.says("ovn-central has its leaders: no"), "{ran:?}");
+    assert!(ran.says("ovn-central has its leaders, but"), "{ran:?}");
 }
 
 #[test]
@@ -95,8 +95,8 @@ fn ovs_ovn_alone_shows_the_boot() {
             }
         }
     });
-    let ran = fixture.run("fix OVN007 --dry-run");
-    assert!(ran.code == Some(0) && ran.says("recreate the ovs-ovn pod on ash-w2"), "{ran:?}");
+    let ran = fixture.run("fix OVN007 --dry-run -v");
+    assert!(ran.code == Some(0) && ran.says("restart the ovs-ovn pod on ash-w2"), "{ran:?}");
 }
 
 /// Deleting a pod whose DaemonSet waits for that would also change its image.
@@ -186,9 +186,10 @@ fn what_does_not_help_is_not_called_well() {
     let ran = Ran::new(&child.wait_with_output().unwrap());
     assert_eq!(ran.code, Some(130), "{ran:?}");
     assert!(ran.says("not finished") && ran.says("fix finish") && ran.says("network not ready after"), "{ran:?}");
-    // The flag is still set, and the next run says so.
+    assert!(fixture.changes_made().last().unwrap().contains("unset-group noout"), "{ran:?}");
+    // Nothing is paused, so the next run only mentions it.
     let id = fixture.unfinished().unwrap();
     let next = fixture.run("fix OVN007 --yes");
-    assert_eq!(next.code, Some(5), "{next:?}");
+    assert!(!next.says("nothing was changed") && next.says("another root cause"), "{next:?}");
     assert!(next.says("an earlier fix is unfinished") && next.says(&format!("fix undo {id}")), "{next:?}");
 }

@@ -84,7 +84,7 @@ const GUARDED: &[Guarded] = &[
         on: "NET003-thin",
         fix: "NET003",
         meanwhile: |cluster| node_is_lost(cluster, "elm-02"),
-        says: "elm-02 is Ready: no, it is NotReady",
+        says: "elm-02 is Ready, but it is NotReady",
     },
     Guarded {
         on: "NET003-thin",
@@ -108,13 +108,13 @@ const GUARDED: &[Guarded] = &[
         on: "OVN002-crash-loop",
         fix: "OVN002 --set accept=unconfirmed-cause",
         meanwhile: no_one_leads_ovn,
-        says: "ovn-central has its leaders: no, ovn-central has no Ready leader for its northbound database",
+        says: "ovn-central has its leaders, but ovn-central has no Ready leader for its northbound database",
     },
     Guarded {
         on: "OVN002-crash-loop",
         fix: "OVN002 --set accept=unconfirmed-cause",
         meanwhile: |cluster| node_is_lost(cluster, "elm-02"),
-        says: "elm-02 is Ready: no, it is NotReady",
+        says: "elm-02 is Ready, but it is NotReady",
     },
     Guarded {
         on: "OVN002-crash-loop",
@@ -132,7 +132,7 @@ const GUARDED: &[Guarded] = &[
         on: "OVN002-crash-loop",
         fix: "OVN002 --set accept=unconfirmed-cause",
         meanwhile: |cluster| boots(cluster, "2026-02-17T13:18:00Z"),
-        says: "elm-02 has been up for five minutes: no, it booted",
+        says: "elm-02 has been up for five minutes, but it booted",
     },
     Guarded {
         on: "OVN002-crash-loop",
@@ -150,7 +150,7 @@ const GUARDED: &[Guarded] = &[
         on: "OVN003-socket-gone",
         fix: "OVN003",
         meanwhile: |cluster| cluster.edit("kube-system", "pods", "ovs-ovn-zjstm", ends),
-        says: "the pod of app=ovs in kube-system on elm-02 is Ready: no, ovs-ovn-zjstm is",
+        says: "the pod of app=ovs in kube-system on elm-02 is Ready, but ovs-ovn-zjstm is",
     },
     Guarded {
         on: "OVN003-socket-gone",
@@ -180,13 +180,13 @@ const GUARDED: &[Guarded] = &[
         on: "OVN004-replica-down",
         fix: "OVN004",
         meanwhile: |cluster| node_is_lost(cluster, "elm-m2"),
-        says: "elm-m2 is Ready: no, it is NotReady",
+        says: "elm-m2 is Ready, but it is NotReady",
     },
     Guarded {
         on: "OVN004-nobody-leads",
         fix: "OVN004",
         meanwhile: somebody_leads,
-        says: "nothing is renewing the Lease kube-system/kube-ovn-controller: no, \
+        says: "nothing is renewing the Lease kube-system/kube-ovn-controller, but \
                kube-ovn-controller-rgmjx2vhs-m6prt renewed it",
     },
     Guarded {
@@ -228,7 +228,7 @@ const GUARDED: &[Guarded] = &[
         on: "CSI006-forgotten-driver",
         fix: "CSI006",
         meanwhile: |cluster| node_is_lost(cluster, "birch-w1"),
-        says: "birch-w1 is Ready: no, it is NotReady",
+        says: "birch-w1 is Ready, but it is NotReady",
     },
 ];
 
@@ -334,7 +334,7 @@ const BY_HAND: &[(&str, &str, &str)] = &[
         "CSI006/CSINode/birch-w1#rook-ceph.rbd.csi.ceph.com",
         "Stop the pods that use them first",
     ),
-    ("CSI006-mounts-in-the-pod", "CSI006", "may break when the pod exits: PersistentVolume"),
+    ("CSI006-mounts-in-the-pod", "CSI006", "may break when the pod exits: PV pvc-"),
     ("CSI006-mounts-in-the-pod", "CSI006", "exec csi-rbdplugin-rjmsv -c csi-rbdplugin -- sh -c"),
     ("CSI006-nobody-knows-it", "CSI006", "rook-ceph.rbd.csi.ceph.com is not registered on any node"),
     ("OVN003-waits-for-ovs", "OVN003", "this pod's log mentions OVS or the gateway"),

@@ -72,7 +72,7 @@ fn an_answer_cannot_add_arguments() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_cause_behind_a_finding_replaces_the_plan_of_its_check() {
-    let ran = Fixture::of("NET016-node-lacks-the-configuration").run("fix NET016 --dry-run");
+    let ran = Fixture::of("NET016-node-lacks-the-configuration").run("fix NET016 --dry-run -v");
     assert!(ran.says("1. delete pod kube-multus-ds-x2mrj") && ran.says("3. evict pod rook-ceph-mgr-a-"), "{ran:?}");
 }
 
@@ -100,7 +100,7 @@ fn only_the_pods_whose_volume_is_unusable_are_recreated() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_limit_below_the_minimum_is_raised_for_mgrs_but_not_for_osds() {
-    let mgr = Fixture::of("NODE009-mgr-limit-below-minimum").run("fix NODE009 --dry-run");
+    let mgr = Fixture::of("NODE009-mgr-limit-below-minimum").run("fix NODE009 --dry-run -v");
     assert!(mgr.code == Some(0) && mgr.says("1. patch CephCluster"), "{mgr:?}");
     let osd = Fixture::of("NODE009-limit-below-minimum");
     assert_eq!((osd.run("fix NODE009 --yes").code, osd.double.writes().len()), (Some(5), 0));
@@ -116,7 +116,7 @@ fn quorum_is_not_restored_before_the_backup_exists() {
     let without = fixture.typed(FIX, "\nq\n");
     assert!(without.says("the backup mon-c.tar.gz is missing or empty"), "{without:?}");
     std::fs::write(&backup, "a store").unwrap();
-    let with = fixture.typed(FIX, "\nq\n");
+    let with = fixture.typed(FIX, "\ny\nq\n");
     assert!(with.says("stopped before step 2") && with.says("restore-quorum c"), "{with:?}");
     assert_eq!(fixture.double.writes(), [""; 0]);
 }

@@ -79,11 +79,7 @@ fn a_logged_value_needs_an_answer_and_the_refusal_has_the_whole_command() {
     assert_eq!(fixture.changes_made(), [""; 0]);
     let command =
         refused.stderr.lines().find_map(|it| it.strip_prefix("  kubectl rookdoctor ")).expect(&refused.stdout);
-    assert!(
-        command.contains("logged-value") && refused.says(r#""path":"/spec/mon/count","value":3"#),
-        "{}",
-        refused.stdout
-    );
+    assert!(command.contains("logged-value") && refused.says("spec.mon - count: 5 + count: 3"), "{}", refused.stdout);
     let arguments = command.replace('\'', "");
     assert_eq!(fixture.run(&format!("{arguments} --dry-run -o json")).json()["refusals"], json!([]));
 }
@@ -93,7 +89,7 @@ fn a_terminal_asks_once() {
     needs!("python3");
     let fixture = Fixture::serve(capture("mon-count-5"));
     let ran = fixture.typed("fix OPR004", "n\n");
-    assert!(ran.says("Apply?") && !ran.says("to accept that") && !ran.says("Which of these"), "{}", ran.stdout);
+    assert!(ran.says("Apply?") && !ran.says("to accept the risk") && !ran.says("Which way"), "{}", ran.stdout);
 }
 
 #[test]
@@ -124,8 +120,8 @@ fn an_mds_that_is_down_is_rolled_back_too_unless_its_image_or_flags_changed() {
         advice.offers("rollout undo deployment rook-ceph-mds-shared-a --to-revision=1") && !advice.offers("downgrade"),
         "{advice:#?}"
     );
-    let plan = Fixture::serve(tree.clone()).run("fix NODE008 --dry-run");
-    assert!(plan.says("2. roll back Deployment rook-ceph/rook-ceph-mds-shared-a"), "{}", plan.stdout);
+    let plan = Fixture::serve(tree.clone()).run("fix NODE008 --dry-run -v");
+    assert!(plan.says("2. roll back Deployment rook-ceph-mds-shared-a"), "{}", plan.stdout);
 
     for (field, value) in [("image", json!("quay.io/ceph/ceph:v21.2.0")), ("args", json!(["--password=canary"]))] {
         let sets = "namespaces/rook-ceph/apps/replicasets.yaml";

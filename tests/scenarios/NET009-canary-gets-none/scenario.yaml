@@ -29,7 +29,7 @@ expect:
     - code: NET009
       id: NET009/NetworkAttachmentDefinition/rook-ceph/public-net
       severity: critical
-      says: ["the range of rook-ceph/public-net has no free address", "10 of the 10 addresses from 192.168.140.10 to 192.168.140.22", "10 Ceph daemons need an address each"]
+      says: ["the IP range of network rook-ceph/public-net has no free address", "10 of the 10 addresses from 192.168.140.10 to 192.168.140.22", "10 Ceph daemons need an address each"]
     - {code: NET017, id: "NET017/CephCluster/rook-ceph/rook-ceph#canary", severity: warning, reason: nad-range-exhausted, says: ["range of the public network", "the canary job"]}
   roots: [NET009]
   below: {NET017: NET009, OPR004: NET017}

@@ -9,4 +9,4 @@ add:
     spec: {containers: [{name: rgw, resources: {requests: {memory: 512Gi}}}]}
     status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, lastTransitionTime: "2024-07-09T07:00:00Z", message: "0/4 nodes are available: 4 Insufficient memory."}]}
 expect:
-  finds: [{code: NODE008, says: [container rgw requests memory 512Gi]}]
+  finds: [{code: NODE008, says: ["container rgw requests memory: 512Gi"]}]

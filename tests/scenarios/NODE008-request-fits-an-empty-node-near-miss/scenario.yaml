@@ -9,4 +9,4 @@ add:
     spec: {containers: [{name: rgw, resources: {requests: {memory: 512Mi}}}]}
     status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, lastTransitionTime: "2024-07-09T07:00:00Z", message: "0/4 nodes are available: 4 Insufficient memory."}]}
 expect:
-  finds: [{code: NODE008, never: [no node for it]}]
+  finds: [{code: NODE008, never: [no eligible node has more]}]

@@ -91,10 +91,9 @@ impl Candidate {
                     remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default());
                 (cause, other_program::fit(facts, finding, remedy))
             }
-            Cause::Missing(object, origin) => (
-                say!("{} does not exist, or lacks what is needed from it", object),
-                remedy_by(&origin.cure, &origin.run, &words()),
-            ),
+            Cause::Missing(object, origin) => {
+                (say!("{} does not exist or is incomplete", object), remedy_by(&origin.cure, &origin.run, &words()))
+            }
             Cause::Bug(fault) => (fault.means.text(&words()), remedy_by(&fault.cure, &fault.run, &words())),
             Cause::Rule { cause, remedy, .. } => (cause.clone(), (**remedy).clone()),
         })

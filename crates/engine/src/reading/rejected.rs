@@ -78,8 +78,11 @@ fn explain(error: &Observation, word: &str, holders: &[&Holder<'_>]) -> Candidat
         false => advice,
     };
     let remedy = Box::new(Remedy::guided(advice));
-    let cause =
-        Cause::Rule { id: "setting-rejected", cause: say!("{} is rejected, which is in {}", word, fields()), remedy };
+    let cause = Cause::Rule {
+        id: "setting-rejected",
+        cause: say!("the value {} is rejected; it is set in {}", word, fields()),
+        remedy,
+    };
     let mut candidate = Candidate::specific(cause, error.evidence.clone(), Confidence::Medium, error.proximity);
     candidate.evidence.extend(holders.iter().map(|it| Evidence::field(&it.object, it.keys.join("."), word)));
     candidate

@@ -44,7 +44,7 @@ failures:
   step: osd-start
   says: ['no disk found with OSD ID', 'with osd_fsid', 'failed to read label for']
   name: missing
-  means: 'no disk of its node carries this OSD: gone, renamed, wiped or prepared again'
+  means: the disk of this OSD is gone from its node, or was renamed, wiped or prepared again
   cure: look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD following Rook's procedure once all PGs are active+clean without it
   run:
   - {reads: 'lsblk -f', on: '{node}'}

@@ -18,7 +18,7 @@ messages:
   says: 'Driver.csi.ceph.io "{driver}" not found'
   releases: 'rook >=1.20'
   refuted_by: ['Driver/rbd.csi.ceph.com no metadata.name']
-  means: 'Driver {driver}, which the StorageClasses name, was removed: the chart ceph-csi-drivers was installed with its own names, without the namespace of the operator as a prefix'
+  means: 'Driver {driver} was removed: the chart ceph-csi-drivers names its drivers without the operator''s namespace as a prefix'
   cure: Check first that no PersistentVolume names the drivers that run now, as renaming removes those. Set drivers.rbd.name and drivers.cephfs.name in the values of the chart ceph-csi-drivers to the provisioners of your StorageClasses, such as rook-ceph.rbd.csi.ceph.com, and upgrade the chart. Volumes attach again automatically.
   run:
   - {disrupts: 'helm -n {operator_ns} upgrade ceph-csi-drivers ceph-csi-drivers --repo https://ceph.github.io/ceph-csi-operator --version <version> --reuse-values --set drivers.rbd.name={operator_ns}.rbd.csi.ceph.com --set drivers.cephfs.name={operator_ns}.cephfs.csi.ceph.com', if: 'if no volume uses the present names, with the provisioners of your StorageClasses and the version of the chart that is installed', hazard: stop-io}

@@ -58,7 +58,7 @@ failures:
 - id: kubernetes-pod-creation-priority-class
   step: pod-creation
   says: [PriorityClass]
-  means: its PriorityClass does not exist
+  means: the pod's PriorityClass does not exist
   cure: create it, or correct spec.priorityClassNames of the CephCluster
   run:
   - {changes: 'kubectl create priorityclass <name> --value=<priority>', if: 'to create it'}

@@ -129,7 +129,7 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-cpu
   says: 'Insufficient cpu'
-  means: no free node has as much CPU left as this pod requests
+  means: no eligible node has as much CPU left as this pod requests
   cure: Lower the request at the source (for Ceph daemons spec.resources of the CephCluster), free CPU on the node, or add a node. Requests count, not actual usage.
   look: ['Object spec.containers.*.resources.requests.cpu', 'Node status.allocatable.cpu']
   run:
@@ -154,7 +154,7 @@ messages:
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-insufficient-ephemeral-storage
   says: 'Insufficient ephemeral-storage'
-  means: no free node has as much local disk space left as this pod requests
+  means: no eligible node has as much local disk space left as this pod requests
   cure: Lower the request for ephemeral-storage, or enlarge the disk of /var/lib/kubelet.
   look: ['Object spec.containers.*.resources.requests.ephemeral-storage', 'Node status.allocatable.ephemeral-storage']
   seen: '0/3 nodes are available: 3 Insufficient ephemeral-storage.'
@@ -170,7 +170,7 @@ messages:
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-memory
   says: 'Insufficient memory'
-  means: no free node has as much memory left as this pod requests
+  means: no eligible node has as much memory left as this pod requests
   cure: Free memory on the node, add a node, or lower the request in spec.resources of the CephCluster. Do not go below 2Gi for an OSD.
   look: ['Object spec.containers.*.resources.requests.memory', 'Node status.allocatable.memory']
   run:

@@ -94,7 +94,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
             ns,
         ),
         Some((major, minor, patch)) => Remedy::proved(say!(
-            "upgrade Rook to v1.16.5, v1.17.0 or later: {} does not support CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to {} and {}. Until then, disable CSI-Addons if it is not needed. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
+            "disable CSI-Addons if it is not needed. Stop the pods that use ceph-fuse or rbd-nbd mounts first. To keep CSI-Addons, upgrade Rook to v1.16.5, v1.17.0 or later: {} does not support CSIADDONS_RBD_PROVISIONER_PORT and CSIADDONS_CEPHFS_PROVISIONER_PORT. Then set them to {} and {}",
             format!("v{major}.{minor}.{patch}"),
             rbd,
             cephfs

@@ -78,7 +78,7 @@ fn finding(facts: &Facts<'_>, node: &str, mounts: &[Mount]) -> Result<Option<Fin
             if are_busy(facts, osds)? { Severity::Info } else { Severity::Warning },
             say!("a request from {} has waited for osd.{} for over 3 s", node, *first),
         ),
-        _ => (Severity::Critical, say!("the Ceph volume of {} does not respond on {}", name_some(&pods, 0), node)),
+        _ => (Severity::Critical, say!("Ceph storage does not respond to {} on {}", name_some(&pods, 0), node)),
     };
     Ok(Some(
         Finding::new(severity, ObjectRef::node(node), summary, remedy)

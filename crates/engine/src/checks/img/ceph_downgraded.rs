@@ -63,7 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::proved(say!("restore the newer image: Rook does not support a downgrade"))
         .step(patch_spec(facts.cluster()?, json!({"cephVersion": {"image": newer}})));
     let summary = say!(
-        "the CephCluster specifies Ceph {}, which is older than the {} that monitors run",
+        "the CephCluster specifies Ceph {}, which is older than the {} that the mons run",
         dotted(wanted),
         dotted(running)
     );

@@ -122,7 +122,8 @@ fn stopped(pod: &Pod, is_missed: bool) -> Finding {
         );
         return agent::finding(Severity::Warning, pod, summary, remedy);
     }
-    let summary = say!("the Multus daemon on {} {}: no pod on that node gets a network", node, how);
+    let summary = say!("the Multus daemon on {} {}: no pod on that node gets a network", node, &how)
+        .with_headline(say!("no pod on {} gets a network, and the Multus daemon there {}", node, how));
     agent::finding(Severity::Critical, pod, summary, remedy)
 }
 

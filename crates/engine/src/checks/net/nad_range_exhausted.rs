@@ -116,7 +116,7 @@ fn failing(
                 Finding { evidence: evidence.into_iter().chain(finding.evidence).collect(), ..finding }
             }
             None => {
-                let summary = say!("the range of {} has no free addresses: {} cannot start", full, victims);
+                let summary = say!("the IP range of network {} has no free addresses: {} cannot start", full, victims);
                 failure.finding(cluster, object, summary, widen(network))
             }
         }

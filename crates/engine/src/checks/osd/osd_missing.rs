@@ -47,7 +47,7 @@ check! {
     /// # References
     /// Rook: CRDs/Cluster, "Storage Selection Settings"; "Ceph OSD Management".
     "OSD005" "osd-missing" Osd,
-    needs: [Discovery, CephClusters, Nodes, OsdPods, PrepareJobs, PreparePods, Logs, DaemonDeployments, OsdTree, OsdDump, Objects],
+    needs: [Discovery, CephClusters, OsdPods, PrepareJobs, PreparePods, Logs, DaemonDeployments, OsdTree, OsdDump, Objects],
     breaks: OsdThere,
 }
 

@@ -121,7 +121,7 @@ fn finding(ns: &str, suspect: &Suspect<'_>, line: &Evidence) -> Finding {
         "since {} booted, its OVS has had no path to the gateway: ovs-ovn there is stale, and no pod on the node gets a network",
         node
     )
-    .with_headline(say!("ovs-ovn on {} has been stale since the reboot, so no pod there gets a network", node));
+    .with_headline(say!("no pod on {} gets a network: since the reboot, ovs-ovn there has had no path to the gateway", node));
     let cni_object = ObjectRef::pod(cni);
     let unready = Evidence::field(&cni_object, "status.conditions[Ready]", "False").at(cni.unready_since());
     Finding::critical(ObjectRef::pod_row(ovs, ns, format!("ovs-ovn@{node}")), summary, remedy)

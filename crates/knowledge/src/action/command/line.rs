@@ -1,7 +1,7 @@
 //! Renders every printed line: a read, or an action that has passed its check, as it is; anything else as a comment.
 
 use super::{Command, RunsOn};
-use crate::action::Verdict;
+use crate::action::{Precondition, Verdict};
 use crate::lang::{Lang, Text, phrase};
 use crate::say;
 
@@ -32,6 +32,16 @@ impl Command {
                 None => say!("if this applies to your cluster"),
             }),
         }
+    }
+
+    /// Its undecided preconditions that no plan can test.
+    #[doc(hidden)]
+    pub fn conditions_for_person(&self) -> Vec<Text> {
+        let Verdict::Unknown(all) = &self.verdict else { return Vec::new() };
+        let is_untested = |it: &&Precondition| {
+            !it.is_guarded() || matches!(it, Precondition::IsNotBeingRepaired(_) | Precondition::IsNotInMaintenance(_))
+        };
+        all.iter().filter(is_untested).map(Precondition::condition).collect()
     }
 
     /// The warning for a reader who does not see the step, if a precondition is false.

@@ -32,7 +32,10 @@ pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore, url: &str) -> Resu
             let remedy = Remedy::proved(say!("list your host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid. Or remove rgw_dns_name, also from the resource that sets it"))
                 .step(ceph(facts.cluster()?, remove).when("if no client of any object store uses virtual-hosted-style URLs"))
                 .step(restart_gateway(ns, name).after_that());
-            (say!("rgw_dns_name is {}, so the gateway takes any other host name for a bucket", setting.value), remedy)
+            (
+                say!("rgw_dns_name is {}, so the gateway treats any other host name as a bucket name", setting.value),
+                remedy,
+            )
         }
         None => (
             say!("HTTP {}", 404u32),

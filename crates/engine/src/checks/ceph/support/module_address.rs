@@ -41,8 +41,12 @@ pub(crate) fn findings(
         let is_wrong = |it: &&Setting| names.contains(&it.name) && it.value.parse().is_ok_and(is_foreign);
         let option = options.iter().find(is_wrong).filter(|_| !addresses.is_empty())?;
         let Setting { section, name, .. } = option;
-        let summary =
-            say!("the mgr module {} does not serve: {} is {}, which no mgr pod has", module, name, option.value);
+        let summary = say!(
+            "the mgr module {} does not serve requests: {} is {}, an address that no mgr pod has",
+            module,
+            name,
+            option.value
+        );
         let remedy =
             Remedy::proved(say!("remove the option, also from the resource that sets it, and restart the mgr"))
                 .step(ceph(cluster, CephChange::Config { section: section.clone(), name: name.clone(), value: None }))

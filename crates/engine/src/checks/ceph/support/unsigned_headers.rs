@@ -103,7 +103,7 @@ fn finding(upload: &Logged<'_>, pod: Option<&Pod>, (running, fixed): (Version, V
     let own = ObjectRef::new(kinds::POD, &gateway.ns, &gateway.name);
     let client = pod.map_or_else(|| address.to_owned(), |it| ObjectRef::pod(it).to_string());
     let summary = say!(
-        "Ceph {} rejects the uploads of {} with 403, probably because it leaves a header such as Content-Type unsigned",
+        "Ceph {} rejects the uploads of {} with 403, probably because the client leaves a header such as Content-Type unsigned",
         dotted(running),
         client
     );

@@ -1,5 +1,7 @@
 //! A pod that no node takes, because of its requests, its node affinity or selector, or a taint.
 
+use std::collections::BTreeSet;
+
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -10,7 +12,6 @@ use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::meant_for;
 use crate::checks::common::quantity::{bytes, text};
 use crate::checks::common::taints::{is_custom, is_tolerated};
-use crate::checks::mon::{PREFIX, mons};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, kinds, optional};
 use crate::hazard::Hazard;
 use crate::lang::listed;
@@ -204,8 +205,11 @@ fn waiting_mons(facts: &Facts<'_>, workload: &Workload<'_>, added: &[Value]) -> 
     if workload.label("app") != "rook-ceph-mon" || workload.name.ends_with("-canary") {
         return Ok(Vec::new());
     }
-    let waiting = optional(mons(facts))?.into_iter().flatten().filter(|it| !it.pod.placed);
-    let names = waiting.map(|it| format!("{PREFIX}{}", it.id));
+    const PREFIX: &str = "rook-ceph-mon-";
+    let pods = optional(facts.mon_pods())?.into_iter().flatten().filter(|it| !it.placed && !it.is_replaced());
+    // A canary or a maintenance pod is no mon.
+    let ids = pods.filter_map(|it| it.daemon_id(PREFIX)).filter(|id| !id.contains('-'));
+    let names = BTreeSet::from_iter(ids.map(|id| format!("{PREFIX}{id}")));
     let read = facts.each(names, |facts, name| facts.whole(kinds::DEPLOYMENT, workload.ns, name))?;
     let patches = read.seen.into_iter().filter_map(|(name, whole)| {
         let mut all = whole?["spec"]["template"]["spec"]["tolerations"].as_array().cloned().unwrap_or_default();

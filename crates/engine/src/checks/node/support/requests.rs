@@ -27,7 +27,7 @@ pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Reason>, Gap>
             sizes.collect::<Option<Vec<_>>>()?.into_iter().max_by(|one, other| one.0.total_cmp(&other.0))?;
         (bytes(&text(request))? > most).then(|| Reason {
             why: say!(
-                "container {} requests {} {}, and no node for it has more than {}",
+                "container {} requests {}: {}, and no eligible node has more than {}",
                 container,
                 resource,
                 text(request),

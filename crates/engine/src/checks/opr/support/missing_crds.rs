@@ -32,7 +32,7 @@ impl MissingCrds<'_> {
                 names
             )
         } else {
-            say!("CRDs are missing, without which Rook {} exits after each start: {}", version, names)
+            say!("Rook {} exits after each start, because the cluster lacks the CRD for {}", version, names)
         };
         let state = if self.is_operator_running { State::Advised } else { State::OperatorMay };
         let evidence = Evidence::field(&operator, "API discovery", format!("not served: {}", self.names.join(", ")));
