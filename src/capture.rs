@@ -6,6 +6,7 @@
 
 mod ceph;
 mod collected;
+mod events;
 pub mod pack;
 mod read;
 mod scope;
@@ -102,6 +103,7 @@ pub async fn capture(live: &Live, plan: &Plan, progress: Progress<'_>) -> anyhow
     let manifest = capture.manifest();
     let (mut tree, mut replaced) = (capture.collected.scrubbed_tree_with(&manifest)?, Vec::new());
     if plan.anonymize {
+        events::remove_unrelated(&mut tree);
         Anonymized { tree, replaced } = anonymize(&tree);
     }
     Ok(Captured { tree, counts: capture.collected.counts(), manifest, replaced })

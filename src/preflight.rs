@@ -10,13 +10,14 @@
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
 //! - `upgrade`: the way between two releases; `aim` is where to, `order` what comes first, and `installation`
-//!   has the commands. `ceph_upgrade` has the objections to a version of Ceph.
+//!   has the commands. `ceph_upgrade` has the objections to a version of Ceph, and `ceph_bugs` those that need no cluster.
 //! - `planned`: what the checks see only once daemons run, asked of those to come.
 //! - `human`, `formats`: the answer for people and for programs.
 
 pub mod aim;
 mod alone;
 mod bump;
+mod ceph_bugs;
 mod ceph_settings;
 mod ceph_upgrade;
 mod chart_keys;

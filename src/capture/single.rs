@@ -8,6 +8,7 @@ use rookdoctor_facts::withhold::{Scrubber, Withheld};
 use serde_json::Value;
 
 use super::collected::ceph_file;
+use super::events::{self, Relevance};
 use super::read::{Got, Read};
 use super::{Plan, ceph, scope};
 use crate::diagnosis::Scope;
@@ -56,10 +57,30 @@ impl Reader<'_> {
             Some(name) => Fact::Whole { kind, ns: ns.unwrap_or_default().into(), name: name.into() },
             None => Fact::List { kind, ns: ns.map(str::to_owned), select: Select::all() },
         };
-        let reading = self.source.fetch(&fact).await.map_err(|why| anyhow!("{fact}: {why}"))?;
-        let Answer::Objects(objects) = reading.answer else { bail!("{fact}: the answer has no objects") };
+        let mut reading = self.source.fetch(&fact).await.map_err(|why| anyhow!("{fact}: {why}"))?;
+        let Answer::Objects(mut objects) = reading.answer else { bail!("{fact}: the answer has no objects") };
+        if kind == kinds::EVENT {
+            let (relevance, all) = (self.relevance(ns).await, objects.len());
+            objects = objects.into_iter().filter_map(|it| relevance.kept(it)).collect();
+            let withheld = all - objects.len();
+            let why =
+                format!("{withheld} Events are withheld, as they are not known to concern storage or the network");
+            reading.flaws.extend((withheld > 0).then_some(Why::NotOffered(why)));
+        }
         let trimmed = objects.into_iter().map(|object| serde_json::from_str(&Line::new(object).json));
         Ok((trimmed.collect::<Result<_, _>>()?, reading.flaws))
+    }
+
+    async fn relevance(&self, ns: Option<&str>) -> Relevance {
+        let facts = events::KINDS.map(|kind| Fact::List { kind, ns: ns.map(str::to_owned), select: Select::all() });
+        let mut relevance = Relevance::new();
+        for (kind, read) in events::KINDS.into_iter().zip(join_all(facts.iter().map(|it| self.source.fetch(it))).await)
+        {
+            if let Ok(Answer::Objects(objects)) = read.map(|it| it.answer) {
+                objects.iter().for_each(|it| relevance.add(kind, it));
+            }
+        }
+        relevance
     }
 
     pub async fn log(&self, ns: &str, pod: &str, container: &str, previous: bool) -> anyhow::Result<String> {

@@ -46,7 +46,12 @@ pub(super) fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
         is_stored(path)?;
     }
     let server = Server { cli: Arc::new(cli.clone()), screen: *screen };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+    // The tools run on the workers, and need the stack that the commands have on the main thread.
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(2)
+        .thread_stack_size(8 << 20)
+        .enable_all()
+        .build()?;
     let ended = runtime.block_on(async {
         tokio::select! {
             ended = serve(server) => ended,

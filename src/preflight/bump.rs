@@ -5,7 +5,7 @@ use super::files::{Files, Manifest};
 use super::installation::DRIVERS_CHART;
 use super::order::{Start, dotted_minor, order};
 use super::pin::Pin;
-use super::{Answer, Reason, key_rotation};
+use super::{Answer, Reason, ceph_bugs, key_rotation};
 use crate::check::{ObjectRef, Severity, Text};
 use crate::checks::img::{running, tag, upgrade_blocked};
 use crate::checks::opr::version_unsupported;
@@ -65,7 +65,7 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
         // Those that differ are reported where the files are read.
         let is_only = |first: &&&Manifest| own.iter().all(|it| it.object["spec"] == first.object["spec"]);
         let Some(&manifest) = own.first().filter(is_only).filter(|_| !cluster.external) else { continue };
-        let target = Target::of(manifest, object, chart);
+        let target = Target::of(manifest, Some(object), chart);
         match &target {
             Some(target) => target.judge(manifest, object, answer),
             None => answer.notes.extend(unpinned(manifest, None)),
@@ -73,6 +73,7 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
         if let Some(target) = target.as_ref().filter(|it| it.is_exact && !running(object).contains(&it.version)) {
             known_bad(kept, scope, object, (rook, target.version), answer).await;
         }
+        target.iter().for_each(|it| it.add_bugs(files, manifest, rook, answer));
         let (target, chart) = (target.map(|it| it.version), chart.map(|it| it.version));
         let change = key_rotation::Change { manifest, object, target, chart };
         match ask(kept, cluster, scope.timeout, |facts| change.faults(facts)).await {
@@ -81,7 +82,11 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
         }
     }
     for manifest in new {
-        answer.notes.extend(unpinned(manifest, pin(Chart::Cluster, manifest.namespace())));
+        let chart = pin(Chart::Cluster, manifest.namespace());
+        // Both charts are released together.
+        let rook = pins.iter().find(|it| it.chart == Chart::Operator).or(chart).map(|it| it.version);
+        Target::of(manifest, None, chart).iter().for_each(|it| it.add_bugs(files, manifest, rook, answer));
+        answer.notes.extend(unpinned(manifest, chart));
         answer.notes.extend(key_rotation::unchecked(manifest).filter(|_| before.is_empty()));
     }
 }
@@ -137,8 +142,9 @@ impl<'p> Target<'p> {
     const IMAGE: &'static str = "/spec/cephVersion/image";
 
     /// `None` if the image stays, or does not show a version.
-    fn of(manifest: &Manifest, object: &CephCluster, chart: Option<&'p Pin>) -> Option<Self> {
-        let image = Some(manifest.text_at(Self::IMAGE)).filter(|it| *it != object.spec.ceph_version.image)?;
+    fn of(manifest: &Manifest, object: Option<&CephCluster>, chart: Option<&'p Pin>) -> Option<Self> {
+        let image = Some(manifest.text_at(Self::IMAGE));
+        let image = image.filter(|it| object.is_none_or(|object| *it != object.spec.ceph_version.image))?;
         if let Some(chart) = chart.filter(|it| image.is_empty() && it.is_complete) {
             let (version, is_exact) = (default_ceph(chart.version)?, has_exact_default(chart.version));
             return Some(Self { version, is_exact, default_of: Some(chart) });
@@ -149,6 +155,15 @@ impl<'p> Target<'p> {
             Some(newest_patch(major).unwrap_or((major, 2, 0)))
         };
         Some(Self { version: exact.or_else(moving)?, is_exact: exact.is_some(), default_of: None })
+    }
+
+    /// Those that the check of a running cluster has not found.
+    fn add_bugs(&self, files: &Files, manifest: &Manifest, rook: Option<Version>, answer: &mut Answer) {
+        answer.notes.extend(ceph_bugs::cpu_level(self.version));
+        let mut bugs = ceph_bugs::of_manifest(files, manifest, self.version, rook);
+        let is_known = |bug: &Reason| answer.reasons.iter().any(|it| it.check == bug.check && it.spot.is_none());
+        bugs.retain(|it| self.is_exact && !is_known(it));
+        answer.reasons.extend(bugs);
     }
 
     fn judge(&self, manifest: &Manifest, object: &CephCluster, answer: &mut Answer) {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Answer, Reason};
+use super::{Answer, Reason, ceph_bugs};
 use crate::check::{ObjectRef, Severity, Text};
 use crate::checks::ceph::{insecure_auth, object_user_denied};
 use crate::checks::img::{known_bad_version, running};
@@ -10,7 +10,7 @@ use crate::diagnosis::{Scope, Status, diagnose};
 use crate::facts::kinds;
 use crate::facts::overlay::{Kept, Overlay};
 use crate::objects::rook::CephCluster;
-use crate::products::ceph::{MAJORS_AT_ONCE, fix_for_unsigned_headers, knows_aes256k, switches_module_off};
+use crate::products::ceph::{MAJORS_AT_ONCE, knows_aes256k, switches_module_off};
 use crate::products::rook::knows_key_types;
 use crate::products::version::{Version, dotted};
 use crate::say;
@@ -51,12 +51,7 @@ fn old_operator(cluster: &CephCluster, rook: Option<Version>, target: Version) -
 }
 
 fn unsigned_headers(cluster: &CephCluster, target: Version) -> Option<Reason> {
-    let fixed = fix_for_unsigned_headers(target).filter(|_| cluster.status.ceph.versions.contains_key("rgw"))?;
-    let summary = say!(
-        "Ceph {} answers 403 to S3 clients that leave Content-Type unsigned, such as restic and Nextcloud: prefer {}",
-        dotted(target),
-        dotted(fixed)
-    );
+    let summary = ceph_bugs::unsigned_headers(target).filter(|_| cluster.status.ceph.versions.contains_key("rgw"))?;
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     Some(Reason { severity: Severity::Info, ..Reason::of(&object_user_denied::CHECK, Some(&object), summary) })
 }

@@ -360,6 +360,7 @@ impl Way<'_> {
             }
             (None, _) => {
                 answer.before.clear();
+                answer.notes.extend(super::ceph_bugs::cpu_level(target));
                 let unknown = say!("Ceph {} is unknown to this tool: check which Rook version supports it", target.0);
                 return answer.blind.push(unknown);
             }

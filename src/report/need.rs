@@ -1,6 +1,6 @@
 //! Ways to resolve an unknown: the missing permission, what to capture, which flag to raise.
 
-use crate::facts::{Fact, Unknown, Why};
+use crate::facts::{Fact, NO_WEBSOCKETS, Unknown, Why};
 use crate::lang::Text;
 use crate::say;
 
@@ -13,6 +13,9 @@ pub fn need(unknown: &Unknown) -> Text {
         Why::NotCaptured | Why::Part => say!("a bundle that contains: {}", fact.text()),
         Why::Timeout if of_ceph => say!("monitors that respond, or a longer --timeout"),
         Why::Timeout | Why::Deadline => say!("a longer --timeout"),
+        Why::Unreachable(why) if why.contains(NO_WEBSOCKETS) => {
+            say!("a proxy that forwards the headers Upgrade and Connection, or direct access to the API server")
+        }
         Why::Unreachable(_) if of_ceph => say!("a way to run ceph: a running operator, toolbox or monitor pod"),
         Why::Unreachable(_) => say!("a cluster that responds: check what kubectl returns for the same request"),
         Why::Failed { .. } => say!("the same command run manually in the toolbox or the operator pod"),

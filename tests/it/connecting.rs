@@ -10,7 +10,7 @@ use rookdoctor::facts::live::{Options, connect};
 use serde_json::{Value, json};
 
 use crate::cli::program;
-use crate::double::{Double, Faults};
+use crate::double::{Act, Double, Fault, Faults};
 use crate::support::base;
 
 /// The namespace and exit status that a diagnosis has with these arguments and files.
@@ -95,4 +95,24 @@ async fn a_certificate_that_is_not_there_is_named() {
     };
     let error = connect(&options).await.err().unwrap().to_string();
     assert!(error.contains("/nonexistent/ann."), "{error}");
+}
+
+#[test]
+fn no_request_exceeds_the_default_limit_of_nginx() {
+    let double = Double::serve(crate::fixes::capture("node-mtu-inspected"), Faults::none());
+    let screen = program().env("KUBECONFIG", double.kubeconfig()).output().unwrap().stdout;
+    assert!(String::from_utf8_lossy(&screen).contains("MTU 1400"));
+    assert!(double.requests().iter().all(|it| it.len() < 5000));
+}
+
+#[test]
+fn proxy_that_refuses_websockets_is_named() {
+    let named = |status| {
+        let refusal = Fault::at("/api/v1/namespaces/*/pods/*/exec", Act::Refuse(status));
+        let double = Double::serve(base("healthy-classic-podnet"), Faults::some([refusal]));
+        let ran = program().env("KUBECONFIG", double.kubeconfig()).output().unwrap();
+        assert_eq!(ran.status.code(), Some(3));
+        String::from_utf8_lossy(&ran.stdout).contains("WebSockets")
+    };
+    assert_eq!([426, 403].map(named), [true, false]);
 }

@@ -26,7 +26,7 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::{self, Fact, Reading, Source, kinds};
 use rookdoctor::serve::answer::{Answer, details};
-use rookdoctor::serve::exec::{container, upgrade};
+use rookdoctor::serve::exec::{container, upgrade_command};
 use rookdoctor::serve::logs::writer;
 use rookdoctor::serve::resources::Target;
 use rookdoctor::serve::state::State;
@@ -241,7 +241,7 @@ impl Doubled {
             (_, Some(target)) if target.part == "exec" => match self.server.command(target, &asked).await {
                 Ok(command) => {
                     let doubled = Arc::clone(&self);
-                    upgrade(&mut parts, &asked, async move { doubled.run(&command).await }).await
+                    upgrade_command(&mut parts, &asked, command, |it| async move { doubled.run(&it).await }).await
                 }
                 Err(answer) => answer.into_response(),
             },

@@ -96,7 +96,22 @@ async fn answer(
     let query = query.map(|(key, value)| (key.to_owned(), decode(value))).collect();
     let accept = parts.headers.get(header::ACCEPT).map_or("", |accept| accept.to_str().unwrap()).to_owned();
     let mut asked = Asked { path: parts.uri.path().to_owned(), query, accept, before: 0, is_joined: false };
-    asked.is_joined = several::split(&asked.words()).is_some();
+    // Only the script that runs several commands is long enough for stdin.
+    asked.is_joined = asked.get("stdin") == "true";
+    if asked.is_joined && matches!(script(&asked), Reply::Ran(..) | Reply::Whole(..) | Reply::Silence) {
+        let upgrade = WebSocketUpgrade::from_request_parts(&mut parts, &()).await.unwrap();
+        return upgrade.protocols(["v5.channel.k8s.io"]).on_upgrade(async move |mut socket| {
+            let mut line = Vec::new();
+            while !line.ends_with(b"\n") {
+                let Some(Ok(message)) = socket.recv().await else { return };
+                line.extend(message.into_data().iter().skip(1));
+            }
+            let line = String::from_utf8_lossy(&line).replace(r#"'"$1"'"#, "\n");
+            asked.query = shlex::split(&line).unwrap().into_iter().map(|it| ("command".to_owned(), it)).collect();
+            log.lock().unwrap().push(asked.clone());
+            run(socket, together(&asked.commands(), &*script)).await;
+        });
+    }
     {
         let mut log = log.lock().unwrap();
         asked.before = log.iter().filter(|old| old.path == asked.path && old.query == asked.query).count();
@@ -109,11 +124,7 @@ async fn answer(
         let columns = ["Name", "Status", "Roles", "Age", "Version"].map(|name| json!({"name": name}));
         return json!({"kind": "Table", "columnDefinitions": columns, "rows": []}).to_string().into_response();
     }
-    let commands = asked.commands();
-    let reply = match &commands[..] {
-        [_, _, ..] => together(&commands, &*script),
-        _ => script(&asked),
-    };
+    let reply = script(&asked);
     if matches!(reply, Reply::Ran(..) | Reply::Silence) {
         let upgrade = WebSocketUpgrade::from_request_parts(&mut parts, &()).await.unwrap();
         return upgrade.protocols(["v5.channel.k8s.io"]).on_upgrade(move |socket| run(socket, reply));

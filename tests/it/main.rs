@@ -21,6 +21,8 @@ mod completion;
 mod connecting;
 mod contexts;
 mod cost;
+#[cfg(unix)]
+mod credentials;
 mod declared;
 mod degraded;
 mod diff;

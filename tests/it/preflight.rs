@@ -621,6 +621,29 @@ fn a_release_is_known_for_its_faults_before_it_runs() {
 }
 
 #[test]
+fn known_bugs_of_a_version_are_found_without_a_cluster() {
+    let found = |chart: &str, values: &str| {
+        let release = format!(
+            "{{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {{name: rook-ceph-cluster, namespace: rook-ceph}}, \
+             spec: {{interval: 1h, chart: {{spec: {{chart: rook-ceph-cluster, version: {chart}, sourceRef: {{kind: HelmRepository, name: rook}}}}}}, values: {values}}}}}"
+        );
+        against(&ask(&[&release], None)).iter().any(|it| it.starts_with("IMG005"))
+    };
+    let module = |enabled| format!("{{cephClusterSpec: {{mgr: {{modules: [{{name: rook, enabled: {enabled}}}]}}}}}}");
+    assert!(found("v1.20.5", &module(true)));
+    assert!(!found("v1.20.5", &module(false)) && !found("v1.20.6", &module(true)) && !found("v1.20.1", &module(true)));
+    let affinity =
+        |tag| format!("{{cephImage: {{tag: {tag}}}, cephClusterSpec: {{csi: {{readAffinity: {{enabled: true}}}}}}}}");
+    assert!(found("v1.20.1", &affinity("v20.2.0")) && !found("v1.20.1", &affinity("v20.2.1")));
+}
+
+#[test]
+fn upgrade_to_ceph_21_names_the_cpu_that_it_needs() {
+    let answer = upgrade(scenario(NEAR), &["ceph=quay.io/ceph/ceph:v21.2.0"]);
+    assert!(answer.may() != May::Yes && answer.notes.iter().any(|it| it.english().contains("x86-64-v3")), "{answer:?}");
+}
+
+#[test]
 fn without_a_connection_nothing_is_answered() {
     for (what, says) in [(["--node", "w1"], "no kubeconfig"), (["--to", "rook=v1.20.6"], "no kubeconfig")] {
         let output = run(&[&["preflight", "--kubeconfig", "/nonexistent"], &what[..]].concat());

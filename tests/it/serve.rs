@@ -482,6 +482,21 @@ fn warns_of_pods(served: &Served, selector: &str) -> bool {
 }
 
 #[test]
+fn capture_of_a_served_bundle_is_served_whole() {
+    needs!("kubectl");
+    let first = Served::example("healthy-classic-podnet");
+    let file = first.folder.path().join("capture.tar.gz");
+    let run = |served: &Served, arguments: &[&str]| {
+        Command::new(PROGRAM).env("KUBECONFIG", served.config()).args(arguments).output().unwrap()
+    };
+    run(&first, &["capture", "-f", file.to_str().unwrap()]);
+    let second = Served::start(&[file.to_str().unwrap()]);
+    let table = second.shown("-n rook-ceph get cephcluster");
+    assert!(table.contains("HEALTH_OK") && table == first.shown("-n rook-ceph get cephcluster"), "{table}");
+    assert_eq!(run(&second, &["-n", "rook-ceph"]).status.code(), Some(0));
+}
+
+#[test]
 fn a_captured_selection_of_pods_is_whole() {
     needs!("kubectl");
     let served = Served::start(&["tests/data/real/class-typo-after-operator-error.tar.gz"]);

@@ -239,6 +239,23 @@ mod tests {
                        spec: {nodeName: elm-1.lab.acme.com}\nstatus: {podIP: 10.244.3.7, hostIP: 10.77.1.12}\n";
 
     #[test]
+    fn domains_of_registries_and_urls_go_and_those_of_projects_stay() {
+        let spec = r#"{"kind": "X", "metadata": {"namespace": "vault"}, "spec": {
+            "hosting": {"dnsNames": ["s3.one.example.co.uk"]}, "VAULT_ADDR": "https://u:p@vault.two.com:8200/v1",
+            "containers": [{"image": "registry.three.net:5000/a/b:1"}, {"image": "four.azurecr.io/ceph/ceph:v19"},
+                {"image": "quay.io/ceph/ceph:v19"}, {"image": "rook/ceph:v1.20.6"}, {"image": "docker.cilium.io/a"}],
+            "links": ["http://vault.vault:8200", "http://rgw.vault.svc.cluster.local", "https://csi.ceph.io/a"]}}"#;
+        let (text, _) = replaced_in(&[("namespaces/vault/x/xs.yaml", spec)]);
+        for gone in ["example.co.uk", "two", "three", "four"] {
+            assert!(!text.contains(gone), "{gone}: {text}");
+        }
+        for kept in ["quay.io/", "rook/ceph", "docker.cilium.io", "//vault.vault:", ".svc.cluster.local", "csi.ceph.io"]
+        {
+            assert!(text.contains(kept), "{kept}: {text}");
+        }
+    }
+
+    #[test]
     fn names_go_wherever_they_stand() {
         let (text, replaced) = replaced_in(&[
             ("cluster-scoped-resources/core/nodes/elm-1.lab.acme.com.yaml", NODE),

@@ -56,7 +56,9 @@ use crate::lang::Text;
 use crate::objects::kube::Event;
 use crate::say;
 
-pub use gap::{Gap, MALFORMED, NO_VERSION, NOT_CAPTURED, NOT_WHOLE, Settled, Unknown, Why, both, known, optional};
+pub use gap::{
+    Gap, MALFORMED, NO_VERSION, NO_WEBSOCKETS, NOT_CAPTURED, NOT_WHOLE, Settled, Unknown, Why, both, known, optional,
+};
 pub use inspect::Inspection;
 pub use kinds::{Kind, View};
 pub use masked::masked;

@@ -18,6 +18,7 @@ pub use self::owner::{Owner, owner};
 pub use self::scrubber::Scrubber;
 use crate::redact::REDACTED;
 
+const CRDS: &str = "customresourcedefinitions.apiextensions.k8s.io";
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// `"name": "value"`, as go-cmp prints it.
 static ENTRY: LazyLock<Option<Regex>> =
@@ -77,6 +78,14 @@ impl Withheld {
         let name = object["metadata"]["name"].as_str().unwrap_or_default().to_owned();
         for (key, value) in object.as_object_mut().into_iter().flatten() {
             match (resource, key.as_str(), value) {
+                // `serve` needs the scope and the columns. A schema can have defaults.
+                (CRDS, "spec", spec) => {
+                    let versions = spec.get_mut("versions").and_then(Value::as_array_mut).into_iter().flatten();
+                    versions
+                        .filter_map(|it| it.get_mut("schema"))
+                        .for_each(|it| self.field(CRDS, owner, "", it, false));
+                    spec.get_mut("conversion").into_iter().for_each(|it| self.field(CRDS, owner, "", it, false));
+                }
                 ("configmaps", "data" | "binaryData", Value::Object(data)) => self.config_map(owner, &name, data),
                 (_, _, value) => {
                     self.field(resource, owner, key, value, owner == Owner::Storage || resource == "events")

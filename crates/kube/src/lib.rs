@@ -4,11 +4,13 @@
 //!
 //! # Code map
 //!
+//! - `stdin_command`: how a long command travels on the stdin of an exec.
 //! - [`live`]: the live source: API requests, and commands run in containers.
 //! - [`serve`]: a bundle as a read-only Kubernetes API; the tests' fake API server is built on it.
 
 pub mod live;
 pub mod serve;
+mod stdin_command;
 
 use rookdoctor_facts::facts;
 

@@ -7,7 +7,9 @@ mod aging;
 mod api;
 mod ceph_exec;
 mod connect;
+mod connection;
 mod copy;
+mod credentials;
 mod discovery;
 mod exec;
 mod exec_queue;
@@ -22,6 +24,7 @@ mod record;
 mod select_target;
 mod service;
 pub mod several;
+mod transport;
 mod write;
 
 use std::collections::BTreeMap;

@@ -172,8 +172,8 @@ impl Server {
             Some(target) if target.part == "exec" => match self.command(target, &asked).await {
                 Ok(command) => {
                     let server = Arc::clone(self);
-                    let ran = async move { server.ran(&command).await.ok_or_else(|| server.unknown_command(&command)) };
-                    exec::upgrade(&mut parts, &asked, ran).await
+                    let run = |it| async move { server.ran(&it).await.ok_or_else(|| server.unknown_command(&it)) };
+                    exec::upgrade_command(&mut parts, &asked, command, run).await
                 }
                 Err(answer) => answer.into_response(),
             },

@@ -54,6 +54,15 @@ const DOMAINS: [&str; 14] = [
     "compute.internal",
 ];
 
+/// The domains of projects, which images and links name. The checks recognize API groups, labels and images by them.
+const PROJECTS: &str = "apache.org argoproj.io cattle.io ceph.io cilium.io cncf.io coreos.com docker.com fluxcd.io github.io \
+    githubusercontent.com gitlab.com helm.sh k3s.io kubeovn.io kyverno.io microk8s.io objectbucket.io openebs.io ovn.org \
+    projectcalico.org prometheus.io rancher.com rancher.io redhat.io suse.com talos.dev tigera.io x-k8s.io";
+/// Here the names in front of the domain identify its customer.
+const PROVIDERS: [&str; 6] = ["amazonaws.com", "azure.com", "azure.net", "azurecr.io", "googleapis.com", "pkg.dev"];
+
+static URL: LazyLock<Option<Regex>> =
+    LazyLock::new(|| Regex::new(r#"(?-u)://(?:[\w.%:<>~+-]*@)?([A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+)"#).ok());
 static CLUSTER: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"(?m-u)^\s*clusterName: *([\w.-]+) *$").ok());
 static BY_ID: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"(?-u)/by-id/([\w.:-]+)").ok());
 
@@ -68,6 +77,8 @@ pub struct Names {
     pub serials: BTreeSet<String>,
     /// Full names of hosts as CRUSH has them, with dashes for dots: they are no names of their own.
     in_crush: BTreeSet<String>,
+    /// The hosts of URLs and images. Some are Services, as `name.namespace`.
+    hosts: BTreeSet<String>,
 }
 
 impl Names {
@@ -91,6 +102,9 @@ impl Names {
                 }
                 names.of_text(&String::from_utf8_lossy(&bytes));
             }
+        }
+        for host in std::mem::take(&mut names.hosts) {
+            names.host(&host);
         }
         // A name that is also a field name cannot be replaced everywhere; it is generic and reveals little.
         let is_word = |name: &String| fields.contains(name);
@@ -161,12 +175,16 @@ impl Names {
                     if let Some(text) = value.as_str() {
                         self.of_field(name, text, ceph);
                     }
+                    let dns_names = value.as_array().filter(|_| name == "dnsNames").into_iter().flatten();
+                    dns_names.filter_map(Value::as_str).for_each(|host| self.of_field("dnsName", host, ceph));
                     self.of_fields(value, ceph, names);
                 }
             }
             Value::String(text) => {
                 let hosts = text.strip_prefix("--rgw-dns-name=").into_iter().flat_map(|it| it.split(','));
                 hosts.for_each(|host| self.of_field("dnsName", host, ceph));
+                let urls = URL.as_ref().filter(|_| text.contains("://")).into_iter();
+                self.hosts.extend(urls.flat_map(|it| it.captures_iter(text)).map(|it| it[1].to_owned()));
             }
             _ => {}
         }
@@ -182,6 +200,10 @@ impl Names {
             }
             "username" | "openshift.io/requester" | "requester" => self.user(text),
             "bucketHost" | "dnsName" if !text.starts_with("rook-ceph-rgw-") => self.domain(text),
+            _ if name == "image" || name == "container_image" || name.ends_with("_IMAGE") => {
+                let registry = text.split_once('/').and_then(|(registry, _)| registry.split(':').next());
+                self.hosts.extend(registry.map(str::to_owned));
+            }
             "serial" | "wwn" | "wwnVendorExtension" => self.serial(text),
             "devid" => self.serial(text.rsplit('_').next().unwrap_or_default()),
             "device_ids" => text.split(',').for_each(|id| self.serial(id.rsplit('_').next().unwrap_or_default())),
@@ -223,6 +245,18 @@ impl Names {
             None => {
                 self.nodes.insert(name.to_owned());
             }
+        }
+    }
+
+    /// The host of a URL or of an image.
+    fn host(&mut self, host: &str) {
+        let Some((name, top)) = host.rsplit_once('.') else { return };
+        let is_service = !name.contains('.') && self.namespaces.contains(top);
+        let is_in = |domain: &str| host.strip_suffix(domain).is_some_and(|it| it.is_empty() || it.ends_with('.'));
+        if PROVIDERS.into_iter().any(is_in) {
+            self.domains.insert(host.to_owned());
+        } else if !is_service && top.bytes().all(|it| it.is_ascii_alphabetic()) && !PROJECTS.split(' ').any(is_in) {
+            self.domain(host);
         }
     }
 

@@ -32,6 +32,10 @@ pub enum Why {
     NotOffered(String),
 }
 
+/// Why no command runs in any pod. It is part of the text of [`Why::Unreachable`].
+#[doc(hidden)]
+pub const NO_WEBSOCKETS: &str = "a proxy in front of the API server refuses WebSockets";
+
 /// The Status reasons that a served bundle returns when it lacks the requested data, and when its data is unreadable. No
 /// real server uses them.
 pub const NOT_CAPTURED: &str = "NotCaptured";

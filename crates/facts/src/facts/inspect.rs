@@ -143,7 +143,7 @@ pub fn network_script(request: &serde_json::Value) -> Vec<String> {
     ["python3", "-I", "-S", "-c", &compact(NETWORK), &request.to_string()].map(str::to_owned).into()
 }
 
-/// A script without comments, and indented by one column: it travels in the URL of a request.
+/// A script without comments, and indented by one column.
 pub fn compact(script: &str) -> String {
     let lines = script.lines().filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
     let lines = lines.map(|line| {

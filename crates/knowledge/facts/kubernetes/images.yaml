@@ -356,7 +356,7 @@ messages:
 - id: kubernetes-fatal-glibc-error-cpu-does-not-support
   says: 'Fatal glibc error: CPU does not support {level}'
   means: the CPU of this node lacks the instructions {level} that the image is built for, usually because the virtual machine exposes an emulated CPU
-  cure: 'Set the CPU type of the virtual machine to host (or x86-64-v2-AES; libvirt: host-passthrough), then drain the node and power it off and on; a reboot from inside is not enough. On old hardware without {level} keep these pods off the node, or stay with images of an older base. Never go back to an older Ceph once a daemon has run the newer one.'
+  cure: 'Set the CPU type of the virtual machine to host (libvirt: host-passthrough) or to a model with {level}, then drain the node and power it off and on; a reboot from inside is not enough. On old hardware without {level} keep these pods off the node, or stay with images of an older base. Never go back to an older Ceph once a daemon has run the newer one.'
   run:
   - {changes: 'qm set <vm id> --cpu host', on: 'the Proxmox host', if: 'on Proxmox, then drain the node and power it off and on'}
   seen: 'Fatal glibc error: CPU does not support x86-64-v2'

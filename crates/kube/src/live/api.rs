@@ -5,15 +5,16 @@ use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use http::{Method, Request, StatusCode, header};
+use http::{Method, Request, Response, StatusCode, header};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use jiff::Timestamp;
-use kube::Client;
 use kube::client::{AuthError, Body};
 use serde::Deserialize;
 use serde_json::Value;
 use tokio::sync::Semaphore;
 
+use super::connect::ConnectError;
+use super::connection::Connection;
 use super::exec_queue::ExecQueues;
 use super::paths::is_secret;
 use crate::facts::{MALFORMED, NOT_CAPTURED, NOT_WHOLE, Why, redact};
@@ -144,6 +145,9 @@ fn passes(error: &(dyn Error + 'static)) -> bool {
 /// The credentials failure, if that is the root cause of an error. A plugin's arguments and stdout may contain secrets, so
 /// only its stderr is shown.
 pub(super) fn login_failure(error: &(dyn Error + 'static)) -> Option<String> {
+    if let Some(ConnectError::Credentials(why)) = sources(error).find_map(|error| error.downcast_ref()) {
+        return Some(why.clone());
+    }
     let login = sources(error).find_map(|error| error.downcast_ref::<AuthError>())?;
     Some(match login {
         AuthError::AuthExecRun { out, .. } if out.stderr.is_empty() => {
@@ -194,7 +198,7 @@ pub(super) struct Spent {
 
 /// The API server as this run sees it.
 pub(super) struct Api {
-    pub client: Client,
+    pub connection: Connection,
     pub spent: Spent,
     /// One permit for each command that may run.
     pub commands: Semaphore,
@@ -209,9 +213,9 @@ pub(super) struct Api {
 }
 
 impl Api {
-    pub fn new(client: Client, runs_commands: bool) -> Self {
+    pub fn new(connection: Connection, runs_commands: bool) -> Self {
         Self {
-            client,
+            connection,
             spent: Spent::default(),
             commands: Semaphore::new(COMMANDS_AT_ONCE),
             queues: ExecQueues::default(),
@@ -259,7 +263,7 @@ impl Api {
         self.spent.requests.fetch_add(1, Ordering::Relaxed);
         let request = Request::builder().method(send.method.clone()).uri(send.path);
         let request = request.header(header::ACCEPT, PLAIN).header(header::CONTENT_TYPE, send.content);
-        let request = request.body(Body::from(send.body.to_string().into_bytes()));
+        let request = request.body(send.body.to_string().into_bytes());
         let request = request.map_err(|error| Failure::Lost(error.into()))?;
         let answer = self.answer(request, 16 * MIB, None);
         tokio::time::timeout(send.limit, answer).await.unwrap_or(Err(Failure::Timeout))
@@ -272,11 +276,11 @@ impl Api {
 
     async fn exchange(&self, ask: &Get<'_>) -> Result<Vec<u8>, Failure> {
         let request = Request::get(ask.path).header(header::ACCEPT, ask.accept);
-        let request = if ask.accepts_part { request.extension(AcceptsPart) } else { request }.body(Body::empty());
+        let request = if ask.accepts_part { request.extension(AcceptsPart) } else { request }.body(Vec::new());
         self.answer(request.map_err(|error| Failure::Lost(error.into()))?, ask.at_most, ask.tail).await
     }
 
-    async fn answer(&self, request: Request<Body>, at_most: usize, tail: Option<usize>) -> Result<Vec<u8>, Failure> {
+    async fn answer(&self, request: Request<Vec<u8>>, at_most: usize, tail: Option<usize>) -> Result<Vec<u8>, Failure> {
         let body = self.respond(request).await?;
         self.body(body, at_most, tail).await
     }
@@ -284,21 +288,21 @@ impl Api {
     /// Opens a watch: its events come line by line, for as long as it lasts.
     pub async fn watch(&self, path: &str, accept: &str, limit: Duration) -> Result<Lines<'_>, Failure> {
         self.spent.requests.fetch_add(1, Ordering::Relaxed);
-        let request = Request::get(path).header(header::ACCEPT, accept).body(Body::empty());
+        let request = Request::get(path).header(header::ACCEPT, accept).body(Vec::new());
         let request = request.map_err(|error| Failure::Lost(error.into()))?;
         let body = tokio::time::timeout(limit, self.respond(request)).await.unwrap_or(Err(Failure::Timeout))?;
         Ok(Lines { api: self, body, read: Vec::new() })
     }
 
     /// Every request goes through here, so this is where Secret reads are blocked for all callers.
-    async fn respond(&self, request: Request<Body>) -> Result<Body, Failure> {
+    async fn respond(&self, request: Request<Vec<u8>>) -> Result<Body, Failure> {
         if is_secret(request.uri().path()) {
             return Err(refused(StatusCode::FORBIDDEN, "", "this program never reads Secrets".to_owned()));
         }
         let (method, uri) = (request.method().clone(), request.uri().clone());
         let needs_whole = request.extensions().get::<AcceptsPart>().is_none();
         tracing::debug!(%method, %uri, "request");
-        let response = self.client.send(request).await.map_err(|error| Failure::Lost(error.into()))?;
+        let response = Box::pin(self.authenticated(request)).await.map_err(Failure::Lost)?;
         tracing::debug!(%method, %uri, status = response.status().as_u16(), "response");
         self.note_time(response.headers());
         if let Some(message) = not_whole(response.headers()).filter(|_| needs_whole) {
@@ -311,6 +315,18 @@ impl Api {
         let (status, retry_after) = (response.status(), retry_after(response.headers()));
         let body = self.body(response.into_body(), MIB, None).await.unwrap_or_default();
         Err(refusal(status, retry_after, &body))
+    }
+
+    /// A request whose credentials were rejected has not been carried out, so it is repeated with new ones.
+    async fn authenticated(&self, request: Request<Vec<u8>>) -> Result<Response<Body>, Box<dyn Error + Send + Sync>> {
+        let current = self.connection.current().await?;
+        let response = current.client.send(request.clone().map(Body::from)).await?;
+        if response.status() == StatusCode::UNAUTHORIZED
+            && let Some(renewed) = self.connection.renewed(&current).await?
+        {
+            return Ok(renewed.client.send(request.map(Body::from)).await?);
+        }
+        Ok(response)
     }
 
     fn note_time(&self, headers: &header::HeaderMap) {

@@ -8,13 +8,13 @@ use std::time::{Duration, Instant};
 
 use futures::future::{Either, select};
 use http::StatusCode;
+use kube::Config;
 use kube::config::{Cluster, Context, ExecInteractiveMode, KubeConfigOptions, Kubeconfig, NamedCluster, NamedContext};
-use kube::{Client, Config};
 use serde::Deserialize;
 
 use super::api::{Api, Failure, Get, chain, login_failure, one_line, sources};
-use super::{Limits, Live};
-use super::{in_cluster, proxy};
+use super::connection::Connection;
+use super::{Limits, Live, credentials, in_cluster, proxy};
 use crate::facts::NO_VERSION;
 
 /// Longer than any request of ours may take: a second line of defence below the limits of each request.
@@ -175,7 +175,7 @@ async fn unproved(options: &Options, directory: &Path) -> Result<(Live, String),
     let server = config.cluster_url.to_string();
     let own_namespace = config.default_namespace.clone();
     let default_namespace = options.namespace.clone().unwrap_or_else(|| own_namespace.clone());
-    let api = Api::new(client(config, &server, limits.run).await?, !options.no_exec);
+    let api = Api::new(open(config, limits.run).await?, !options.no_exec);
     Ok((Live::new(api, context, (default_namespace, own_namespace), limits), server))
 }
 
@@ -192,11 +192,8 @@ async fn configure(options: &Options, directory: &Path, limits: &Limits) -> Resu
             resolve(of_pod.map_err(|why| not_found(&paths, &why))?, options).await?
         }
     };
-    // We retry in our own layer: the library silently waits as long as the server requests.
-    config.default_retry = false;
     config.connect_timeout = Some(limits.small.min(CONNECT_AT_MOST));
     config.read_timeout = Some(SILENCE_AT_MOST.max(limits.list));
-    config.reset_reader_on_write = true;
     overrule_user(&mut config, options);
     Ok((context, config))
 }
@@ -355,23 +352,12 @@ fn overrule_user(config: &mut Config, options: &Options) {
     }
 }
 
-/// Building a client runs the credentials plugin, which blocks and may wait for a person.
-async fn client(config: Config, server: &str, limit: Duration) -> Result<Client, ConnectError> {
-    let plugin = config.auth_info.exec.as_ref().and_then(|exec| exec.command.clone());
-    let plugin = plugin.unwrap_or_else(|| "the kubeconfig's auth provider".into());
-    let built = tokio::time::timeout(limit, tokio::task::spawn_blocking(|| Client::try_from(config))).await;
-    match built {
-        Err(_) => Err(ConnectError::Credentials(format!("{plugin} did not end within {} s", limit.as_secs()))),
-        Ok(Err(error)) => Err(ConnectError::Credentials(one_line(&error.to_string()))),
-        Ok(Ok(Err(error @ kube::Error::RustlsTls(_)))) => {
-            Err(ConnectError::Tls { server: server.to_owned(), reason: chain(&error) })
-        }
-        Ok(Ok(Err(error))) => Err(match login_failure(&error) {
-            Some(login) => ConnectError::Credentials(format!("{plugin}: {login}")),
-            None => ConnectError::Kubeconfig(chain(&error)),
-        }),
-        Ok(Ok(Ok(client))) => Ok(client),
-    }
+/// Opening a connection runs the credentials plugin, which blocks and may wait for a person.
+async fn open(config: Config, limit: Duration) -> Result<Connection, ConnectError> {
+    let plugin = credentials::plugin(&config.auth_info).map_or("the kubeconfig's auth provider", credentials::name);
+    let late = ConnectError::Credentials(format!("{plugin} did not end within {} s", limit.as_secs()));
+    let opened = tokio::time::timeout(limit, tokio::task::spawn_blocking(|| Connection::open(config))).await;
+    opened.map_err(|_| late)?.map_err(|error| ConnectError::Credentials(one_line(&error.to_string())))?
 }
 
 /// `None` if the server responds without a version.

@@ -6,10 +6,13 @@ use std::time::Duration;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Status;
 use kube::api::{Api as Pods, AttachParams, AttachedProcess};
-use tokio::io::{AsyncRead, AsyncReadExt};
+use kube::client::UpgradeConnectionError;
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
 
 use super::api::{Api, LONGEST_PAUSE, chain, cut_front, one_line, spread};
-use crate::facts::{NOT_CAPTURED, Why, redact};
+use super::connect::ConnectError;
+use crate::facts::{NO_WEBSOCKETS, NOT_CAPTURED, Why, redact};
+use crate::stdin_command;
 
 pub(super) const STDOUT_AT_MOST: usize = 64 << 20;
 pub(super) const STDERR_TAIL: usize = 64 << 10;
@@ -71,8 +74,10 @@ impl Api {
         if !is_dns_name(&at.ns) || !is_dns_name(&at.pod) {
             return Err(Why::Malformed(format!("no pod can be called {}", one_line(&format!("{}/{}", at.ns, at.pod)))));
         }
-        let pods: Pods<Pod> = Pods::namespaced(self.client.clone(), &at.ns);
-        let params = AttachParams::default().stdin(false).stdout(true).stderr(true);
+        let no_credentials = |error: ConnectError| Why::Unreachable(error.to_string());
+        let mut current = self.connection.current().await.map_err(no_credentials)?;
+        let (arguments, stdin) = stdin_command::encode(command);
+        let params = AttachParams::default().stdin(stdin.is_some()).max_stdin_buf_size(PIPE).stdout(true).stderr(true);
         let params = params.max_stdout_buf_size(PIPE).max_stderr_buf_size(PIPE).container(at.container.as_str());
         let words = || command.iter().map(|word| if word.contains('\n') { "<script>" } else { word });
         tracing::debug!(ns = at.ns, pod = at.pod, command = ?words().collect::<Vec<_>>(), "exec");
@@ -80,7 +85,12 @@ impl Api {
         let mut tries = 0;
         loop {
             tries += 1;
-            match pods.exec(&at.pod, command, &params).await {
+            let pods: Pods<Pod> = Pods::namespaced(current.client.clone(), &at.ns);
+            match Box::pin(pods.exec(&at.pod, &arguments, &params)).await {
+                Err(kube::Error::Api(status)) if status.code == 401 && tries == 1 => {
+                    let renewed = self.connection.renewed(&current).await.map_err(no_credentials)?;
+                    current = renewed.ok_or_else(|| refused(kube::Error::Api(status)))?;
+                }
                 Err(kube::Error::Api(status)) if status.code == 429 && tries < TRIES => {
                     let asked = status.details.as_ref().map_or(0, |details| details.retry_after_seconds);
                     let asked = Duration::from_secs(asked.into());
@@ -91,7 +101,14 @@ impl Api {
                     let pause = (FIRST_PAUSE * 2u32.pow(tries - 1)).min(LONGEST_PAUSE / 2);
                     tokio::time::sleep(spread(pause.max(asked))).await;
                 }
-                started => return started.map_err(refused),
+                Err(error) => return Err(refused(error)),
+                Ok(mut process) => {
+                    // Stdin is not shut down: before Kubernetes 1.30 that would close the other streams too.
+                    if let Some((line, mut pipe)) = stdin.zip(process.stdin()) {
+                        pipe.write_all(line.as_bytes()).await.map_err(|error| Why::Unreachable(error.to_string()))?;
+                    }
+                    return Ok(process);
+                }
             }
         }
     }
@@ -146,6 +163,13 @@ pub(super) fn exit_status(status: Status) -> Result<i32, Why> {
 fn refused(error: kube::Error) -> Why {
     match error {
         kube::Error::Api(status) if status.reason == NOT_CAPTURED => Why::NotCaptured,
+        // The API server says so if a proxy has dropped the headers of the upgrade.
+        kube::Error::Api(status) if status.code == 426 || status.message.contains("Upgrade request required") => {
+            Why::Unreachable(NO_WEBSOCKETS.into())
+        }
+        kube::Error::UpgradeConnection(error) if !matches!(error, UpgradeConnectionError::GetPendingUpgrade(_)) => {
+            Why::Unreachable(NO_WEBSOCKETS.into())
+        }
         kube::Error::Api(status) if status.code == 403 => Why::Forbidden(one_line(&status.message)),
         kube::Error::Api(status) => Why::Unreachable(format!("{}: {}", status.code, one_line(&status.message))),
         error => Why::Unreachable(chain(&error)),

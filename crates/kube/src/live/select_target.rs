@@ -16,7 +16,7 @@ use super::exec::{Container, Ran};
 use super::exec_targets::{ExecTarget, ceph};
 use super::several::{PendingOutput, QueuedCommand, TOGETHER};
 use crate::facts::tables::{self, NodeRow, PodRow};
-use crate::facts::{CephCommand, Cluster, Why, kinds};
+use crate::facts::{CephCommand, Cluster, NO_WEBSOCKETS, Why, kinds};
 
 /// Monitors that do not answer within this time have no quorum, or no network.
 const PROBE_CONNECT: u32 = 5;
@@ -87,6 +87,7 @@ impl TargetSelection {
             Some(
                 why @ (Why::Timeout | Why::Failed { .. } | Why::Forbidden(_) | Why::NotCaptured | Why::NotOffered(_)),
             ) => why.clone(),
+            _ if self.attempts().any(|(_, why)| why.contains(NO_WEBSOCKETS)) => Why::Unreachable(NO_WEBSOCKETS.into()),
             _ => {
                 let tried: Vec<String> = self.attempts().map(|(rung, why)| format!("{rung}: {why}")).collect();
                 Why::Unreachable(tried.join("; "))

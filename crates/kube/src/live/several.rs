@@ -171,7 +171,7 @@ async fn deserted(asked: &mut [Option<QueuedCommand>]) {
 /// Whether it is known to fail for other commands of this server, too: it is not the container that is out of reach.
 fn concerns_joining(why: &Why) -> bool {
     match why {
-        Why::Unreachable(text) => text.contains(PYTHON[0]),
+        Why::Unreachable(text) => text.contains(PYTHON[0]) || text.contains("executable file"),
         Why::Forbidden(_) | Why::NotCaptured | Why::Malformed(_) | Why::Failed { .. } => true,
         _ => false,
     }

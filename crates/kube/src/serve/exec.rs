@@ -18,6 +18,7 @@ use super::resources::Target;
 use super::{Asked, Server, spdy};
 use crate::facts::{CephCommand, Fact, NOT_CAPTURED, Source, Why};
 use crate::live::several;
+use crate::stdin_command;
 
 /// A command and where it is to run.
 #[derive(Clone, Debug)]
@@ -270,6 +271,41 @@ pub async fn upgrade(
     asked: &Asked,
     ran: impl Future<Output = Result<Ran, String>> + Send + 'static,
 ) -> Response {
+    upgrade_reading(parts, asked, false, |_| ran).await
+}
+
+/// The same, also for a command that the program sends on stdin.
+#[doc(hidden)]
+pub async fn upgrade_command<F: Future<Output = Result<Ran, String>> + Send + 'static>(
+    parts: &mut Parts,
+    asked: &Asked,
+    command: Command,
+    run: impl FnOnce(Command) -> F + Send + 'static,
+) -> Response {
+    let is_on_stdin = stdin_command::is_reader(&command.words);
+    upgrade_reading(parts, asked, is_on_stdin, |words| {
+        run(Command { words: words.unwrap_or(command.words), ..command })
+    })
+    .await
+}
+
+async fn command_on_stdin(socket: &mut WebSocket) -> Option<Vec<String>> {
+    const AT_MOST: usize = 1 << 20;
+    let mut line = Vec::new();
+    while !line.ends_with(b"\n") && line.len() < AT_MOST {
+        if let [0, data @ ..] = &socket.recv().await?.ok()?.into_data()[..] {
+            line.extend_from_slice(data);
+        }
+    }
+    stdin_command::decode(std::str::from_utf8(&line).ok()?)
+}
+
+async fn upgrade_reading<F: Future<Output = Result<Ran, String>> + Send + 'static>(
+    parts: &mut Parts,
+    asked: &Asked,
+    is_on_stdin: bool,
+    run: impl FnOnce(Option<Vec<String>>) -> F + Send + 'static,
+) -> Response {
     let header =
         |name: &str| parts.headers.get_all(name).iter().filter_map(|value| value.to_str().ok()).collect::<Vec<_>>();
     let is_client_go = header("user-agent").iter().any(|it| it.contains(" kubernetes/"));
@@ -283,7 +319,7 @@ pub async fn upgrade(
         wanted.retain(|name| asked.is(name) && !(*name == "stderr" && asked.is("tty")));
         tokio::spawn(async move {
             if let Ok(connection) = upgrading.await {
-                spdy::serve(TokioIo::new(connection), &wanted, ran.await).await;
+                spdy::serve(TokioIo::new(connection), &wanted, run(None).await).await;
             }
         });
         let headers =
@@ -293,11 +329,12 @@ pub async fn upgrade(
     match WebSocketUpgrade::from_request_parts(parts, &()).await {
         Ok(upgrade) => {
             let upgrade = upgrade.protocols(["v5.channel.k8s.io", "v4.channel.k8s.io"]);
-            upgrade.on_upgrade(move |socket| async move {
+            upgrade.on_upgrade(move |mut socket| async move {
                 if is_client_go {
                     tokio::time::sleep(CLIENT_GO_SETUP).await;
                 }
-                stream(socket, ran.await).await;
+                let words = if is_on_stdin { command_on_stdin(&mut socket).await } else { None };
+                stream(socket, run(words).await).await;
             })
         }
         Err(_) => Answer::bad_request("unable to upgrade: commands are run over WebSocket or SPDY").into_response(),
