@@ -10,7 +10,7 @@ pub(crate) use rookdoctor_knowledge::procedure::{Procedure, Step as RemedyStep};
 #[cfg(test)]
 pub(crate) use self::steps::OWN_GUARDS;
 pub(crate) use self::steps::{
-    Answers, Question, Resolved, assumed, can_apply, may_apply, next_part, procedure, repo_procedure, resolve,
-    rollback_steps,
+    Answers, Question, Resolved, assumed, can_apply, includes_rollback, may_apply, next_part, procedure,
+    repo_procedure, resolve, rollback_steps,
 };
 pub(crate) use crate::facts::kinds::of_target as kind;

@@ -19,7 +19,10 @@ pub(super) const KINDS: [Kind; 5] =
 const SUBJECTS: &str =
     "Volume Bucket Ceph CSI Mount FileSystem Schedul SandBox Network Interface Address Subnet KillPod";
 /// Those by which the diagnosis finds an application that fails on its volume, or cannot create its PVC.
-const FAILURES: [&str; 5] = ["BackOff", "Failed", "FailedCreate", "Unhealthy", "Evicted"];
+const FAILURES: [&str; 6] = ["BackOff", "BackoffLimitExceeded", "Failed", "FailedCreate", "Unhealthy", "Evicted"];
+const WORKLOADS: [&str; 6] = ["Pod", "Job", "CronJob", "ReplicaSet", "StatefulSet", "DaemonSet"];
+/// In the message of a `FailedCreate`: a PVC was refused, or a webhook is down, which stops Rook too.
+const REFUSALS: [&str; 3] = ["PVC", "persistentvolumeclaim", "failed calling webhook"];
 
 /// The kubelet quotes the command of a probe that has timed out.
 static COMMAND: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r#"(?s)(command(?: timed out:)?) ".*""#).ok());
@@ -27,7 +30,7 @@ static COMMAND: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r#"(?s)(co
 pub(super) struct Relevance {
     /// The namespaces of Rook, CSI and the network.
     system: BTreeSet<String>,
-    /// Those with a PVC or an OBC.
+    /// Those with a PVC or an OBC, or with a pod whose log the diagnosis has read, such as a client of Ceph.
     with_storage: BTreeSet<String>,
 }
 
@@ -53,7 +56,9 @@ impl Relevance {
             return Some(event);
         }
         let is_about_storage = SUBJECTS.split(' ').any(|it| kind.contains(it) || reason.contains(it));
-        (is_about_storage || (FAILURES.contains(&reason) && self.with_storage.contains(ns))).then_some(())?;
+        let is_failure = FAILURES.contains(&reason) && WORKLOADS.contains(&kind) && self.with_storage.contains(ns);
+        let is_refusal = reason == "FailedCreate" && REFUSALS.iter().any(|it| text("/message").contains(it));
+        (is_about_storage || is_failure || is_refusal).then_some(())?;
         event["message"] = COMMAND.as_ref()?.replace(text("/message"), format!("$1 \"{REDACTED}\"")).into();
         Some(event)
     }
@@ -68,6 +73,8 @@ pub(super) fn remove_unrelated(tree: &mut Tree) {
     for kind in KINDS {
         lists(kind).flat_map(|(_, file)| file.each_object()).for_each(|it| relevance.add(kind, &it));
     }
+    let logs = tree.below("namespaces/").filter(|(path, _)| path.ends_with(".log"));
+    relevance.with_storage.extend(logs.filter_map(|(path, _)| Some(path.split('/').nth(1)?.to_owned())));
     let kept = Vec::from_iter(lists(kinds::EVENT).map(|(path, file)| {
         let items = Vec::from_iter(file.each_object().filter_map(|it| relevance.kept(it)));
         (path.to_owned(), json!({"apiVersion": "v1", "kind": "EventList", "items": items}).to_string())
@@ -78,6 +85,24 @@ pub(super) fn remove_unrelated(tree: &mut Tree) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn failures_of_a_client_without_a_pvc_stay_if_its_log_was_read() {
+        let mut tree = Tree::default();
+        let path = |ns: &str| format!("namespaces/{ns}/core/events.yaml");
+        for ns in ["backup", "web"] {
+            let event = |kind, reason, message| json!({"metadata": {"namespace": ns, "name": reason}, "involvedObject": {"kind": kind}, "reason": reason, "message": message});
+            let items = [
+                event("Pod", "BackOff", "Back-off restarting failed container"),
+                event("Job", "BackoffLimitExceeded", "Job has reached the specified backoff limit"),
+                event("ReplicaSet", "FailedCreate", "Internal error occurred: failed calling webhook"),
+            ];
+            tree.write(&path(ns), json!({"kind": "EventList", "items": items}).to_string().into_bytes());
+        }
+        tree.write("namespaces/backup/pods/a/a/a/logs/current.log", b"RADOS permission denied".to_vec());
+        remove_unrelated(&mut tree);
+        assert_eq!(["backup", "web"].map(|ns| tree.file(&path(ns)).unwrap().each_object().count()), [3, 1]);
+    }
 
     #[test]
     fn application_keeps_only_the_events_of_its_storage_and_network() {
@@ -92,6 +117,7 @@ mod tests {
             ("web", "Pod", "Unhealthy", None),
             ("db", "Pod", "Unhealthy", Some(r#"Liveness probe failed: command "<redacted>" timed out"#)),
             ("db", "Certificate", "Issuing", None),
+            ("db", "Certificate", "Failed", None),
         ] {
             let event = json!({"metadata": {"namespace": ns}, "involvedObject": {"kind": kind}, "reason": reason, "message": PROBE});
             assert_eq!(relevance.kept(event).as_ref().and_then(|it| it["message"].as_str()), expected, "{ns} {reason}");

@@ -124,7 +124,8 @@ impl Question {
             duration: started.elapsed(),
         };
         let aim = self.reach.aim(opened.context.as_deref());
-        let again = format!("{}{}{aim}", self.again, self.baseline.as_ref().map(Baseline::flag).unwrap_or_default());
+        let baseline = self.baseline.as_ref().map(Baseline::flag).unwrap_or_default();
+        let again = |it: &Diagnosis| format!("{}{}{baseline}{aim}", self.again, choosing(it, &diagnoses));
         let mut notes = opened.notes.clone();
         if let Some(baseline) = &self.baseline {
             notes.extend(baseline.gaps(&diagnoses, self.scope.timeout).await);
@@ -135,7 +136,7 @@ impl Question {
             report
                 .recorded_as(opened.format(), &notes)
                 .pasted(opened.pieces(), diagnosis)
-                .named_by(again.clone())
+                .named_by(again(diagnosis))
                 .aimed(&aim)
         };
         let mut reports = Vec::from_iter(diagnoses.iter().map(report));
@@ -146,6 +147,13 @@ impl Question {
         }
         Diagnosed { diagnoses, reports }
     }
+}
+
+/// The flag that chooses this cluster, if there are several.
+pub(super) fn choosing(diagnosis: &Diagnosis, all: &[Diagnosis]) -> Aim {
+    let namespace = |it: &Diagnosis| it.cluster.as_ref().map(|it| it.ns.clone());
+    let own = namespace(diagnosis).filter(|_| all.iter().any(|it| namespace(it) != namespace(diagnosis)));
+    Aim::new(own.map(|ns| ("-n", ns)))
 }
 
 fn leave_risky_advice_to_runbook(Placed { check, finding, .. }: &mut Placed) {

@@ -123,7 +123,7 @@ pub(super) async fn look(
         if chosen && found.is_there != Some(true) {
             found = find(&opened, diagnosis, &anywhere).await;
         }
-        let again = ns.filter(|_| chosen).map(|ns| ("-n", ns.to_owned()));
+        let again = ns.filter(|_| chosen && asked.diagnoses.len() == 1).map(|ns| ("-n", ns.to_owned()));
         report.again += &Aim::new(again).to_string();
         looks.push((found, report));
     }

@@ -12,7 +12,9 @@ use crate::check::{FixKind, Text};
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::facts::Source;
 use crate::lang::clauses;
-use crate::operation::{Answers, Question, RemedyStep, Resolved, assumed, procedure, resolve, rollback_steps};
+use crate::operation::{
+    Answers, Question, RemedyStep, Resolved, assumed, includes_rollback, procedure, resolve, rollback_steps,
+};
 use crate::report::planned::Planned;
 use crate::{plural, say};
 
@@ -30,7 +32,9 @@ pub(crate) async fn outlook(
     };
     let (mut proposal, mut conditions, mut other_ways) = (None, Vec::new(), 0);
     let mut is_described = true;
-    if let Some((recorded, steps)) = rollback_steps(&placed.finding) {
+    if let Some((recorded, steps)) =
+        rollback_steps(&placed.finding).filter(|(_, steps)| !includes_rollback(&placed.finding, &steps[0]))
+    {
         proposal =
             Some(of_steps(&steps, Origin::Rollback(recorded)).await).filter(|it| matches!(it, Proposal::Plan(_)));
     }

@@ -152,9 +152,12 @@ pub(crate) fn of_command(command: &Command) -> Text {
     }
 }
 
+pub(super) fn run_ceph(words: &[String]) -> Text {
+    say!("run ceph {}", Vec::from_iter(words.iter().map(|it| quoted(it))).join(" "))
+}
+
 fn of_write(write: &Mutation) -> Text {
     let named = |it: &action::Object| format!("{} {}", it.kind.name(), it.name);
-    let ceph = |words: &[String]| say!("run ceph {}", Vec::from_iter(words.iter().map(|it| quoted(it))).join(" "));
     match write {
         Mutation::Edit(object, Edit::Scale(replicas)) => say!("scale {} to {}", named(object), replicas),
         Mutation::Edit(object, Edit::Cordon(true)) => say!("cordon {}", object.name),
@@ -176,8 +179,8 @@ fn of_write(write: &Mutation) -> Text {
         Mutation::Delete(object) => say!("delete {}", named(object)),
         Mutation::Drain(node) => say!("drain {}", node),
         Mutation::RemoveShim { node, file, .. } => say!("remove {} on {}", file, node),
-        Mutation::Ceph(change) => ceph(&change.words()),
-        Mutation::CephTask(task) => ceph(&task.words()),
+        Mutation::Ceph(change) => run_ceph(&change.words()),
+        Mutation::CephTask(task) => run_ceph(&task.words()),
         Mutation::Upgrade(action::Upgrade::CephImage { .. }) => say!("upgrade Ceph"),
         Mutation::Upgrade(action::Upgrade::DriversChart { .. }) => say!("upgrade the chart of the CSI drivers"),
         Mutation::Upgrade(action::Upgrade::Manifest { file, version, .. }) => {

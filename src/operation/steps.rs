@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use rookdoctor_knowledge::action::Mutation;
+
 use super::{Operation, Procedure, RemedyStep, Resource};
 use crate::check::{Check, Confidence, Finding, FixKind};
 use crate::diagnosis::Placed;
@@ -134,6 +136,20 @@ pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyS
     let steps: Vec<RemedyStep> = rest.next().into_iter().chain(rest.take_while(|it| it.completes)).collect();
     let recorded = steps.first()?.command.restores()?;
     steps.iter().all(|it| !it.is_manual).then_some((recorded, steps))
+}
+
+/// Whether the remedy begins with a patch that sets all that this rollback sets, and more.
+pub(crate) fn includes_rollback(finding: &Finding, rollback: &RemedyStep) -> bool {
+    let steps = finding.remedy.current_steps();
+    let first =
+        steps.iter().find(|it| !it.only_reads() && !it.is_for_another_install()).filter(|it| it.may_be_planned());
+    let (Some([Mutation::Edit(object, own)]), [Mutation::Edit(restored, old)]) =
+        (first.map(Command::writes), rollback.command.writes())
+    else {
+        return false;
+    };
+    let (own, old) = (own.fields(), old.fields());
+    object == restored && own.len() > old.len() && old.iter().all(|it| own.contains(it))
 }
 
 /// Whether `--yes` alone may apply a command.

@@ -85,7 +85,11 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
         let chart = pin(Chart::Cluster, manifest.namespace());
         // Both charts are released together.
         let rook = pins.iter().find(|it| it.chart == Chart::Operator).or(chart).map(|it| it.version);
-        Target::of(manifest, None, chart).iter().for_each(|it| it.add_bugs(files, manifest, rook, answer));
+        let is_own = manifest.object["spec"]["external"]["enable"] != true;
+        Target::of(manifest, None, chart)
+            .filter(|_| is_own)
+            .iter()
+            .for_each(|it| it.add_bugs(files, manifest, rook, answer));
         answer.notes.extend(unpinned(manifest, chart));
         answer.notes.extend(key_rotation::unchecked(manifest).filter(|_| before.is_empty()));
     }

@@ -17,10 +17,11 @@ pub(super) fn of_manifest(files: &Files, cluster: &Manifest, ceph: Version, rook
         severity,
         ..Reason::at(cluster, pointer, summary)
     };
-    let beside = |kind| {
-        let mut all = files.manifests.iter().chain(&files.chart_defaults);
-        all.any(|it| it.known() == Some(kind) && it.namespace() == cluster.namespace())
+    let of_kind = |kind| {
+        let all = files.manifests.iter().chain(&files.chart_defaults);
+        all.filter(move |it| it.known() == Some(kind) && it.namespace() == cluster.namespace())
     };
+    let beside = |kind| of_kind(kind).next().is_some();
     let (bad_version, mut reasons) = (&known_bad_version::CHECK, Vec::new());
     let modules = cluster.items("/spec/mgr/modules");
     if let Some(at) = modules.iter().position(|it| it.object["name"] == "rook" && it.object["enabled"] == true)
@@ -40,6 +41,24 @@ pub(super) fn of_manifest(files: &Files, cluster: &Manifest, ceph: Version, rook
     {
         let summary = say!("Ceph 20.2.0 with read affinity loses data written by CephFS clients (rook issue 16839)");
         reasons.push(reason(bad_version, Severity::Critical, "/spec/csi/readAffinity", summary));
+    }
+    // Rook allows overwrites in these.
+    let data_pools = of_kind(kinds::FILESYSTEM).filter_map(|it| it.object["spec"]["dataPools"].as_array()).flatten();
+    let pools = of_kind(kinds::BLOCK_POOL).map(|it| &it.object["spec"]).chain(data_pools);
+    for pool in pools.filter(|it| it["erasureCoded"]["dataChunks"].as_u64() > Some(0)) {
+        let is_optimized = ["true", "1"].iter().any(|it| pool["parameters"]["allow_ec_optimizations"] == *it);
+        let summary = match ceph {
+            (19, 2, 0..=3) => say!(
+                "OSDs created on Ceph {} may corrupt their own metadata in erasure-coded pools (tracker 70390): use 19.2.4 or later",
+                dotted(ceph)
+            ),
+            (20, 2, 0) if is_optimized => {
+                say!("Ceph 20.2.0 crashes OSDs of pools with ec_optimizations (tracker 71642): use 20.2.5 or later")
+            }
+            _ => continue,
+        };
+        reasons.push(reason(bad_version, Severity::Warning, "/spec/cephVersion/image", summary));
+        break;
     }
     let unsigned = unsigned_headers(ceph).filter(|_| beside(kinds::OBJECT_STORE));
     reasons

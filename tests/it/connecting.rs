@@ -112,7 +112,8 @@ fn proxy_that_refuses_websockets_is_named() {
         let double = Double::serve(base("healthy-classic-podnet"), Faults::some([refusal]));
         let ran = program().env("KUBECONFIG", double.kubeconfig()).output().unwrap();
         assert_eq!(ran.status.code(), Some(3));
-        String::from_utf8_lossy(&ran.stdout).contains("WebSockets")
+        let screen = String::from_utf8_lossy(&ran.stdout);
+        screen.lines().next().unwrap().contains("a proxy") && screen.contains("Upgrade and Connection")
     };
     assert_eq!([426, 403].map(named), [true, false]);
 }

@@ -173,6 +173,17 @@ fn clusters_under_one_operator_do_not_see_each_others_faults() {
 }
 
 #[test]
+fn next_step_chooses_its_cluster() {
+    let stop = |cluster: &mut crate::double::state::Changed<'_>| {
+        cluster.edit("rook-ceph", "deployments", "rook-ceph-operator", |it| it["spec"]["replicas"] = 0.into());
+    };
+    let fixture = crate::fixes::Fixture::serve(with_a_second_cluster());
+    fixture.double.change(stop);
+    let screen = fixture.run("");
+    assert!(screen.says("fix OPR001 -n rook-ceph") && screen.says("fix OPR001 -n rook-two"), "{screen:?}");
+}
+
+#[test]
 fn a_user_who_may_see_one_namespace_still_gets_a_diagnosis() {
     let everywhere = |fact: &Fact| match fact {
         Fact::List { kind, ns: None, .. } if kind.namespaced => Some(Why::Forbidden("cluster scope".into())),

@@ -638,6 +638,22 @@ fn known_bugs_of_a_version_are_found_without_a_cluster() {
 }
 
 #[test]
+fn version_that_corrupts_erasure_coded_pools_is_named_before_the_install() {
+    let found = |version: &str, pool: &str, external: bool| {
+        let head =
+            |kind| format!("apiVersion: ceph.rook.io/v1, kind: {kind}, metadata: {{name: a, namespace: rook-ceph}}");
+        let spec = format!("cephVersion: {{image: 'quay.io/ceph/ceph:{version}'}}, external: {{enable: {external}}}");
+        let cluster = format!("{{{}, spec: {{{spec}}}}}", head("CephCluster"));
+        let pool = format!("{{{}, spec: {{{pool}}}}}", head("CephBlockPool"));
+        against(&ask(&[&cluster, &pool], None)).iter().any(|it| it.starts_with("IMG005"))
+    };
+    const CODED: &str = "erasureCoded: {dataChunks: 2, codingChunks: 1}";
+    assert!(found("v19.2.3", CODED, false));
+    assert!(!found("v19.2.4", CODED, false) && !found("v19.2.3", CODED, true));
+    assert!(!found("v19.2.3", "replicated: {size: 3}", false));
+}
+
+#[test]
 fn upgrade_to_ceph_21_names_the_cpu_that_it_needs() {
     let answer = upgrade(scenario(NEAR), &["ceph=quay.io/ceph/ceph:v21.2.0"]);
     assert!(answer.may() != May::Yes && answer.notes.iter().any(|it| it.english().contains("x86-64-v3")), "{answer:?}");

@@ -484,7 +484,7 @@ fn warns_of_pods(served: &Served, selector: &str) -> bool {
 #[test]
 fn capture_of_a_served_bundle_is_served_whole() {
     needs!("kubectl");
-    let first = Served::example("healthy-classic-podnet");
+    let first = Served::start(&[concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/real/healthy-after-install.tar.gz")]);
     let file = first.folder.path().join("capture.tar.gz");
     let run = |served: &Served, arguments: &[&str]| {
         Command::new(PROGRAM).env("KUBECONFIG", served.config()).args(arguments).output().unwrap()

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::check::Text;
 use crate::checks::common::taints::is_tolerated;
 use crate::checks::node::unplaced;
+use crate::components::hostnames::node_of;
 use crate::components::pods::{bound_to, meant_for, unschedulable};
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{Node, Pod, Taint};
@@ -16,8 +17,9 @@ pub fn of_nodes<'s>(facts: &Facts<'s>, others: &[&'s Pod]) -> Result<BTreeMap<&'
     let of_rook = optional(unplaced(facts))?.into_iter().flat_map(|it| it.seen).map(|(_, pod)| pod);
     let waiting = of_rook.chain(others.iter().copied()).filter(|it| unschedulable(it).is_some());
     let pinned = waiting.filter_map(|pod| Some((pod, bound_to(pod).or_else(|| meant_for(pod))?)));
-    let read = facts.each(pinned, |facts, (_, host)| facts.object::<Node>("", host))?;
-    Ok(read.seen.into_iter().filter_map(|((pod, host), node)| Some((host, obstacle(pod, node?)?))).collect())
+    let read = facts.each(pinned, |facts, (_, host)| facts.object::<Node>("", &node_of(facts, host)?.name))?;
+    let nodes = read.seen.into_iter().filter_map(|((pod, _), node)| Some((pod, node?)));
+    Ok(nodes.filter_map(|(pod, node)| Some((node.metadata.name.as_str(), obstacle(pod, node)?))).collect())
 }
 
 fn obstacle(pod: &Pod, node: &Node) -> Option<Text> {

@@ -7,6 +7,7 @@ use futures::future::join_all;
 use super::ask::confirmed;
 use super::running::{Going, apply};
 use super::{Session, Went, is_interactive, is_preview, previews_dialog, repo, retry};
+use crate::check::Confidence;
 use crate::clean::{self, clean};
 use crate::cli::{DryRun, Fix, Format};
 use crate::commands::opening::or_interrupt;
@@ -23,7 +24,7 @@ use crate::fix::propose::begin;
 use crate::fix::script::{script, script_with_goal};
 use crate::fix::{Condition, Plan};
 use crate::lang::Text;
-use crate::operation::Answers;
+use crate::operation::{Answers, procedure};
 use crate::products::version::parse_version;
 use crate::report::ApiVersion;
 use crate::say;
@@ -91,6 +92,8 @@ pub(super) async fn offer(
     let next = Some(next.as_str()).filter(|_| is_preview(session, flags) && may_apply);
     let extras = Extras {
         remedy: Some(&placed.finding.remedy.summary),
+        is_one_way: answers.contains_key("choice") && procedure(placed.check, &placed.finding).options().len() > 1,
+        is_probable: placed.finding.explanation.confidence < Confidence::High,
         refusals: &shown.refusals,
         dry_runs: shown.steps.iter().filter_map(|it| it.dry_run.as_deref()).collect(),
         rook: diagnosis.operator_version.as_deref().and_then(parse_version),

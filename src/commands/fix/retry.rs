@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{Baseline, Session, is_interactive};
 use crate::clean::{self, clean};
 use crate::cli::Fix;
-use crate::commands::question::again;
+use crate::commands::question::{again, choosing};
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::fix::Plan;
 use crate::operation::Answers;
@@ -39,7 +39,7 @@ pub(super) fn in_terminal(session: &Session<'_>, diagnosis: &Diagnosis, placed: 
     let baseline = session.baseline.as_ref().map(Baseline::flag).unwrap_or_default();
     let command = format!("kubectl rookdoctor fix {}{own}{baseline}", quoted(&name));
     match session.opened.live() {
-        Some(_) => format!("{command}{}{}", again(session.cli), session.aim),
+        Some(_) => format!("{command}{}{}{}", again(session.cli), choosing(diagnosis, &session.diagnoses), session.aim),
         None => format!("{command}  # {}", say!("on the cluster itself").told(session.lang)),
     }
 }

@@ -8,7 +8,7 @@ use crate::diagnosis::{Diagnosis, Placed};
 use crate::fix::hazard::Accept;
 use crate::fix::propose::{Origin, propose_operations};
 use crate::fix::{Plan, Proposal};
-use crate::operation::{Answers, procedure, rollback_steps};
+use crate::operation::{Answers, includes_rollback, procedure, rollback_steps};
 
 /// `None` if there is no rollback that `fix` may apply, or the other fix is meant: a script gets that unless it asks.
 pub(super) async fn plan(
@@ -25,8 +25,8 @@ pub(super) async fn plan(
         Some(choice) => choice.parse() == Ok(steps[0].number),
         None => {
             !has_other_fix
-                || is_interactive(session, flags)
-                || previews_dialog(session, flags)
+                || ((is_interactive(session, flags) || previews_dialog(session, flags))
+                    && !includes_rollback(&placed.finding, &steps[0]))
                 || accepted(answers).is_ok_and(|it| it.contains(&Accept::LoggedValue))
         }
     };

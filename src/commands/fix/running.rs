@@ -243,7 +243,12 @@ fn human(document: &Document<'_>, begun: &Begun, (exit, ended): (Exit, &Ended), 
     let mut lines: Vec<Text> = Vec::new();
     match (document.ended, exit) {
         ("verified", _) => {
-            lines.push(say!("fixed and verified: {} ({})", finding, id));
+            // The next line has the ID.
+            lines.push(if *stands {
+                say!("fixed and verified: {}", finding)
+            } else {
+                say!("fixed and verified: {} ({})", finding, id)
+            });
             lines.extend(undo);
         }
         ("undone", _) => lines.push(say!("undone ({})", id)),

@@ -1,6 +1,7 @@
 //! In the dialog: the steps that a person takes, and the choice between several ways.
 
 use super::{Context, Dialog, Label};
+use crate::check::Text;
 use crate::fix::propose::is_comes_first;
 use crate::fix::runbook::{Instruction, Needed, Runbook};
 use crate::fix::words;
@@ -8,7 +9,7 @@ use crate::lang::{Arg, clauses, phrase};
 use crate::operation::{Procedure, RemedyStep};
 use crate::page::Ink;
 use crate::report::{Declaration, Location, Step};
-use crate::shell::Effect;
+use crate::shell::{Command, Effect};
 use crate::{plural, say};
 
 /// Every step with its command.
@@ -68,13 +69,11 @@ pub(crate) fn preview(context: &Context, runbook: &Runbook, procedure: &Procedur
 
 fn begin<'c>(context: &'c Context, runbook: &Runbook, is_tight: bool) -> Dialog<'c> {
     let mut dialog = Dialog::new(context, is_tight);
-    // An answer may still lead to a plan.
-    let label = if runbook.needs.is_some() { Label::Note } else { Label::Blocked };
     // A remedy that is held back begins with the reason.
     if runbook.why_by_hand.as_ref().is_some_and(|why| runbook.remedy.args.first() == Some(&Arg::Text(why.clone()))) {
-        dialog.row(label, std::slice::from_ref(&runbook.remedy));
+        dialog.row(Label::Blocked, std::slice::from_ref(&runbook.remedy));
     } else {
-        dialog.row(label, runbook.why_by_hand.as_slice());
+        dialog.row(Label::Manual, runbook.why_by_hand.as_slice());
         dialog.row(Label::Fix, std::slice::from_ref(&runbook.remedy));
     }
     dialog.row(Label::Note, &Vec::from_iter(runbook.before.iter().filter(|it| is_comes_first(it)).cloned()));
@@ -139,7 +138,7 @@ fn draw_outcome(dialog: &mut Dialog<'_>, mark: &str, steps: &[RemedyStep]) {
     let Some(RemedyStep { command: first, .. }) = steps.first() else { return };
     let is_named = |(at, step): &(usize, &RemedyStep)| *at < NAMED || step.command.effect == Effect::Destroys;
     let named = Vec::from_iter(steps.iter().enumerate().filter(is_named).map(|(_, it)| &it.command));
-    let mut what = Vec::from_iter(named.iter().map(|it| words::of_command(it)));
+    let mut what = Vec::from_iter(named.iter().map(|it| with_note(it)));
     what.extend(
         (steps.len() > named.len()).then(|| plural!(steps.len() - named.len(), "1 more step", "{} more steps")),
     );
@@ -156,12 +155,15 @@ fn draw_outcome(dialog: &mut Dialog<'_>, mark: &str, steps: &[RemedyStep]) {
     }
     let destroys = steps.iter().any(|it| it.command.effect == Effect::Destroys);
     dialog.item(mark, if destroys { Ink::Critical } else { Ink::Plain }, &text);
-    named.iter().filter_map(|it| it.note.as_deref()).for_each(|it| dialog.detail(Ink::Dim, &phrase(it)));
     for command in named.iter().filter(|it| it.writes().is_empty() && it.placeholders().is_empty()) {
-        if command.text.len() <= QUOTED {
+        if command.text.len() <= QUOTED || command.effect == Effect::Destroys {
             dialog.command(&format!("# {}", command.text));
         }
     }
+}
+
+fn with_note(command: &Command) -> Text {
+    command.note.iter().fold(words::of_command(command), |text, note| say!("{} ({})", text, phrase(note)))
 }
 
 fn ink(effect: Effect) -> Ink {

@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::{Context, Dialog, Label};
 use crate::check::Text;
 use crate::clean::{self, clean};
-use crate::fix::hazard::{Hazard, Source};
+use crate::fix::hazard::{Accept, Hazard, Source};
 use crate::fix::preview::{ACCEPTED, Shown, ShownStep, owners, reverted};
 use crate::fix::words::{Change, changes_of};
 use crate::fix::{Plan, propose};
@@ -23,6 +23,9 @@ use crate::say;
 pub(crate) struct Extras<'e> {
     /// The summary of the finding's remedy.
     pub remedy: Option<&'e Text>,
+    /// The user has chosen the plan from several ways.
+    pub is_one_way: bool,
+    pub is_probable: bool,
     pub refusals: &'e [Text],
     /// The answers of the API server to a dry run.
     pub dry_runs: Vec<&'e str>,
@@ -38,7 +41,8 @@ pub(crate) fn short(context: &Context, plan: &Plan, extras: &Extras<'_>) -> Stri
         let of_owners = owners(plan);
         let (conditions, warnings) = conditions(plan.warnings.iter().filter(|it| !of_owners.contains(it)));
         // Only its own words have the warnings of a remedy, and say how a condition comes to hold.
-        if extras.remedy == Some(&plan.does) || !conditions.is_empty() {
+        let has_remedy = extras.remedy == Some(&plan.does) || !conditions.is_empty();
+        if has_remedy && !extras.is_one_way {
             dialog.row(Label::Fix, std::slice::from_ref(&plan.does));
             dialog.space();
         }
@@ -48,7 +52,12 @@ pub(crate) fn short(context: &Context, plan: &Plan, extras: &Extras<'_>) -> Stri
         dialog.row(Label::Risk, &risks(&plan.hazards));
         let mut answers = Vec::from_iter(extras.dry_runs.iter().map(|it| dry_run(it)));
         answers.dedup();
-        dialog.row(Label::Note, &[warnings, answers].concat());
+        let is_doubted = plan.hazards.iter().any(|it| it.accept == Accept::UnconfirmedCause);
+        let doubt = (extras.is_probable && !is_doubted)
+            .then(|| say!("the cause is probable, not proven: read the evidence first"));
+        let whole =
+            (has_remedy && extras.is_one_way).then(|| say!("this is one way of the whole remedy: {}", plan.does));
+        dialog.row(Label::Note, &[Vec::from_iter(doubt), warnings, answers, Vec::from_iter(whole)].concat());
         dialog.row(Label::Owner, &Vec::from_iter(reverted(plan).filter_map(|it| to_keep(it, extras.rook))));
         dialog.row(Label::Blocked, extras.refusals);
         match extras.next {

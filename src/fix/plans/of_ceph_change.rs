@@ -9,6 +9,7 @@ use crate::diagnosis::owners::in_ceph_config;
 use crate::facts::{Facts, Gap, kinds};
 use crate::fix::hazard::Accept;
 use crate::fix::restart::READY_WITHIN;
+use crate::fix::words::run_ceph;
 use crate::fix::{Act, Condition, Plan, Step};
 use crate::operation::{CephChange, Edit, Resource, Target};
 use crate::say;
@@ -132,8 +133,7 @@ matches!(&step.act, Act::Patch { object, after, .. }
     if inverse.as_ref() == Some(&command) {
         return Ok(Ok(Vec::new()));
     }
-    let step =
-        Step { does: say!("run ceph {}", command.join(" ")), guards, act: Act::Ceph { words: command, inverse } };
+    let step = Step { does: run_ceph(&command), guards, act: Act::Ceph { words: command, inverse } };
     let wait = Step::wait(say!("wait until {}", Condition::MgrActive.text()), Condition::MgrActive, READY_WITHIN);
     Ok(Ok([step].into_iter().chain((*change == CephChange::FailMgr).then_some(wait)).collect()))
 }
@@ -161,7 +161,7 @@ pub(super) fn of_task(facts: &Facts<'_>, task: &CephTask, plan: &mut Plan) -> St
         _ => None,
     };
     irreversible.into_iter().for_each(|effect| plan.add_hazard(Accept::Irreversible, effect));
-    Ok(Ok(vec![Step::new(say!("run ceph {}", words.join(" ")), Act::Ceph { words, inverse })]))
+    Ok(Ok(vec![Step::new(run_ceph(&words), Act::Ceph { words, inverse })]))
 }
 
 /// The same change in the Rook resource, if that sets the field to another value: Rook would write it back.

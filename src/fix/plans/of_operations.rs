@@ -146,10 +146,12 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
     if (kind == kinds::DRIVER || kind == kinds::OPERATOR_CONFIG) && !keeps_pods {
         plan.interrupts.push(say!("the ceph-csi-operator replaces the pods of this driver that the field belongs to"));
     }
-    // Only the operator applies a change to its resources.
+    // Only the operator applies a change to its resources, or replaces a mon.
     let scales_operator =
         plan.steps.iter().any(|step| matches!(&step.act, Act::Patch { object, .. } if object.name == OPERATOR));
-    guards.extend((kind.group == kinds::CEPH_CLUSTER.group && !scales_operator).then_some(Condition::OperatorRuns));
+    let needs_operator = kind.group == kinds::CEPH_CLUSTER.group
+        || (*edit == Edit::Scale(0) && target.name.starts_with("rook-ceph-mon-"));
+    guards.extend((needs_operator && !scales_operator).then_some(Condition::OperatorRuns));
     if kind == kinds::CEPH_CLUSTER {
         guards.push(Condition::Quorum { without: Vec::new() });
         plan.interrupts.push(say!("Rook restarts every daemon that then differs from the spec"));

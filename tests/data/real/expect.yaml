@@ -139,7 +139,7 @@ orphaned-images: {truth: 'Images without a PV fill the quota of a pool. BlueStor
 rbd-driver-renamed: {truth: Helm values gave the RBD driver another name., roots: [CSI007], remedy: drivers.rbd.name}
 bucket-owner-key-replaced: {truth: The Secret of an OBC has a revoked key., roots: [CEPH024], says: [gets 403], remedy: current key}
 s3-unsigned-header: {truth: The uploader does not sign Content-Type. Rook is the development branch of 1.21., roots: [CEPH024], says: [unsigned], remedy: 20.2.5}
-osd-disk-detached: {truth: The disk of osd.1 is gone., roots: [OSD006], says: [the disk of this OSD is gone from its node]}
+osd-disk-detached: {truth: The disk of osd.1 is gone., roots: [OSD006], says: [the OSD's disk is gone]}
 rgw-dns-name-set: {truth: rgw_dns_name lacks the name of the Service., roots: [CEPH023], says: [rgw_dns_name is s3.example.com]}
 csi-service-account-pruned: {truth: The ServiceAccount of the RBD controller was deleted., roots: [NODE013], says: [ctrlplugin-sa does not exist]}
 cephfs-pvc-filled-up: {truth: A CephFS PVC is full., roots: [CSI024], says: [volume is full]}
@@ -209,9 +209,12 @@ mon-table-files-fail-checksum: {truth: The .sst files of mon.b are damaged., roo
 bucket-fills-the-osds: {truth: A bucket has filled all OSDs to 96 %., roots: [OSD008], confidence: high, says: [store.rgw.buckets.data]}
 leftover-key-blocks-new-osd: {truth: 'The key of a removed osd.3 is left, so the new disk of node1 gets no id.', roots: [OSD002], confidence: high, says: [key of the removed osd.3], never: [lvs]}
 reused-disk-has-lvm-label: {truth: The new disk of node3 has the label of an LVM physical volume., roots: [OSD003], confidence: high, says: [loop132, LVM2_member]}
-vm-encrypted-osd-disk-swapped: {truth: The disk of an encrypted OSD was swapped for an empty one., roots: [OSD006], says: [the disk of this OSD is gone from its node], lacks_data: true}
+vm-encrypted-osd-disk-swapped: {truth: The disk of an encrypted OSD was swapped for an empty one., roots: [OSD006], says: [the OSD's disk is gone], lacks_data: true}
 taint-keeps-two-mons-off: {truth: 'One taint on two nodes keeps their mons off, so there is no quorum. Ceph still warned of the heartbeats of a removed OSD.', roots: [MON006], confidence: high, says: [dedicated=storage], lacks_data: true}
 taint-evicts-a-node: {truth: A NoExecute taint has evicted every daemon of node3., roots: [NODE008], confidence: high, says: [dedicated=gpu]}
 noup-left-on-a-host: {truth: 'noup is set on node2, so its OSD cannot boot again.', roots: [OSD011], says: [noup is set on node2]}
-bootstrap-osd-has-other-caps: {truth: 'client.bootstrap-osd has read-only caps, so the new disk of node1 gets no id.', roots: [OSD002], says: [other caps], never: [no quorum], lacks_data: true}
+bootstrap-osd-has-other-caps: {truth: 'client.bootstrap-osd has read-only caps, so the new disk of node1 gets no id.', roots: [OSD002], says: [caps of client.bootstrap-osd differ], never: [no quorum], lacks_data: true}
 device-class-set-twice: {truth: 'A label and the spec both set the device class of node3, so osd.2 is not updated.', roots: [OPR004], says: [set twice]}
+rocksdb-option-misspelled: {truth: An option in bluestore_rocksdb_options_annex of osd.1 is misspelled. Its disk is healthy., roots: [OSD006], says: [max_backgroud_jobs], never: [disk fails]}
+device-id-absent: {truth: 'A device of node1 is named by an ID that does not exist. The log still has the error about a node that has left the spec.', roots: [OSD005], says: [node1 has 1 of 2], never: [no Kubernetes node has that value]}
+cordoned-node-has-another-hostname: {truth: 'node3, whose hostname label is host-3, was cordoned two minutes ago, and its mon waits. The operator has a namespace of its own.', roots: [], degraded: true}

@@ -98,6 +98,37 @@ fn screen_describes_the_plan_in_two_rows() {
 }
 
 #[test]
+fn short_forms_keep_what_a_person_must_know() {
+    for (name, arguments, words) in [
+        ("five-alerts", "diagnose", "if no offline repair of shared is in progress"),
+        ("osd-out-of-service", "fix CEPH004 --set choice=a --dry-run", "if no maintenance is in progress"),
+        ("advertised-host-in-old-obc", "diagnose", "`fix` shows the risks first"),
+        ("cephfs-pvc-filled-up", "fix CSI024 --dry-run", "can never be shrunk"),
+        ("node-out-of-service", "fix NODE001 --dry-run", "purge-osd 1"),
+        ("osd-disk-detached", "fix OSD006 --dry-run", "restart the pod with ceph-osd-id=1"),
+        ("multus-socket-gone", "fix NET003 --dry-run", "probable, not proven"),
+        ("osd-init-killed-for-memory", "fix NODE009 --dry-run", "+ requests.memory: 2Gi"),
+    ] {
+        let ran = shown(&format!("{arguments} --bundle tests/data/real/{name}.tar.gz"));
+        assert!(ran.says(words), "{name}: {ran:?}");
+    }
+}
+
+#[test]
+fn mon_is_not_failed_over_while_the_operator_is_stopped() {
+    let is_blocked = |replicas: u32| {
+        let fixture = Fixture::serve(capture("mon-store-corrupt"));
+        fixture.double.change(|cluster| {
+            cluster.edit("rook-ceph", "deployments", "rook-ceph-operator", |it| {
+                (it["spec"]["replicas"], it["status"]["readyReplicas"]) = (replicas.into(), replicas.into());
+            });
+        });
+        fixture.run("fix MON004 --set choice=b --dry-run").says("requires that the Rook operator is running")
+    };
+    assert_eq!([0, 1].map(is_blocked), [true, false]);
+}
+
+#[test]
 fn examples_show_what_their_users_came_with() {
     assert!(shown("--example kubeovn-after-reboot").says("Init:CrashLoopBackOff"));
     assert!(shown("--example quorum-lost").stdout.lines().next().unwrap().contains("no quorum"));

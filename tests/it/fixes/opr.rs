@@ -132,7 +132,7 @@ fn guided(tree: Tree, fix: &str, says: &str) {
     let fixture = Fixture::serve(tree);
     let ran = fixture.run(&format!("fix {fix} --yes"));
     assert_eq!(ran.code, Some(5), "{fix}: {ran:?}");
-    assert!(ran.says(" Blocked ") || ran.says(" Answer "), "{fix}: {ran:?}");
+    assert!(ran.says(" Manual "), "{fix}: {ran:?}");
     assert!(ran.says(says), "{fix}: {says:?} is not in {ran:?}");
     assert!(fixture.double.writes().is_empty(), "{fix}: {:?}", fixture.double.writes());
 }

@@ -11,5 +11,5 @@ expect:
   finds:
     - code: CSI024
       severity: critical
-      says: ["Ceph volume media-files", "is full", 'patch pvc media-files', '"storage":"200Gi"']
+      says: ["its PVC media-files", "is full", 'patch pvc media-files', '"storage":"200Gi"']
   roots: [CSI024]

@@ -14,4 +14,4 @@ add:
     objects:
       - {apiVersion: v1, kind: Event, metadata: {name: fc.1, namespace: rook-ceph}, type: Warning, reason: FailedCreate, count: 7, firstTimestamp: "2024-07-09T07:01:00Z", lastTimestamp: "2024-07-09T07:44:00Z", involvedObject: {apiVersion: apps/v1, kind: ReplicaSet, namespace: rook-ceph, name: rook-ceph-osd-3-gl4446jg5h}, message: 'Error creating: pods "x" is forbidden: violates PodSecurity "restricted:latest": host namespaces (hostPID=true), privileged (container "osd" must not set securityContext.privileged=true)'}
 expect:
-  finds: [{code: NODE013, id: NODE013/Deployment/rook-ceph/rook-ceph-osd-3, severity: critical, reason: rook-violates-podsecurity, says: ["has 0 of 1 pods: the namespace allows only pods of the level restricted", "kubectl label namespace rook-ceph pod-security.kubernetes.io/enforce=privileged --overwrite"]}]
+  finds: [{code: NODE013, id: NODE013/Deployment/rook-ceph/rook-ceph-osd-3, severity: critical, reason: rook-violates-podsecurity, says: ["has 0 of 1 pods: the namespace enforces Pod Security level restricted", "kubectl label namespace rook-ceph pod-security.kubernetes.io/enforce=privileged --overwrite"]}]

@@ -15,18 +15,22 @@ pub(crate) struct BoundNode {
 }
 
 pub(crate) fn bound_node(facts: &Facts<'_>, pod: &Pod) -> Result<Option<BoundNode>, Gap> {
-    let Some(host) = bound_to(pod) else { return Ok(None) };
+    bound_to(pod).map(|host| node_of(facts, host)).transpose()
+}
+
+/// The node with this name or hostname label.
+pub(crate) fn node_of(facts: &Facts<'_>, host: &str) -> Result<BoundNode, Gap> {
     let facts = facts.fresh();
     let rows = optional(facts.nodes())?.unwrap_or_default();
     if rows.is_empty() || rows.iter().any(|row| row.name == host) {
-        return Ok(Some(BoundNode { name: host.to_owned(), is_gone: false }));
+        return Ok(BoundNode { name: host.to_owned(), is_gone: false });
     }
     let labelled = optional(facts.list::<Node>(None, Select::label(format!("{HOSTNAME}={host}"))))?;
     let by_label = labelled.and_then(<[Node]>::first).map(|node| &node.metadata.name);
     // A bundle may have the table of the nodes without their labels.
     let name = by_label.or_else(|| rows.iter().map(|row| &row.name).find(|name| short(name) == host));
     let is_gone = name.is_none() && labelled.is_some() && facts.flaws().is_empty();
-    Ok(Some(BoundNode { name: name.map_or(host, String::as_str).to_owned(), is_gone }))
+    Ok(BoundNode { name: name.map_or(host, String::as_str).to_owned(), is_gone })
 }
 
 /// The value that a nodeSelector needs to select this node. It is the name if the label cannot be read.

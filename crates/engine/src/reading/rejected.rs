@@ -80,7 +80,11 @@ fn explain(error: &Observation, word: &str, holders: &[&Holder<'_>]) -> Candidat
     let remedy = Box::new(Remedy::guided(advice));
     let cause = Cause::Rule {
         id: "setting-rejected",
-        cause: say!("the value {} is rejected; it is set in {}", word, fields()),
+        cause: say!("the value {} is rejected; it is set in {}", word, fields()).with_headline(say!(
+            "{} is not a valid setting in {}",
+            word,
+            fields()
+        )),
         remedy,
     };
     let mut candidate = Candidate::specific(cause, error.evidence.clone(), Confidence::Medium, error.proximity);

@@ -5,6 +5,7 @@ use jiff::Timestamp;
 use super::Status;
 use super::error::Error;
 use crate::check::{Evidence, ObjectRef};
+use crate::components::hostnames::bound_node;
 use crate::components::maintenance::in_maintenance;
 use crate::components::pods::{bound_to, status_evidence, unschedulable};
 use crate::facts::{Facts, Gap};
@@ -131,10 +132,11 @@ fn unscheduled(facts: &Facts<'_>, pod: &Pod, condition: &Condition) -> Result<St
     let (since, drained) =
         (condition.last_transition_time.max(pod.metadata.creation_timestamp), in_maintenance(facts)?);
     let has = |signs: &[&str]| signs.iter().any(|it| condition.message.contains(it));
-    let is_drained = match bound_to(pod) {
-        Some(host) => drained.iter().any(|it| *it == host || it.split('.').next() == Some(host)),
-        None => !drained.is_empty() && has(&["unschedulable"]),
-    };
+    let is_drained = !drained.is_empty()
+        && match bound_node(facts, pod)? {
+            Some(node) => drained.contains(node.name.as_str()),
+            None => has(&["unschedulable"]),
+        };
     let is_leaving =
         || facts.pods_at_hand().iter().any(|it| it.ns == pod.metadata.namespace && it.status == "Terminating");
     let waits = is_drained || (has(&["anti-affinity", "free ports"]) && is_leaving());

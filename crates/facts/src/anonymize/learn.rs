@@ -265,7 +265,9 @@ impl Names {
         let names: Vec<&str> = host.trim_start_matches("*.").split('.').collect();
         let short = names.len() >= 3 && names[names.len() - 2].len() <= 3 && names[names.len() - 1].len() == 2;
         let base = names[names.len().saturating_sub(if short { 3 } else { 2 })..].join(".");
-        let is_common = DOMAINS.iter().any(|end| base.ends_with(end)) || base.ends_with(".svc");
+        let is_common = DOMAINS.contains(&base.as_str())
+            || DOMAINS.iter().any(|it| base.ends_with(&format!(".{it}")))
+            || base.ends_with(".svc");
         if names.len() >= 2 && !is_common && host.parse::<std::net::IpAddr>().is_err() {
             self.domains.insert(base);
         }

@@ -199,7 +199,7 @@ messages:
   source: https://github.com/rook/rook/issues/6257
 - id: ceph-handle-auth-bad-methods-2-support-2
   says: ['handle_auth_bad_method server allowed_methods [2] {...} support [2', 'handle_auth_bad_method failed to auth with my available methods']
-  means: the mons do not know its Ceph user or have a different key for it
+  means: the mons reject its CephX key (unknown user or different key)
   cure: Unless it is a CSI plugin, restart the pod, which picks up the current key if it was rotated. Otherwise, or if that does not help, compare the key in its Secret with "ceph auth get", and restart the operator to have the Secret written again.
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'if the pod itself talks to Ceph, is no CSI plugin, and does not just mount a volume'}

@@ -44,7 +44,7 @@ failures:
   step: osd-start
   says: ['no disk found with OSD ID', 'with osd_fsid', 'failed to read label for']
   name: missing
-  means: the disk of this OSD is gone from its node, or was renamed, wiped or prepared again
+  means: the OSD's disk is gone, or was renamed, wiped or reused
   cure: look for the disk on the host (lsblk, ceph-volume lvm list, ceph-volume raw list); if it is gone for good, replace the OSD following Rook's procedure once all PGs are active+clean without it
   run:
   - {reads: 'lsblk -f', on: '{node}'}
@@ -132,6 +132,16 @@ failures:
   lacks: [Quorum, PodReached, StorageNetwork]
   seen: 'monclient(hunting): authenticate timed out after 300'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md
+- id: ceph-osd-start-rocksdb-options
+  step: osd-start
+  says: ['load rocksdb options failed', 'rocksdb: Invalid argument: Could not find option']
+  means: RocksDB rejects one of its options
+  cure: correct bluestore_rocksdb_options or bluestore_rocksdb_options_annex in Ceph's configuration; leave its disk alone
+  run:
+  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config dump | grep rocksdb'}
+  lacks: []
+  seen: 'rocksdb: do_open load rocksdb options failed'
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/kv/RocksDBStore.cc
 - id: ceph-osd-start-input-output-error
   step: osd-start
   says: ['Input/output error']

@@ -41,7 +41,7 @@ messages:
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/cephfs/health-messages.rst
 - id: ceph-mds-cache-oversized
   says: 'MDS_CACHE_OVERSIZED'
-  means: 'the MDS cache exceeds its limit by more than mds_health_cache_threshold allows, as clients hold many files open; the MDS may run out of memory'
+  means: 'the MDS cache is over its limit, as clients hold many files open; the MDS may run out of memory'
   cure: Give the MDS a larger cache. If spec.metadataServer.resources of the CephFilesystem has a memory limit, raise that, as Rook derives mds_cache_memory_limit from it; otherwise raise that option. Restart clients that MDS_CLIENT_RECALL names.
   look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   run:

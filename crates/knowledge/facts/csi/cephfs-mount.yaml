@@ -265,7 +265,7 @@ messages:
   says: 'mount args: [-t ceph {...},debug,'
   overrides: [csi-mount-error-22-invalid-argument]
   lasts: true
-  means: the mount options of the volume have debug, which the kernel CephFS client does not support
+  means: the kernel CephFS client does not support the mount option debug
   cure: Remove debug from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since version 3.9.
   look: ['PersistentVolume/{pv} spec.mountOptions']
   run:

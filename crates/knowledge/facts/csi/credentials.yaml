@@ -330,7 +330,7 @@ messages:
 - id: csi-rbd-failed-add-secret-kernel
   says: 'rbd: failed to add secret ''{user}'' to kernel'
   lasts: true
-  means: the kernel of this node does not support the key type of {user}, which is usually the newer aes256k
+  means: the kernel of this node does not support the key type of {user} (usually the newer aes256k)
   cure: Upgrade the nodes to Linux 7.0 or a kernel with the backport (Talos 1.14). Until then the CSI keys must be of type aes; before you rotate them, check which generations mounted volumes still use. Change kernels on one drained node at a time, and wait until Ceph is healthy in between.
   risky:
     interrupts: a rotation deletes the keys of mounted volumes, unless keepPriorKeyCountMax covers every generation that is still in use (at least 1)

@@ -132,7 +132,7 @@ messages:
   source: https://github.com/kubernetes/mount-utils/blob/v0.37.3/resizefs_linux.go
 - id: csi-resize-volume-provided-secret-empty
   says: 'resize volume{...}provided secret is empty'
-  means: the volume names no secret for expanding, since its StorageClass had none when the volume was created
+  means: the PV was created without controllerExpandSecretRef, as its StorageClass had none
   cure: 'Set spec.csi.controllerExpandSecretRef of the PersistentVolume to the name and namespace of the secret (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). For new volumes recreate the StorageClass with csi.storage.k8s.io/controller-expand-secret-name and -namespace.'
   look: ['PersistentVolume/{pv} spec.csi.driver']
   run:
@@ -144,7 +144,7 @@ messages:
   source: https://github.com/rook/rook/issues/5379
 - id: csi-resize-volume-resizer-csi-ceph-provided-secret
   says: 'resize volume "{volume}" by resizer "{prefix}.{family}.csi.ceph.com"{...}provided secret is empty'
-  means: the volume names no secret for expanding, since its StorageClass had none when the volume was created
+  means: the PV was created without controllerExpandSecretRef, as its StorageClass had none
   cure: 'Set spec.csi.controllerExpandSecretRef of the PersistentVolume to the name and namespace of the secret (Rook: rook-csi-rbd-provisioner or rook-csi-cephfs-provisioner). For new volumes recreate the StorageClass with csi.storage.k8s.io/controller-expand-secret-name and -namespace.'
   run:
   - {changes: 'kubectl patch pv {volume} --type merge -p ''{"spec":{"csi":{"controllerExpandSecretRef":{"name":"rook-csi-{family}-provisioner","namespace":"{ns}"}}}}''', if: 'if the volume uses Rook''s secrets'}

@@ -154,7 +154,7 @@ messages:
   source: https://github.com/ceph/ceph-csi-operator/blob/v1.0.4/api/v1/driver_types.go
 - id: kubernetes-insufficient-ephemeral-storage
   says: 'Insufficient ephemeral-storage'
-  means: no eligible node has as much local disk space left as this pod requests
+  means: no eligible node has enough ephemeral-storage (local disk) left for this pod
   cure: Lower the request for ephemeral-storage, or enlarge the disk of /var/lib/kubelet.
   look: ['Object spec.containers.*.resources.requests.ephemeral-storage', 'Node status.allocatable.ephemeral-storage']
   seen: '0/3 nodes are available: 3 Insufficient ephemeral-storage.'

@@ -654,7 +654,7 @@ messages:
   says: 'violates PodSecurity "{level}"'
   in: [rook-ceph, csi-]
   lasts: true
-  means: the namespace allows only pods of the level {level}, but Ceph daemons need disks and directories of the node
+  means: the namespace enforces Pod Security level {level}, but Ceph daemons need disks and directories of the node
   cure: Set the label pod-security.kubernetes.io/enforce of the namespace to privileged, at the source that creates the namespace (GitOps, Talos). Pending pods are then created automatically within minutes.
   look: ['Namespace/{ns} metadata.labels.pod-security\.kubernetes\.io/enforce']
   run:

@@ -221,6 +221,7 @@ messages:
   source: https://github.com/rook/rook/issues/11150
 - id: rook-failed-find-matching-kubernetes-node
   says: 'failed to find matching kubernetes node for "{name}"'
+  if: ['CephCluster spec.storage.nodes.*.name = {name}']
   means: spec.storage.nodes names {name}, but no Kubernetes node has that value in its hostname label
   cure: Set the name in spec.storage.nodes to the value of the label kubernetes.io/hostname of the node, not to its IP address or full domain name.
   look: ['CephCluster spec.storage.nodes.*.name']
@@ -678,7 +679,7 @@ messages:
   source: https://github.com/rook/rook/issues/12670
 - id: rook-unable-find-any-ipv4-address-networks
   says: 'unable to find any IPv4 address in networks ''{range}'''
-  means: this pod has no address in {range}, the network that Ceph is told to use
+  means: this pod has no address in {range}, the network configured for Ceph
   cure: 'If other daemons run in {range}, give this node or its Multus interface an address there. If none does, correct the range where it is set: spec.network.addressRanges of the CephCluster, or public_network or cluster_network in rook-config-override or "ceph config dump". Then delete the pod.'
   risky:
     interrupts: daemons that restart move to the new network, and are cut off unless the other daemons and all clients reach it, so check the routes first

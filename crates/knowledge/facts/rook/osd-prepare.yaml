@@ -106,7 +106,7 @@ messages:
 - id: rook-bootstrap-osd-has-other-caps
   says: 'failed to get or create auth key for client.bootstrap-osd: failed get-or-create-key client.bootstrap-osd: exit status 22'
   lasts: true
-  means: client.bootstrap-osd has other caps than the prepare job asks for, so the mons refuse its key
+  means: the caps of client.bootstrap-osd differ from those that the prepare job requests, so the mons refuse its key
   cure: Give client.bootstrap-osd only the cap mon "allow profile bootstrap-osd". Then restart the operator.
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph auth get client.bootstrap-osd | grep caps'}

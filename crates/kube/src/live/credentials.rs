@@ -47,7 +47,7 @@ pub(super) fn load(user: &AuthInfo) -> Result<(Credentials, Option<Timestamp>), 
     let inline = user.token.as_ref().map(|it| it.expose_secret().as_bytes().to_vec());
     let token = match data_or_file("tokenFile", None, &user.token_file) {
         Err(error) if inline.is_none() => return Err(error),
-        of_file => of_file.ok().flatten().or(inline),
+        of_file => of_file.ok().flatten().filter(|it| !it.trim_ascii().is_empty()).or(inline),
     };
     let token = token.map(|it| checked(&String::from_utf8_lossy(&it))).transpose().map_err(ConnectError::Kubeconfig)?;
     let has_files = user.token_file.is_some() || user.client_certificate.is_some();
@@ -57,8 +57,11 @@ pub(super) fn load(user: &AuthInfo) -> Result<(Credentials, Option<Timestamp>), 
 
 /// Like kubectl, only for a user who has no other credentials.
 pub(super) fn plugin(user: &AuthInfo) -> Option<&ExecConfig> {
-    let has_certificate = user.client_certificate.is_some() || user.client_certificate_data.is_some();
-    let has_token = user.token.is_some() || user.token_file.is_some() || user.auth_provider.is_some();
+    let has_certificate =
+        user.client_certificate.is_some() || user.client_certificate_data.as_ref().is_some_and(|it| !it.is_empty());
+    let has_token = user.token.as_ref().is_some_and(|it| !it.expose_secret().is_empty())
+        || user.token_file.is_some()
+        || user.auth_provider.is_some();
     user.exec.as_ref().filter(|_| !has_certificate && !has_token && user.username.is_none())
 }
 
@@ -68,7 +71,7 @@ pub(super) fn name(plugin: &ExecConfig) -> &str {
 
 fn data_or_file(field: &str, data: Option<&str>, file: &Option<String>) -> Result<Option<Vec<u8>>, ConnectError> {
     let unusable = |what: &str, error: &dyn Error| ConnectError::Kubeconfig(one_line(&format!("{what}: {error}")));
-    match (data, file) {
+    match (data.filter(|it| !it.is_empty()), file) {
         (Some(data), _) => {
             let decoded = STANDARD.decode(String::from_iter(data.split_whitespace()));
             decoded.map(Some).map_err(|error| unusable(&format!("{field}-data"), &error))

@@ -1,6 +1,6 @@
 # Runs several commands in a Ceph container. Each argument is a command as a JSON list. Each result is reported at once,
 # with its length first, so that one command's output cannot pass for another's. Runs on Python 3.6.
-import json, os, subprocess, sys, threading
+import json, os, sys, threading
 
 arguments = [json.loads(argument) for argument in sys.argv[1:]]
 lines = [line for line in arguments if isinstance(line, list)]
@@ -23,6 +23,7 @@ def report(at, result):
         sys.stdout.buffer.flush()
 
 def spawn(line):
+    import subprocess
     try:
         ran = subprocess.Popen(line, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         out, err = ran.communicate()
@@ -41,8 +42,10 @@ def parse(line):
 def connect(command):
     import rados
     # The wrapper adds flags from the container's environment.
-    printed = spawn(command["wrapper"] + ["sh", "-c", 'echo $CEPH_ARGS "$@"', "-"] + command["flags"])[1]
-    flags = printed.decode().replace("--conf=", "--conf ").split()
+    printed = " ".join([os.environ.get("CEPH_ARGS", "")] + command["flags"])
+    if command["wrapper"]:
+        printed = spawn(command["wrapper"] + ["sh", "-c", 'echo $CEPH_ARGS "$@"', "-"] + command["flags"])[1].decode()
+    flags = printed.replace("--conf=", "--conf ").split()
     def take(flag, default):
         if flag not in flags:
             return default

@@ -35,7 +35,7 @@ pub(super) fn client(config: &Config, credentials: &Credentials) -> Result<Clien
         let key = key.map_err(|why| ConnectError::Kubeconfig(format!("the client certificate and key: {why}")))?;
         tls.client_auth_cert_resolver = Arc::new(SingleCertAndKey::from(key));
     }
-    let name = config.tls_server_name.clone().map(ServerName::try_from).transpose();
+    let name = config.tls_server_name.clone().filter(|it| !it.is_empty()).map(ServerName::try_from).transpose();
     let name = name.map_err(|error| tls_error(format!("tls-server-name: {error}")))?;
     let token = credentials.token.clone().map(Into::into);
     let auth_info = AuthInfo { token, token_file: None, exec: None, ..config.auth_info.clone() };

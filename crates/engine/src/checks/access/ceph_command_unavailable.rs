@@ -7,7 +7,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Tex
 use crate::checks::common::age::ago;
 use crate::checks::common::health::refuses_key;
 use crate::checks::mon::{Quorum, existed, quorum};
-use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, Why, optional};
+use crate::facts::{Cluster, Facts, Gap, NO_WEBSOCKETS, Settled, Unknown, Why, optional};
 use crate::lang::cause;
 use crate::say;
 use crate::shell::{Command, Effect};
@@ -105,6 +105,10 @@ fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, 
     let toolbox = CephShell::Toolbox { ns: cluster.ns.clone() };
     let remedy =
         Remedy::advice(fix).step(Command::ceph_tool(Effect::Reads, toolbox, "ceph status --connect-timeout 5", ""));
+    let remedy = match &unknown.why {
+        Why::Unreachable(why) if why.contains(NO_WEBSOCKETS) => Remedy::proved(remedy.summary),
+        _ => remedy,
+    };
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).evidence([Evidence::unknown(unknown)])
 }
 
@@ -133,6 +137,10 @@ fn decode(why: &Why) -> Option<(Text, Text)> {
         Why::Forbidden(_) => (
             say!("exec into pods is not permitted"),
             say!("allow `get` and `create` on `pods/exec` in the cluster's namespace, or run with --no-exec"),
+        ),
+        Why::Unreachable(why) if why.contains(NO_WEBSOCKETS) => (
+            say!("a proxy in front of the API server refuses WebSockets"),
+            say!("have the proxy forward the headers Upgrade and Connection, or connect to the API server directly"),
         ),
         Why::Unreachable(_) => {
             (say!("no pod could run the command"), say!("bring up a toolbox, operator or monitor pod"))

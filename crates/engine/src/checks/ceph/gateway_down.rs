@@ -45,8 +45,9 @@ pub(super) const CODE: &str = "NVMEOF_GATEWAY_DOWN";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
-    let (rows, health) = both(facts.gateway_pods(), facts.ceph_health().settled())?;
-    let servers = if facts.installed(kinds::NFS)? { facts.list::<Nfs>(Some(&cluster.ns), Select::all())? } else { &[] };
+    let servers =
+        if facts.installed(kinds::NFS)? { facts.list::<Nfs>(Some(&cluster.ns), Select::all()) } else { Ok(&[][..]) };
+    let ((rows, health), servers) = both(both(facts.gateway_pods(), facts.ceph_health().settled()), servers)?;
     let (nfs, mut gaps) = serving(facts, rows, |row| lettered(row, "rook-ceph-nfs-"))?;
     let (nvmeof, more) = serving(facts, rows, |row| lettered(row, "rook-ceph-nvmeof-"))?;
     gaps.extend(more);

@@ -179,7 +179,7 @@ fn finding(
     };
     let summary = match worst {
         Some(("MDS_ALL_DOWN", ..)) if failed => {
-            summary.with_headline(say!("{} is offline: a command has marked it as not joinable", whose))
+            summary.with_headline(say!("{} is offline: a command set joinable to false, so no MDS may serve it", whose))
         }
         Some(("MDS_ALL_DOWN", ..)) => summary.with_headline(say!("{} is offline, with no active MDS", whose)),
         None if trouble.laggy.is_empty() => {

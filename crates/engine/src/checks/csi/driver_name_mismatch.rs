@@ -98,10 +98,21 @@ fn finding(driver: &str, users: &Users<'_>, drivers: &BTreeSet<&str>) -> Finding
     let classes = class_objects(users.classes.iter().copied());
     let named = listed(&classes);
     let summary = match (classes.is_empty(), users.attachments.len()) {
-        (true, attached) => say!("{} attached volumes use {}, which nothing serves", attached, driver),
-        (false, 0) => say!("{} references driver {}, which nothing serves", named, driver),
+        (true, attached) => say!("{} attached volumes use {}, which nothing serves", attached, driver)
+            .with_headline(say!("{} attached volumes use driver {}, which is not deployed", attached, driver)),
+        (false, 0) => say!("{} references driver {}, which nothing serves", named, driver).with_headline(say!(
+            "{} uses driver {}, which is not deployed",
+            named,
+            driver
+        )),
         (false, attached) => {
             say!("{} and {} attached volumes reference driver {}, which nothing serves", named, attached, driver)
+                .with_headline(say!(
+                    "{} and {} attached volumes use driver {}, which is not deployed",
+                    named,
+                    attached,
+                    driver
+                ))
         }
     };
     let remedy = if users.attachments.is_empty() {

@@ -322,7 +322,7 @@ fn finding(facts: &Facts<'_>, group: &[UnusableVolume<'_>]) -> Result<Option<Fin
     let others: Vec<ObjectRef> = also.into_iter().filter(|object| !objects.contains(object)).collect();
     objects.extend(others);
     let pvc = ObjectRef::of::<Claim>(&at.claim.metadata);
-    let summary = say!("{} cannot use its Ceph volume {}: {}", name_some(&objects, 0), pvc.name, cause(&why));
+    let summary = say!("{} cannot use its PVC {}: {}", name_some(&objects, 0), pvc.name, cause(&why));
     Ok(about(Severity::Critical, &objects, summary, remedy).map(|finding| {
         finding
             .at(group.iter().map(|told| Place::node(&told.at.pod.spec.node_name)))

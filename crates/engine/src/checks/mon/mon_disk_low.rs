@@ -98,7 +98,7 @@ fn reported(cluster: &Cluster, mons: &[Mon<'_>], code: &str, severity: Severity,
             return finding.detail(code).at(places(id, mon.and_then(|mon| mon.node))).evidence([quoted]);
         }
         let summary = say!("the disk holding a monitor's store is filling up: {}", detail).with_headline(say!(
-            "the disk with the store of mon.{} is filling up (Ceph: {})",
+            "the data disk of mon.{} is filling up (Ceph: {})",
             id,
             detail
         ));

@@ -130,7 +130,7 @@ fn finding(
         clauses(pods.iter().map(who))
     )
     .with_headline(say!(
-        "{} pods have the address {} in {}: its IPAM is host-local, which knows only its own node",
+        "{} pods have the address {} in {}: its host-local IPAM allocates addresses separately on each node",
         pods.len(),
         address,
         full

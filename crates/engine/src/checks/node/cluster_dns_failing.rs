@@ -76,7 +76,12 @@ fn nobody(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (meta, object) = (&idle.metadata, ObjectRef::of::<Deployment>(&idle.metadata));
     let replicas = idle.spec.replicas.unwrap_or(1);
     let summary =
-        say!("DNS has no pods (Deployment {} requests {}): names do not resolve in the cluster", meta.name, replicas);
+        say!("DNS has no pods (Deployment {} requests {}): names do not resolve in the cluster", meta.name, replicas)
+            .with_headline(say!(
+                "DNS has no pods (Deployment {} is scaled to {}): names do not resolve in the cluster",
+                meta.name,
+                replicas
+            ));
     let fix = Remedy::proved(say!("find out who scaled it down, and scale it back up"))
         .step(Mutation::scale(&meta.namespace, &meta.name, 2).into());
     let evidence = Evidence::field(&object, "spec.replicas", replicas);

@@ -52,8 +52,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut gaps = Vec::new();
     let cluster = known(facts.ceph_cluster().settled()?, &mut gaps);
     let events = known(facts.cluster_events().settled()?, &mut gaps).unwrap_or_default();
-    // Since Rook 1.19.2, some failures appear only in the log.
-    known(operator_log(facts).settled()?, &mut gaps);
+    // Since Rook 1.19.2, some failures appear only in the log. It is read last, so the resources do not wait for it.
+    let mut of_resources = Vec::new();
+    let (log, resources) = both(operator_log(facts).settled(), failed_resources(&facts.fresh(), &mut of_resources))?;
+    known(log, &mut gaps);
     let failing = still_failing(facts, events)?.into_iter().map(|said| {
         let (words, is_first_try) = (said.words, is_first_try(facts, &said)?);
         let finding = rule_limit::explain(facts, words, finding(said))?;
@@ -68,7 +70,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if !findings.iter().any(is_cluster) {
         findings.extend(cluster.and_then(failed_condition));
     }
-    findings.extend(failed_resources(&facts.fresh(), &mut gaps)?);
+    findings.extend(resources);
+    gaps.extend(of_resources);
     Ok(Answered::judged(findings).blind(gaps))
 }
 

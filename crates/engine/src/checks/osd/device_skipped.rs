@@ -228,7 +228,7 @@ fn finding(
     let context = (!unlisted.is_empty())
         .then(|| Evidence::field(&ObjectRef::pod_row(pod, &pod.ns, ""), "not asked for", unlisted.join(", ")));
     let summary = say!("devices on {} are not used: {}", pod.node, reasons).with_headline(say!(
-        "Rook creates no OSD on these devices of {}: {}",
+        "Rook skipped these devices on {}: {}",
         pod.node,
         reasons
     ));

@@ -192,6 +192,11 @@ fn on_bucket(cluster: &Cluster, bucket: &str, flags: &[String], nodes: &[NodeRow
             (Severity::Warning, say!("{} is set on {} {}, which has no OSD", list, kind, bucket))
         }
         (None, Some(kind)) => (Severity::Warning, say!("{} is set on {} {}", list, kind, bucket)),
+        _ if list == NOUP => (
+            Severity::Warning,
+            say!("{} is set on {}", list, bucket)
+                .with_headline(say!("the noup flag on {} keeps its OSDs from coming up", bucket)),
+        ),
         _ => (Severity::Warning, say!("{} is set on {}", list, bucket)),
     };
     let found = match node {

@@ -119,11 +119,7 @@ fn finding(cluster: &Cluster, what: &str, rollouts: &[&Rollout<'_>]) -> Finding 
         _ => (
             what,
             say!("{} OSDs were restarted without a new image; only this changed: {}", rollouts.len(), what)
-                .with_headline(say!(
-                    "{} OSDs were restarted without a new image, for this change alone: {}",
-                    rollouts.len(),
-                    what
-                )),
+                .with_headline(say!("{} OSDs were restarted only because of this change: {}", rollouts.len(), what)),
         ),
     };
     let remedy = Remedy::advice(say!(

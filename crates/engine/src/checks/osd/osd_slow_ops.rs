@@ -298,7 +298,8 @@ fn in_osds(cluster: &Cluster, suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, no
                 .step(unset_flag(cluster, "nodown", None).when("when the maintenance is over")),
         ),
         _ => (
-            say!("requests are blocked on {}, which points to the network or to one hung OSD", osds),
+            say!("requests are blocked on {}, which points to the network or to one hung OSD", osds)
+                .with_headline(say!("requests are blocked on {}: suspect the network or a hung OSD", osds)),
             Remedy::proved(say!(
                 "look for an unresponsive OSD (it is not one of those with blocked requests), then check the network between the nodes"
             )),

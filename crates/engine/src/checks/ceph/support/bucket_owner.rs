@@ -83,7 +83,8 @@ fn finding(
             );
             if is_first {
                 (
-                    say!("{} gets 403: {} names the same bucket {}, and has taken it", object, other, bucket),
+                    say!("{} gets 403: {} names the same bucket {}, and has taken it", object, other, bucket)
+                        .with_headline(say!("{} gets 403: {} took over its bucket {}", object, other, bucket)),
                     say!(
                         "{}. Then {}, which ends the access of the other OBC, also to what it has written",
                         own_bucket,

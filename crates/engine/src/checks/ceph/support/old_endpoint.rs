@@ -150,7 +150,7 @@ impl Gateway<'_> {
         }
         let obcs: Vec<_> = stale.iter().map(|(it, _)| ObjectRef::of::<BucketClaim>(&it.metadata)).collect();
         let summary = say!(
-            "the S3 endpoint {} of {} is not the one that the object store advertises, and fails: {}",
+            "the S3 endpoint {} of {} is not the store's current one, and fails: {}",
             failure.address,
             name_some(&obcs, 0),
             lang::cause(&failure.error)
@@ -192,9 +192,9 @@ impl Gateway<'_> {
                 names
             )
             .with_headline(say!(
-                "the S3 endpoint is now {}, and no recent request from {} has succeeded there",
-                it.spec.endpoint.to_string(),
-                names
+                "{} may still use the old S3 endpoint, with no recent success at the new one ({})",
+                names,
+                it.spec.endpoint.to_string()
             )),
             None => say!(
                 "the S3 gateway's Service was changed (now port {}), and its log has no recent request of {}",
@@ -202,9 +202,9 @@ impl Gateway<'_> {
                 names
             )
             .with_headline(say!(
-                "the S3 gateway has moved to port {}, and no recent request from {} has reached it",
-                history.ports(),
-                names
+                "{} may still use the old S3 port, with no recent request to the new one ({})",
+                names,
+                history.ports()
             )),
         };
         let (pods, meta) = (silent.iter().map(|it| it.pod), &first.pod.metadata);

@@ -39,7 +39,14 @@ pub(crate) fn cause(facts: &Facts<'_>, pools: &[&Pool]) -> Result<Option<(Text, 
         replicas,
         pool.size,
         pool.pool_name
-    );
+    )
+    .with_headline(say!(
+        "{} is down and out, and the other OSDs can hold only {} of the {} replicas of pool {}",
+        names(down.iter().map(|osd| osd.id)),
+        replicas,
+        pool.size,
+        pool.pool_name
+    ));
     let (ns, id) = (&cluster.ns, first.id);
     let name = deployment(id);
     let remedy = Remedy::proved(say!("if the disk of osd.{} works, start the OSD and mark it in. If it is dead, put in an empty disk", id).then_losing(say!("a purged OSD cannot come back with its data, so keep its disk until all PGs are clean"),say!("Then, only if all PGs are active, purge the OSD (osd purge), delete Deployment {} and restart the operator, which creates a new OSD", name)))

@@ -40,8 +40,13 @@ pub(crate) fn explain(facts: &Facts<'_>, group: &[Waiting<'_>], finding: Finding
     let summary = say!(
         "Ceph rejects new volumes on CephFS {}: the CSI user may only use pools with a tag that is missing from {}",
         filesystem,
+        listed(named.clone())
+    )
+    .with_headline(say!(
+        "CSI cannot create volumes on CephFS {}: a required pool tag is missing from {}",
+        filesystem,
         listed(named)
-    );
+    ));
     let remedy = Remedy::proved(say!("set the missing tags; pending PVCs then proceed automatically"));
     let remedy = pools.iter().fold(remedy, |remedy, (pool, tag)| {
         let (pool, role) = (pool.pool_name.clone(), tag.to_string());

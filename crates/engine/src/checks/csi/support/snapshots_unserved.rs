@@ -50,7 +50,7 @@ fn finding(controller: &Plugin<'_>, waiting: &[&VolumeSnapshot]) -> Option<Findi
         first.metadata.name
     )
     .with_headline(say!(
-        "VolumeSnapshot {} is not taken: the controller of {} has no csi-snapshotter sidecar",
+        "VolumeSnapshot {} cannot become ready: the controller of {} has no csi-snapshotter sidecar",
         first.metadata.name,
         driver
     ));

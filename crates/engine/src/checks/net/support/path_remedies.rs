@@ -59,7 +59,13 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
             restore_route(node, first.to),
         ),
         (Mechanism::Unreachable, None) => (
-            say!("no traffic gets through on {} {}", network, place),
+            {
+                let summary = say!("no traffic gets through on {} {}", network, place);
+                match fault.peer {
+                    None => summary.with_headline(say!("{} is cut off from {}", node, network)),
+                    Some(_) => summary,
+                }
+            },
             Remedy::proved(say!(
                 "check the link, the VLAN, the routes and the firewall of {}; do not restart any daemon",
                 node

@@ -66,7 +66,12 @@ fn finding(cluster: &Cluster, &Outlier { id, latency, ops, throttling, reason }:
             Evidence::ceph("tell dump_osd_network", format!("to {name}: {own} ms")),
         ),
         _ => (
-            say!("{} takes {} ms for a commit, where its peers take {} ms", name, own, peers),
+            say!("{} takes {} ms for a commit, where its peers take {} ms", name, own, peers).with_headline(say!(
+                "{} takes {} ms for a commit to disk (similar OSDs: {} ms)",
+                name,
+                own,
+                peers
+            )),
             Evidence::ceph("osd perf", format!("{name}: commit_latency {own} ms")),
         ),
     };

@@ -34,7 +34,8 @@ pub(crate) fn leases<'s>(facts: &Facts<'s>) -> Result<Late<'s>, Gap> {
 
 pub(crate) fn finding(lease: &Lease) -> Finding {
     let (node, renewed) = (&lease.metadata.name, lease.spec.renew_time);
-    let summary = say!("node {} is down or cut off: its kubelet neither renews its Lease nor answers", node);
+    let summary = say!("node {} is down or cut off: its kubelet neither renews its Lease nor answers", node)
+        .with_headline(say!("node {} is down or cut off, though Kubernetes still shows it as Ready", node));
     let remedy = Remedy::proved(say!("check its power, network and kubelet; Kubernetes will mark it NotReady shortly"))
         .step(Command::reads("systemctl status kubelet").on(node));
     let evidence = renewed.map(|at| Evidence::field(&ObjectRef::of::<Lease>(&lease.metadata), "spec.renewTime", at));

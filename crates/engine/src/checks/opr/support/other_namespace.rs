@@ -66,7 +66,11 @@ fn finding(ns: &str, object: ObjectRef, Status { obstacle, error, since, .. }: S
             (say!("{} gets no Secret: its store allows no users in namespace {}", object, own), Remedy::proved(allow))
         }
         _ if object.kind == kinds::STORE_USER.kind => (
-            say!("{} gets no Secret: Rook looks for its CephCluster in a namespace that has none", object),
+            say!("{} gets no Secret: Rook looks for its CephCluster in a namespace that has none", object)
+                .with_headline(say!(
+                    "{} gets no Secret: Rook looks for the CephCluster in the wrong namespace",
+                    object
+                )),
             Remedy::proved(say!("set its spec.clusterNamespace to {}, and {}", ns, allow)),
         ),
         _ => (

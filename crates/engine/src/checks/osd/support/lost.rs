@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::walk::{Osd, Stop, walk};
-use crate::checks::common::hostnames::bound_node;
+use crate::checks::common::hostnames::{bound_node, node_of};
 use crate::checks::common::osds::{is_crush_host, is_osd_starting};
 use crate::checks::osd::{OsdPods, by_osd, deployed};
 use crate::facts::{Facts, Gap, Settled, Unknown, both, known};
@@ -83,9 +83,16 @@ impl<'s> Sight<'s> {
         self.lost = lost.collect();
     }
 
-    /// A pod that is not placed names its node in its selector.
+    /// A pod that is not placed names its node in its selector, and CRUSH by its hostname label.
     fn find_hosts(&mut self, facts: &Facts<'s>) -> Result<(), Gap> {
-        let ns = &facts.cluster()?.ns;
+        let (ns, is_own) = (&facts.cluster()?.ns, !facts.cluster()?.external);
+        let of_crush = self
+            .lost
+            .iter_mut()
+            .filter(|osd| is_own && !osd.host.is_empty() && osd.pods.as_ref().and_then(OsdPods::node).is_none());
+        for (osd, node) in facts.each(of_crush, |facts, osd| node_of(facts, &osd.host))?.seen {
+            osd.host = node.name;
+        }
         let unplaced = self.lost.iter_mut().filter(|osd| osd.host.is_empty());
         let unplaced: Vec<_> =
             unplaced.filter_map(|osd| Some((osd.pods.as_ref()?.rows.first()?.name.clone(), osd))).collect();
