@@ -96,7 +96,7 @@ pub(super) async fn run(
             let why = say!("a guard fails, so --yes does not apply: try again later, or confirm in a terminal");
             return refuse(session, document, why.into());
         }
-        let details = || Ok(explain::run(placed.check.code, Format::Human, session.lang, session.screen)?);
+        let details = || explain::run(placed.check.code, Format::Human, session.lang, session.screen);
         if !confirmed(session, flags.yes, unaccepted, details).await? {
             let why = match &unaccepted.iter().map(|it| it.name()).collect::<Vec<_>>()[..] {
                 [] => say!("add --yes, or confirm in a terminal"),
