@@ -6,7 +6,7 @@ use super::{Finding, Report, headline};
 use crate::check::{Check, Confidence};
 use crate::checks::ALL;
 use crate::checks::mon::quorum_lost;
-use crate::checks::node::node_rebooted;
+use crate::checks::node::{node_rebooted, pasted_error};
 use crate::clean::sentence;
 use crate::diagnosis::Placed;
 use crate::lang::page::{Block, blocks};
@@ -164,7 +164,8 @@ impl Title {
                 (cause, Some(say!("symptom: {}", symptom).told(lang)))
             }
             (_, Some(cause)) if fits(&symptom) => (symptom, Some(cause)),
-            _ => match check.and_then(|it| finds(it, lang)) {
+            // That a paste has an error is no news.
+            _ => match check.filter(|it| it.code != pasted_error::CHECK.code).and_then(|it| finds(it, lang)) {
                 Some(finds) => (finds, Some(sentence.clone())),
                 None => (sentence.clone(), None),
             },

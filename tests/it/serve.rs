@@ -493,7 +493,9 @@ fn capture_of_a_served_bundle_is_served_whole() {
     let second = Served::start(&[file.to_str().unwrap()]);
     let table = second.shown("-n rook-ceph get cephcluster");
     assert!(table.contains("HEALTH_OK") && table == first.shown("-n rook-ceph get cephcluster"), "{table}");
-    assert_eq!(run(&second, &["-n", "rook-ceph"]).status.code(), Some(0));
+    // The lab had stopped its ceph-csi-operator.
+    let verdict = text(&run(&second, &["-n", "rook-ceph", "-q"]).stdout);
+    assert!(verdict.contains("rook-ceph/rook-ceph: 1 root cause (CSI019)"), "{verdict}");
 }
 
 #[test]

@@ -115,17 +115,31 @@ fn short_forms_keep_what_a_person_must_know() {
 }
 
 #[test]
+fn screen_keeps_the_power_cycle_of_a_fenced_node() {
+    let fixture = Fixture::serve(capture("node-out-of-service"));
+    let ready = fixture.double.object("", "nodes", "node1").unwrap()["status"]["conditions"].clone();
+    fixture.double.change(|cluster| {
+        cluster.edit("", "nodes", "node4", |it| {
+            it["spec"]["taints"].as_array_mut().unwrap().truncate(1);
+            it["status"]["conditions"] = ready.clone();
+        });
+    });
+    let screen = fixture.run("--only NODE011");
+    assert!(screen.says("out-of-service") && screen.says("power-cycled"), "{screen:?}");
+}
+
+#[test]
 fn mon_is_not_failed_over_while_the_operator_is_stopped() {
-    let is_blocked = |replicas: u32| {
+    let is_blocked = |is_stopped: bool| {
         let fixture = Fixture::serve(capture("mon-store-corrupt"));
         fixture.double.change(|cluster| {
-            cluster.edit("rook-ceph", "deployments", "rook-ceph-operator", |it| {
-                (it["spec"]["replicas"], it["status"]["readyReplicas"]) = (replicas.into(), replicas.into());
-            });
+            for pod in super::heal::names(cluster, "rook-ceph", "rook-ceph-operator-").iter().filter(|_| is_stopped) {
+                cluster.remove("rook-ceph", "pods", pod);
+            }
         });
         fixture.run("fix MON004 --set choice=b --dry-run").says("requires that the Rook operator is running")
     };
-    assert_eq!([0, 1].map(is_blocked), [true, false]);
+    assert_eq!([true, false].map(is_blocked), [true, false]);
 }
 
 #[test]

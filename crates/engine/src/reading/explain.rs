@@ -129,7 +129,8 @@ impl Candidate {
             finding.summary = match self.only_defines_health_code() && finding.summary != pasted_error::unattributed() {
                 true => {
                     let whole = say!("{}: {}", finding.summary, cause);
-                    match &finding.detail {
+                    let is_health_code = |it: &&String| it.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+                    match finding.detail.as_ref().filter(is_health_code) {
                         Some(code) => whole.with_headline(say!("{}, because {}", say!("Ceph reports {}", code), cause)),
                         None => whole,
                     }

@@ -37,9 +37,11 @@ impl Command {
     /// Its undecided preconditions that no plan can test.
     #[doc(hidden)]
     pub fn conditions_for_person(&self) -> Vec<Text> {
+        use Precondition::{HasRebooted, IsAbovePoolUse, IsNotBeingRepaired, IsNotInMaintenance};
         let Verdict::Unknown(all) = &self.verdict else { return Vec::new() };
         let is_untested = |it: &&Precondition| {
-            !it.is_guarded() || matches!(it, Precondition::IsNotBeingRepaired(_) | Precondition::IsNotInMaintenance(_))
+            !it.is_guarded()
+                || matches!(it, IsNotBeingRepaired(_) | IsNotInMaintenance(_) | HasRebooted(_) | IsAbovePoolUse { .. })
         };
         all.iter().filter(is_untested).map(Precondition::condition).collect()
     }
