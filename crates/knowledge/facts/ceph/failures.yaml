@@ -137,8 +137,6 @@ failures:
   says: ['load rocksdb options failed', 'rocksdb: Invalid argument: Could not find option']
   means: RocksDB rejects one of its options
   cure: correct bluestore_rocksdb_options or bluestore_rocksdb_options_annex in Ceph's configuration; leave its disk alone
-  run:
-  - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config dump | grep rocksdb'}
   lacks: []
   seen: 'rocksdb: do_open load rocksdb options failed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/kv/RocksDBStore.cc
