@@ -47,13 +47,13 @@ mod tests {
                 &["auth: failed to load keyring: (5) Input/output error", "monclient: keyring not found"],
                 "reject its key",
             ),
-            (&["found device: '", "no disk found with OSD ID 5"], "gone, renamed"),
+            (&["found device: '", "no disk found with OSD ID 5"], "disk is gone"),
             (&["no disk found with OSD ID 5", "found device: /dev/sdb", "OSD id 3 != my id 5"], "another OSD"),
             (&["OSD id 3 != my id 5"], "another OSD"),
             (&["+ ceph-volume raw list /dev/sda /dev/sdb", "{}", "no disk found with OSD ID 5"], "lists no OSD at all"),
-            (&["+ ceph-volume raw list /dev/sda", "{", "}", "no disk found with OSD ID 5"], "gone, renamed"),
+            (&["+ ceph-volume raw list /dev/sda", "{", "}", "no disk found with OSD ID 5"], "disk is gone"),
             (&["stderr: failed to read label for /dev/vg/lv: (5) Input/output error"], "I/O error"),
-            (&["stderr: failed to read label for /dev/vg/lv: (2) No such file or directory"], "gone, renamed"),
+            (&["stderr: failed to read label for /dev/vg/lv: (2) No such file or directory"], "disk is gone"),
             (&["** ERROR: osd init failed: (5) Input/output error"], "fails to read"),
         ] {
             let lines = lines.iter().map(|text| LogLine { at: None, text: (*text).to_owned() });
