@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Session, Went, one};
 use crate::check::{FixKind, Severity};
+use crate::checks::ceph::recent_crash;
 use crate::cli::Fix;
 use crate::commands::question::suppressions;
 use crate::diagnosis::{Diagnosis, Placed, Status};
@@ -29,13 +30,17 @@ pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Ex
                 diagnosis.cluster.is_some() && diagnosis.outcomes.iter().all(|it| it.status != Status::Unknown);
             if roots.is_empty() {
                 session.complain(&match diagnosis.degraded().degradations.first() {
-                    Some(state) => say!("there is no root cause to fix yet, but {}: diagnose again", state.summary),
+                    Some(state) => say!("there is no root cause to fix, but {}", state.summary),
                     None if !is_known => say!("no fault was found, but some checks lacked data"),
                     None if tried.is_empty() => say!("there is nothing to fix"),
                     None => say!("no root cause is left"),
                 });
-                let is_fixable =
-                    |it: &&Placed| it.finding.severity == Severity::Info && it.finding.remedy.fix == FixKind::Auto;
+                // Other notes that can be fixed are about maintenance in progress, or about what someone has muted.
+                let is_fixable = |it: &&Placed| {
+                    it.check.code == recent_crash::CHECK.code
+                        && it.finding.severity == Severity::Info
+                        && it.finding.remedy.fix == FixKind::Auto
+                };
                 for note in diagnosis.findings.iter().filter(is_fixable).filter(|_| tried.is_empty()).take(NOTES) {
                     session.complain(&say!("`fix {}` fixes a note: {}", note.check.code, note.finding.summary));
                 }

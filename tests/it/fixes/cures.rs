@@ -165,6 +165,24 @@ fn default_route_and_host_local_go_in_one_plan_where_whereabouts_runs() {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn without_a_root_cause_fix_suggests_archiving_a_crash_but_not_ending_maintenance() {
+    let crashed = Fixture::of("CEPH013-old-crash").run("fix --all --yes");
+    assert!(crashed.says("`fix CEPH013` fixes a note"), "{crashed:?}");
+    let maintained = Fixture::of("quiet-noout-and-cordon").run("fix --all --yes");
+    assert!(maintained.code == Some(0) && !maintained.says("noout"), "{maintained:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn manual_step_is_shown_as_a_comment_before_its_question() {
+    let ran = Fixture::of("CSI010-flex-volumes-on-another-pool").typed("fix CSI010", "n\n");
+    let (before, _) = ran.stdout.split_once("Take this step?").unwrap_or_else(|| panic!("{ran:?}"));
+    let commands = Vec::from_iter(before.lines().filter(|it| it.contains("kubectl ")));
+    assert!(!commands.is_empty() && commands.iter().all(|it| it.contains("# kubectl ")), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn fix_of_a_symptom_in_a_terminal_takes_its_cause() {
     let ran = Fixture::serve(capture("csi-wrong-pool")).typed("fix CSI010", "n\n");
     assert!(ran.says("StorageClass new · parameters, deleted and created again") && ran.says("Apply?"), "{ran:?}");

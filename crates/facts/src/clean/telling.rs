@@ -15,10 +15,10 @@ static NOISE: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(r#" \\?"[0-9a-f]{64}\\?"|\([0-9a-f-]{36}\)|rpc error: code = (?:Unknown|Internal) desc = | ?': StdinData: … *$"#).ok()
 });
 
-/// What follows an error: the further fields of a structured log line, a stack trace, a usage text.
+/// What follows an error: the further fields of a structured log line, a stack trace, the usage text of a Go program.
 static TRAILER: LazyLock<Option<Regex>> = LazyLock::new(|| {
     let fields = r#"( (?:err|error)="(?:[^"\\]|\\.)*")(?: [A-Za-z0-9_."-]+=.*)"#;
-    Regex::new(&format!(r"{fields}|(?: goroutine [0-9]+ \[| Usage:| usage: | stack backtrace:).*")).ok()
+    Regex::new(&format!(r"{fields}|(?: goroutine [0-9]+ \[| Usage:| stack backtrace:).*")).ok()
 });
 
 /// The replacement of a dump. Some programs report their error inside the JSON.
@@ -82,6 +82,13 @@ mod tests {
         ] {
             assert!(telling(&message, 50).contains("is immutable"), "{message}");
         }
+    }
+
+    #[test]
+    fn argparse_prints_its_error_after_the_usage() {
+        let usage = "[--data DATA] ".repeat(9);
+        let message = format!("failed: usage: ceph-volume {usage}ceph-volume: error: unrecognized arguments: --bogus");
+        assert!(telling(&message, 50).ends_with("unrecognized arguments: --bogus"));
     }
 
     #[test]

@@ -6,10 +6,10 @@ use super::support::events::{newest_by, pod_of, subject};
 use super::support::failing_apps::{failing, last_run, unless_blind};
 use super::support::fault::Fault;
 use super::support::volume_fault::{Reason, Use};
-use super::support::{dead_mount, file_limits, mounts};
+use super::support::{dead_mount, file_limits, mounts, ready_pods};
 use super::{ceph_classes, claim_place};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::age::is_young;
 use crate::checks::common::applications::troubles;
 use crate::checks::common::findings::{about, grouped, name_some};
@@ -34,7 +34,8 @@ check! {
     /// the CSI plugin pod; this is therefore checked wherever a StorageClass has `mounter: fuse`. If a limit is hit:
     /// the filesystem's limit.
     ///
-    /// Also the mounts that CSI027 inspects: one that is full or returns an error counts even if its pod is Ready.
+    /// Also the mounts that CSI027 inspects: one that is full or returns an error counts even if its pod is Ready. Of up to
+    /// eight that work, the Ready pod's log is read: repeated space or I/O errors about a path on the volume count too.
     ///
     /// # Why it matters
     /// The volume is created and mounted, and every Rook pod is healthy, so it looks like an application fault. Usually
@@ -78,13 +79,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     pods.extend(grouped(of_files.map(|event| (subject(event), event))));
     let is_ceph = |pvc: &Claim| classes.contains_key(pvc.spec.storage_class_name.as_str());
     let mut of_fuse = Vec::new();
-    let ((behind, measured), (unready, mut unread)) = both(
+    let ((behind, measured), ((unready, mut unread), (ready, of_ready))) = both(
         both(dead_mount::left_behind(facts, &classes, &mut of_fuse), measured(facts)),
-        unready(&facts.fresh(), &is_ceph),
+        both(unready(&facts.fresh(), &is_ceph), ready(facts)),
     )?;
-    unread.extend(of_fuse);
+    unread.extend(of_fuse.into_iter().chain(of_ready));
     if (pods.is_empty()
         && unready.is_empty()
+        && ready.is_empty()
         && behind.is_empty()
         && measured.seen.is_empty()
         && measured.blind.is_empty())
@@ -116,7 +118,35 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let findings = facts.each(groups.into_values(), |facts, group| finding(facts, group))?;
     let gaps = [told.blind, measured.blind, unseen, unread, unnoticed.blind, findings.blind].into_iter().flatten();
-    Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(gaps))
+    let mut findings: Vec<Finding> = findings.seen.into_iter().filter_map(|(_, finding)| finding).collect();
+    let is_new = |own: &Finding| findings.iter().all(|it| it.objects.first() != own.objects.first());
+    let ready: Vec<Finding> = ready.into_iter().filter(is_new).collect();
+    findings.extend(ready);
+    Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// Ready pods whose log contradicts a working mount. Only a limit of CephFS explains that: the volume is not full or dead.
+fn ready(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
+    let (errors, mut gaps) = ready_pods::logged_errors(facts)?;
+    let read = facts.each(errors, |facts, &ready_pods::LoggedError { pod, container, pvc, fault, line }| {
+        let Some(at) = used(facts, pod, container, pvc)? else { return Ok(None) };
+        let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
+        let evidence = Evidence::log(ns, name, container, line);
+        if file_limits::reason(facts, fault, &line.text, &at)?.is_some() {
+            return finding(facts, &[UnusableVolume { fault, said: Some(evidence), since: None, at }]);
+        }
+        let pod_ref = ObjectRef::pod(pod);
+        let summary = say!(
+            "{} is Ready, but keeps logging errors about its PVC {}, although the mount responds and has space",
+            name_some(std::slice::from_ref(&pod_ref), 0),
+            pvc.metadata.name
+        );
+        let remedy = Remedy::guided(say!("find out from the pod's log which operation fails, and since when"));
+        let places = [Place::node(&pod.spec.node_name), claim_place(ns, &pvc.metadata.name)];
+        Ok(Some(Finding::warning(pod_ref, summary, remedy).symptom().at(places).evidence([evidence])))
+    })?;
+    gaps.extend(read.blind);
+    Ok((read.seen.into_iter().filter_map(|(_, finding)| finding).collect(), gaps))
 }
 
 /// The mounts that are full or fail on their node, whether or not the application shows it.

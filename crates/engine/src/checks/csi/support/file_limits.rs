@@ -14,6 +14,7 @@ use crate::state::State;
 
 /// Stray directories are split since (pull request 33479 of Ceph).
 const SPLITS_STRAYS: (u32, u32, u32) = (16, 0, 0);
+const FRAGMENT_LIMIT: &str = "mds_bal_fragment_size_max";
 /// Keywords a program logs when deleting, in lower case.
 const DELETES: &[&str] = &["remov", "unlink", "rmdir", "delet", "rename", "rm: "];
 
@@ -90,7 +91,10 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
         let reason = Reason::new(say!("the filesystem's pool is full, not the PVC"), remedy, evidence);
         return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));
     }
-    let more = set_mds_option(cluster, "mds_bal_fragment_size_max", "200000").when("if the limit is lower now");
+    if let Some(reason) = lowered_limit(facts)? {
+        return Ok(Some(reason));
+    }
+    let more = set_mds_option(cluster, FRAGMENT_LIMIT, "200000").when("if the limit is lower now");
     if !deletes {
         let why = say!(
             "one of its directories has more entries than CephFS allows (mds_bal_fragment_size_max); a full PVC is reported as quota exceeded"
@@ -116,6 +120,21 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
         ),
     };
     Ok(Some(Reason::new(why, Remedy::proved(fix).step(more), Vec::new())))
+}
+
+/// The limit on the entries of a directory, if it is set below its default for all MDS daemons.
+fn lowered_limit(facts: &Facts<'_>) -> Result<Option<Reason>, Gap> {
+    const DEFAULT: u64 = 100_000;
+    let options = optional(facts.ceph_options())?.unwrap_or_default();
+    let set_in =
+        |section| options.iter().find(|it| it.name == FRAGMENT_LIMIT && it.section == section && it.mask.is_empty());
+    let lowered = set_in("mds").or(set_in("global")).filter(|it| it.value.parse().is_ok_and(|it: u64| it < DEFAULT));
+    let Some(set) = lowered else { return Ok(None) };
+    let why = say!("{} is lowered to {}, so CephFS refuses more entries in a directory", FRAGMENT_LIMIT, set.value);
+    let remove = CephChange::Config { section: set.section.clone(), name: FRAGMENT_LIMIT.into(), value: None };
+    let remedy = Remedy::proved(say!("remove {} from the Ceph config: the default is {}", FRAGMENT_LIMIT, DEFAULT));
+    let evidence = Evidence::ceph("config dump", format!("{} {FRAGMENT_LIMIT} {}", set.section, set.value));
+    Ok(Some(Reason::new(why, remedy.step(ceph(facts.cluster()?, remove)), vec![evidence])))
 }
 
 fn snapshots(cluster: &Cluster) -> Reason {
