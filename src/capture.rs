@@ -31,6 +31,8 @@ pub(crate) use self::scope::WITHIN;
 use crate::alerts::metrics::{self, Metrics};
 use crate::anonymize::{Anonymized, Replaced, anonymize};
 use crate::checks;
+use crate::checks::csi::support::ready_pods;
+use crate::checks::csi::volume_unusable;
 use crate::diagnosis::{Scope, diagnose};
 use crate::facts::archive::Tree;
 use crate::facts::bundle::{Bundle, LOG_LINES};
@@ -202,7 +204,7 @@ impl Capture<'_> {
     /// Asks a diagnosis of what is there what it lacks, and reads that.
     async fn complete(&mut self) -> anyhow::Result<()> {
         let mut known: BTreeSet<String> = BTreeSet::new();
-        let mut selections = BTreeSet::new();
+        let (mut selections, mut is_sampled) = (BTreeSet::new(), false);
         for _ in 0..ROUNDS {
             let (lacking, clusters) = self.lacking().await?;
             self.live.clusters(&clusters);
@@ -210,7 +212,11 @@ impl Capture<'_> {
             for cluster in clusters.iter().filter(|cluster| known.insert(cluster.ns.clone())) {
                 reads.extend(self.of_cluster(cluster));
             }
-            for fact in lacking {
+            if !is_sampled && lacking.iter().any(ready_pods::is_of_sample) {
+                is_sampled = true;
+                reads.extend(self.pods_with_unusable_volumes().await);
+            }
+            for fact in lacking.into_iter().filter(|it| !ready_pods::is_of_sample(it)) {
                 match &fact {
                     Fact::List { kind, ns: None, select } if *kind == kinds::POD && *select != Select::all() => {
                         is_changed |= selections.insert(fact.clone());
@@ -301,6 +307,16 @@ impl Capture<'_> {
         let namespaces: BTreeSet<&str> = pods.iter().filter_map(|it| it["metadata"]["namespace"].as_str()).collect();
         let of = self.live.resource(kinds::POD).await;
         namespaces.into_iter().map(|ns| Read::List { of: of.clone(), ns: Some(ns.to_owned()) }).collect()
+    }
+
+    /// A diagnosis samples the pods of applications that work. Only the namespaces where it finds a fault are recorded.
+    async fn pods_with_unusable_volumes(&self) -> Vec<Read> {
+        let scope = Scope { timeout: self.deadline.duration_since(Instant::now()), ..self.plan.scope.clone() };
+        let diagnoses = diagnose(self.live, &[&volume_unusable::CHECK], &scope, &|_, _| {}).await;
+        let objects = diagnoses.iter().flat_map(|it| &it.findings).flat_map(|it| &it.finding.objects);
+        let of = self.live.resource(kinds::POD).await;
+        let pods = objects.filter(|it| it.kind == kinds::POD.kind);
+        pods.map(|pod| Read::List { of: of.clone(), ns: Some(pod.namespace.clone()) }).collect()
     }
 
     /// The read that provides a fact.

@@ -125,16 +125,17 @@ fn manifest(mut object: Value) -> Value {
 }
 
 /// The catalog vouches for fields, with the values that a check has proved. Of an agent's values only a higher memory limit is known to be
-/// safe, and only beside a request: without one the pod requests its limit, and may fit no node.
+/// safe, and only beside a request: without one the pod requests its limit, and may fit no node. Rook sizes caches by the
+/// limit, so more than four times the old one is not cleared.
 fn only_raises_limits(before: &Value, patch: &Value) -> bool {
     let amount = |it: &Value| quantity::bytes(&quantity::text(&it["memory"]));
     let is_safe = |(key, new): (&String, &Value)| match key.as_str() {
         "limits" if new.as_object().is_some_and(|it| it.len() == 1) && amount(&before["requests"]).is_some() => {
-            amount(&before[key]).zip(amount(new)).is_some_and(|(old, new)| old <= new)
+            amount(&before[key]).zip(amount(new)).is_some_and(|(old, new)| old <= new && new <= 4.0 * old)
         }
         _ => only_raises_limits(&before[key], new),
     };
-    patch.as_object().map_or(before == patch, |fields| fields.iter().all(is_safe))
+    patch.as_object().map_or(before == patch, |fields| !fields.is_empty() && fields.iter().all(is_safe))
 }
 
 /// A merge patch replaces a list as a whole. These are the pointers of the lists in which it removes or changes an item.

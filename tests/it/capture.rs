@@ -143,6 +143,20 @@ fn a_recording_says_what_the_cluster_says() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn sampled_applications_are_recorded_only_if_they_have_a_fault() {
+    for (name, has_fault) in
+        [("CSI024-ready-with-a-lowered-directory-limit", true), ("CSI024-ready-with-old-errors-near-miss", false)]
+    {
+        let (differences, captured) = compared(Scenario::named(name).tree(), &Faults::none(), false);
+        assert_eq!(differences, Vec::<String>::new(), "{name}");
+        for prefix in ["namespaces/apps/core/pods", "namespaces/apps/pods/"] {
+            assert_eq!(captured.tree.below(prefix).next().is_some(), has_fault, "{name}: {prefix}");
+        }
+    }
+}
+
 /// Scenarios in which logs, commands, sockets and single objects decide, and such that are hard to see.
 const SCENARIOS: [&str; 13] = [
     "ACC005-not-captured",

@@ -199,6 +199,8 @@ fn a_proposed_patch_is_judged() {
     assert!(wipe["verdict"] == "no" && wipe["hazard"].is_string() && wipe["step"].is_null(), "{wipe}");
     for spec in [
         json!({"mgr": {"count": 5}}),
+        limit("4096Gi"),
+        json!({"resources": {"osd-hdd": {}}}),
         json!({"priorityClassNames": {"mon": "absent"}}),
         json!({"resources": {"osd": {"requests": {"cpu": "900"}}}}),
     ] {

@@ -31,7 +31,8 @@ pub mod ports;
 pub(crate) mod prebound;
 pub(crate) mod pv_parameters;
 pub(crate) mod rbd_image;
-pub(crate) mod ready_pods;
+#[doc(hidden)]
+pub mod ready_pods;
 pub(crate) mod refused_driver;
 pub(crate) mod refused_pods;
 pub(crate) mod rejected_key;

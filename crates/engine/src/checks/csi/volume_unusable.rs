@@ -125,14 +125,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(gaps))
 }
 
-/// Ready pods whose log contradicts a working mount. Only a limit of CephFS explains that: the volume is not full or dead.
+/// Ready pods whose log contradicts a working mount. The volume is not full or dead, so a cause is named only if Ceph confirms it.
 fn ready(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let (errors, mut gaps) = ready_pods::logged_errors(facts)?;
     let read = facts.each(errors, |facts, &ready_pods::LoggedError { pod, container, pvc, fault, line }| {
         let Some(at) = used(facts, pod, container, pvc)? else { return Ok(None) };
         let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
         let evidence = Evidence::log(ns, name, container, line);
-        if file_limits::reason(facts, fault, &line.text, &at)?.is_some() {
+        if file_limits::is_confirmed(facts, fault, &line.text, &at)? {
             return finding(facts, &[UnusableVolume { fault, said: Some(evidence), since: None, at }]);
         }
         let pod_ref = ObjectRef::pod(pod);

@@ -6,6 +6,7 @@ use crate::check::{Evidence, Remedy};
 use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::img::running;
 use crate::facts::{Cluster, Facts, Gap, Settled, optional};
+use crate::objects::ceph::Setting;
 use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -31,6 +32,11 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
         Fault::Links if lower.contains(".snap") => Ok(Some(snapshots(facts.cluster()?))),
         _ => Ok(None),
     }
+}
+
+/// Whether the reason rests on Ceph's state, and not on the message alone.
+pub(crate) fn is_confirmed(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) -> Result<bool, Gap> {
+    Ok(reason(facts, fault, said, at)?.is_some_and(|it| !it.evidence.is_empty()))
 }
 
 fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap> {
@@ -122,19 +128,27 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
     Ok(Some(Reason::new(why, Remedy::proved(fix).step(more), Vec::new())))
 }
 
-/// The limit on the entries of a directory, if it is set below its default for all MDS daemons.
+/// The limit on the entries of a directory, if it is set below its default for an MDS.
 fn lowered_limit(facts: &Facts<'_>) -> Result<Option<Reason>, Gap> {
     const DEFAULT: u64 = 100_000;
-    let options = optional(facts.ceph_options())?.unwrap_or_default();
-    let set_in =
-        |section| options.iter().find(|it| it.name == FRAGMENT_LIMIT && it.section == section && it.mask.is_empty());
-    let lowered = set_in("mds").or(set_in("global")).filter(|it| it.value.parse().is_ok_and(|it: u64| it < DEFAULT));
-    let Some(set) = lowered else { return Ok(None) };
-    let why = say!("{} is lowered to {}, so CephFS refuses more entries in a directory", FRAGMENT_LIMIT, set.value);
-    let remove = CephChange::Config { section: set.section.clone(), name: FRAGMENT_LIMIT.into(), value: None };
+    let (cluster, options) = (facts.cluster()?, optional(facts.ceph_options())?.unwrap_or_default());
+    let all = options.iter().filter(|it| it.name == FRAGMENT_LIMIT && it.mask.is_empty());
+    let is_low = |it: &Setting| it.value.parse().is_ok_and(|it: u64| it < DEFAULT);
+    let is_overridden = all.clone().any(|it| it.section == "mds" && !is_low(it));
+    let applies = |section: &str| section.split('.').next() == Some("mds") || (section == "global" && !is_overridden);
+    let lowered: Vec<&Setting> = all.filter(|it| is_low(it) && applies(&it.section)).collect();
+    // The most specific section is in force.
+    let Some(first) = lowered.iter().max_by_key(|it| (it.section != "global", it.section.len())) else {
+        return Ok(None);
+    };
+    let why = say!("{} is lowered to {}, so CephFS refuses more entries in a directory", FRAGMENT_LIMIT, first.value);
+    let remove = |it: &&Setting| {
+        ceph(cluster, CephChange::Config { section: it.section.clone(), name: FRAGMENT_LIMIT.into(), value: None })
+    };
     let remedy = Remedy::proved(say!("remove {} from the Ceph config: the default is {}", FRAGMENT_LIMIT, DEFAULT));
-    let evidence = Evidence::ceph("config dump", format!("{} {FRAGMENT_LIMIT} {}", set.section, set.value));
-    Ok(Some(Reason::new(why, remedy.step(ceph(facts.cluster()?, remove)), vec![evidence])))
+    let evidence =
+        lowered.iter().map(|it| Evidence::ceph("config dump", format!("{} {FRAGMENT_LIMIT} {}", it.section, it.value)));
+    Ok(Some(Reason::new(why, remedy.steps(lowered.iter().map(remove)), evidence.collect())))
 }
 
 fn snapshots(cluster: &Cluster) -> Reason {

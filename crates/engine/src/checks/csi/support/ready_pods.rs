@@ -7,15 +7,18 @@ use jiff::SignedDuration;
 use super::fault::Fault;
 use super::mounts;
 use crate::checks::common::inspections::is_unavailable;
+use crate::checks::csi::ceph_classes;
 use crate::facts::query::Mount;
-use crate::facts::{Facts, Gap, LogLine, Unknown};
-use crate::objects::kube::{Claim, Pod};
+use crate::facts::{Fact, Facts, Gap, LogLine, Select, Unknown, both, kinds};
+use crate::objects::kube::{Claim, PersistentVolume, Pod};
 use crate::time;
 
 /// A diagnosis reads the logs of at most this many pods.
 const PODS: usize = 8;
-/// An error counts if it was logged twice within this time.
+/// An error counts if it was logged in two different seconds within this time, or [`BURST`] times.
 const CURRENT: SignedDuration = SignedDuration::from_mins(1);
+const BURST: usize = 10;
+const RUNNING_ON: &str = "status.phase=Running,spec.nodeName=";
 
 pub(crate) struct LoggedError<'s> {
     pub pod: &'s Pod,
@@ -25,52 +28,64 @@ pub(crate) struct LoggedError<'s> {
     pub line: &'s LogLine,
 }
 
+/// A mount and its node.
+type Mounted<'s> = (&'s str, &'s Mount);
+
+/// Whether only the sample needs this read.
+pub fn is_of_sample(fact: &Fact) -> bool {
+    matches!(fact, Fact::List { kind, select, .. } if *kind == kinds::POD && select.field.starts_with(RUNNING_ON))
+}
+
 /// The errors of a sample of the pods, and the reads that failed. A log that a bundle lacks or a role denies is no failure.
 pub(crate) fn logged_errors<'s>(facts: &Facts<'s>) -> Result<(Vec<LoggedError<'s>>, Vec<Unknown>), Gap> {
     let (nodes, _) = mounts::readable_sample(facts)?;
-    let working: Vec<&Mount> = nodes.into_iter().flat_map(|(_, all)| all).filter(|it| mounts::works(it)).collect();
+    let all = nodes.into_iter().flat_map(|(node, all)| all.iter().map(move |mount| (node, mount)));
+    let working: Vec<Mounted<'s>> = all.filter(|(_, mount)| mounts::works(mount)).collect();
     if working.is_empty() {
         return Ok(Default::default());
     }
-    let classes = facts.claims()?.iter().map(|row| (row.volume.as_str(), row.storage_class.as_str())).collect();
-    let mut read = facts.each(sample(working, &classes), |facts, mount| of_mount(facts, mount))?;
+    let (pvcs, ceph) = both(facts.claims(), ceph_classes(facts))?;
+    let of_ceph = pvcs.iter().filter(|row| ceph.contains_key(row.storage_class.as_str()));
+    let classes = of_ceph.map(|row| (row.volume.as_str(), row.storage_class.as_str())).collect();
+    let mut read = facts.each(sample(working, &classes), |facts, (node, mount)| of_mount(facts, node, mount))?;
     read.blind.retain(|it| !is_unavailable(&it.why));
     Ok((read.seen.into_iter().filter_map(|(_, error)| error).collect(), read.blind))
 }
 
-/// One mount of each volume, from each StorageClass in turn.
-fn sample<'s>(mut mounts: Vec<&'s Mount>, classes: &BTreeMap<&str, &str>) -> Vec<&'s Mount> {
-    mounts.sort_by_key(|it| (&it.volume, it.is_read_only, &it.pod_uid));
-    mounts.dedup_by_key(|it| &it.volume);
+/// One mount of each volume in `classes`, from each StorageClass in turn.
+fn sample<'s>(mut mounts: Vec<Mounted<'s>>, classes: &BTreeMap<&str, &str>) -> Vec<Mounted<'s>> {
+    mounts.sort_by_key(|(_, it)| (&it.volume, it.is_read_only, &it.pod_uid));
+    mounts.dedup_by_key(|(_, it)| &it.volume);
     let mut taken = BTreeMap::new();
-    let turns = mounts.into_iter().map(|mount| {
-        (*taken.entry(classes.get(mount.volume.as_str())).and_modify(|count| *count += 1).or_insert(0_usize), mount)
-    });
-    let mut turns: Vec<_> = turns.collect();
+    let mut turns = Vec::from_iter(mounts.into_iter().filter_map(|mounted| {
+        let turn = taken.entry(classes.get(mounted.1.volume.as_str())?).and_modify(|it| *it += 1).or_insert(0_usize);
+        Some((*turn, mounted))
+    }));
     turns.sort_by_key(|(turn, _)| *turn);
-    turns.into_iter().take(PODS).map(|(_, mount)| mount).collect()
+    turns.into_iter().take(PODS).map(|(_, mounted)| mounted).collect()
 }
 
-fn of_mount<'s>(facts: &Facts<'s>, mount: &Mount) -> Result<Option<LoggedError<'s>>, Gap> {
-    let Some((pod, pvc)) = mounts::consumer(facts, mount)?.filter(|(pod, _)| pod.is_ready()) else { return Ok(None) };
+fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<LoggedError<'s>>, Gap> {
+    let Some(volume) = facts.object::<PersistentVolume>("", &mount.volume)? else { return Ok(None) };
+    let (ns, pvc) = (&volume.spec.claim_ref.namespace, volume.spec.claim_ref.name.as_str());
+    let pods = facts.list::<Pod>(Some(ns), Select::field(format!("{RUNNING_ON}{node}")))?;
+    let Some(pod) = pods.iter().find(|it| it.metadata.uid == mount.pod_uid && it.is_ready()) else { return Ok(None) };
     let is_pvc = |volume: &str| {
-        pod.spec
-            .volumes
-            .iter()
-            .any(|it| it.name == volume && pod.claim_of(it).is_some_and(|it| it == pvc.metadata.name))
+        pod.spec.volumes.iter().any(|it| it.name == volume && pod.claim_of(it).is_some_and(|it| it == pvc))
     };
     let writers = pod.containers().filter(|(container, status)| {
         status.is_some_and(|it| it.state.running.is_some())
             && container.volume_mounts.iter().any(|it| !it.read_only && is_pvc(&it.name))
     });
     for (container, _) in writers {
-        let log = facts.file_errors(&pod.metadata.namespace, &pod.metadata.name, &container.name, false)?;
+        let log = facts.file_errors(ns, &pod.metadata.name, &container.name, false)?;
         let is_on_pvc = |path: &str| pod.volume_named(&container.name, path).is_some_and(|it| is_pvc(&it.name));
         let errors = log.lines.iter().filter(|line| time::is_within(facts, line.at, CURRENT));
         let errors: Vec<_> = errors.filter_map(|line| Some((storage_fault(&line.text, is_on_pvc)?, line))).collect();
         let times: BTreeSet<_> = errors.iter().map(|(_, line)| line.at.map(|at| at.as_second())).collect();
-        if let Some(&(fault, line)) = errors.last().filter(|_| times.len() > 1) {
-            return Ok(Some(LoggedError { pod, container: &container.name, pvc, fault, line }));
+        if let Some(&(fault, line)) = errors.last().filter(|_| times.len() > 1 || errors.len() >= BURST) {
+            let pvc = facts.object::<Claim>(ns, pvc)?;
+            return Ok(pvc.map(|pvc| LoggedError { pod, container: &container.name, pvc, fault, line }));
         }
     }
     Ok(None)
@@ -78,10 +93,17 @@ fn of_mount<'s>(facts: &Facts<'s>, mount: &Mount) -> Result<Option<LoggedError<'
 
 /// An error that only storage returns, in a line whose every path is on the volume. Working programs log the others too.
 fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Fault> {
-    let mut paths = line.split([' ', '"', '\'', '`', '=', '(', '[']).filter(|word| word.starts_with('/')).peekable();
+    let words = line.split([' ', '"', '\'', '`', '=', '(', '[']).enumerate().filter(|(_, word)| word.starts_with('/'));
+    // The name of the program, and a line of its source code.
+    let is_origin = |at: usize, word: &str| {
+        (at == 0 && !is_on_volume(word)) || word.split(':').nth(1).is_some_and(|it| it.starts_with(char::is_numeric))
+    };
+    let mut paths = words.filter(|(at, word)| !is_origin(*at, word)).map(|(_, word)| word).peekable();
+    // inotify reports its limit with ENOSPC.
+    let is_of_watch = ["inotify", "watcher", "to watch"].iter().any(|word| line.contains(word));
     Fault::of(line)
-        .filter(|&fault| fault == Fault::Full || (fault == Fault::Damaged && fault.is_of_files(line)))
-        .filter(|_| paths.peek().is_some() && paths.all(is_on_volume))
+        .filter(|&fault| (fault == Fault::Full && !is_of_watch) || (fault == Fault::Damaged && fault.is_of_files(line)))
+        .filter(|_| paths.peek().is_some() && paths.all(&is_on_volume))
 }
 
 #[cfg(test)]
@@ -94,6 +116,9 @@ mod tests {
         for (line, expected) in [
             ("touch: cannot touch '/data/a': No space left on device", Some(Fault::Full)),
             ("read /data/db/000017.sst: input/output error", Some(Fault::Damaged)),
+            ("/bin/sh: can't create /data/a: No space left on device", Some(Fault::Full)),
+            (r#"{"caller":"/app/store.go:41","err":"open /data/a: no space left on device"}"#, Some(Fault::Full)),
+            ("failed to watch /data/a: inotify_add_watch: no space left on device", None),
             ("cp /data/a /tmp/a: No space left on device", None),
             ("write failed: No space left on device", None),
             ("find: '/data/lost+found': Permission denied", None),
@@ -110,7 +135,7 @@ mod tests {
         let mounts: Vec<Mount> =
             (0..20).map(|n| mount(format!("a{n}"))).chain(["z", "z"].map(|it| mount(it.into()))).collect();
         let classes = mounts.iter().map(|it| (it.volume.as_str(), &it.volume[..1])).collect();
-        let sample = sample(mounts.iter().collect(), &classes);
-        assert_eq!((sample.len(), sample.iter().filter(|it| it.volume == "z").count()), (PODS, 1));
+        let sample = sample(mounts.iter().map(|it| ("w1", it)).collect(), &classes);
+        assert_eq!((sample.len(), sample.iter().filter(|(_, it)| it.volume == "z").count()), (PODS, 1));
     }
 }
