@@ -200,7 +200,7 @@ fn what_heals_leaves_no_trace() {
         let asked = double.requests();
         let again = asked.iter().filter(|one| one.contains(clusters) && !one.contains("continue")).count() - 1;
         assert_eq!(again as u64, if said.contains(clusters) { retries } else { 0 }, "{said}");
-        let first = |request: &&String| request.contains(pods) && !request.contains("continue=");
+        let first = |request: &&String| request.contains(&format!("{pods}?")) && !request.contains("continue=");
         let starts: Vec<&String> = asked.iter().filter(first).collect();
         let unique: BTreeSet<&&String> = starts.iter().collect();
         assert_eq!(starts.len() > unique.len(), said.contains("410"), "{said}: the list is read from its beginning");

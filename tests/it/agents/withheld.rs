@@ -146,7 +146,17 @@ fn random_secrets_under_random_names_do_not_leave() {
         {"log": {"pod": operator, "container": OPERATOR, "ends": lines}},
         {"event": {"about": format!("Pod/{NS}/{operator}"), "reason": "Failed", "message": echo, "since": "1m"}},
     ]);
-    let double = Double::serve(after(tree, verbs), Faults::none());
+    let mut tree = after(tree, verbs);
+    let kernel = String::from_iter(random.secrets.iter().map(|it| format!("[ 4990.0] libceph: echoed {it}\n")));
+    tree.write(
+        &format!("rookdoctor/exec/{NS}/rook-ceph-osd-0-6d6cccd675-gq975/osd/inspect_kernel.stdout"),
+        format!("uptime 5000.1 1.0\ndmesg\n{kernel}end\n").into(),
+    );
+    tree.write(
+        &format!("ceph/namespaces/{NS}/must_gather_commands_json_output/ceph_osd_metadata_1_--format_json"),
+        json!({"hostname": echo}).to_string().into(),
+    );
+    let double = Double::serve(tree, Faults::none());
     for flag in ["--all", "--for-issue"] {
         let directory = tempfile::tempdir().unwrap();
         let mut command = program();
@@ -180,6 +190,8 @@ fn random_secrets_under_random_names_do_not_leave() {
         object("cephobjectstore", NS, "planted"),
         object("cephcluster", NS, NS),
         ("ceph", json!({"command": "config dump", "full": true})),
+        ("ceph", json!({"command": "osd metadata NAME", "name": "1", "full": true})),
+        ("inspect", json!({"node": "node1", "inspection": "kernel", "full": true})),
         ("logs", json!({"namespace": NS, "pod": operator, "container": OPERATOR, "search": "echoed", "full": true})),
         ("logs", json!({"namespace": NS, "search": "echoed", "full": true})),
         ("objects", json!({"kind": "cm", "name": "planted", "full": true})),
