@@ -56,13 +56,16 @@ pub(crate) fn logged_errors<'s>(facts: &Facts<'s>) -> Result<(Vec<LoggedError<'s
 fn sample<'s>(mut mounts: Vec<Mounted<'s>>, classes: &BTreeMap<&str, &str>) -> Vec<Mounted<'s>> {
     mounts.sort_by_key(|(_, it)| (&it.volume, it.is_read_only, &it.pod_uid));
     mounts.dedup_by_key(|(_, it)| &it.volume);
+    in_turns(mounts.into_iter().filter_map(|it| Some((*classes.get(it.1.volume.as_str())?, it))))
+}
+
+/// The first item of each group, then the second of each, up to [`PODS`].
+fn in_turns<'g, T>(items: impl Iterator<Item = (&'g str, T)>) -> Vec<T> {
     let mut taken = BTreeMap::new();
-    let mut turns = Vec::from_iter(mounts.into_iter().filter_map(|mounted| {
-        let turn = taken.entry(classes.get(mounted.1.volume.as_str())?).and_modify(|it| *it += 1).or_insert(0_usize);
-        Some((*turn, mounted))
-    }));
+    let turn = |(group, item)| (*taken.entry(group).and_modify(|it| *it += 1).or_insert(0_usize), item);
+    let mut turns = Vec::from_iter(items.map(turn));
     turns.sort_by_key(|(turn, _)| *turn);
-    turns.into_iter().take(PODS).map(|(_, mounted)| mounted).collect()
+    turns.into_iter().take(PODS).map(|(_, item)| item).collect()
 }
 
 fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<LoggedError<'s>>, Gap> {
@@ -109,7 +112,6 @@ fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Faul
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::facts::query::MountState;
 
     #[test]
     fn only_errors_of_storage_about_the_volume_count() {
@@ -130,12 +132,7 @@ mod tests {
 
     #[test]
     fn a_large_storage_class_does_not_fill_the_sample() {
-        let mount =
-            |volume: String| Mount { pod_uid: "a".into(), volume, is_read_only: false, state: MountState::Hangs };
-        let mounts: Vec<Mount> =
-            (0..20).map(|n| mount(format!("a{n}"))).chain(["z", "z"].map(|it| mount(it.into()))).collect();
-        let classes = mounts.iter().map(|it| (it.volume.as_str(), &it.volume[..1])).collect();
-        let sample = sample(mounts.iter().map(|it| ("w1", it)).collect(), &classes);
-        assert_eq!((sample.len(), sample.iter().filter(|(_, it)| it.volume == "z").count()), (PODS, 1));
+        let volumes = (0..20).map(|it| ("block", it)).chain([("files", 100)]);
+        assert_eq!(in_turns(volumes), [0, 100, 1, 2, 3, 4, 5, 6]);
     }
 }
