@@ -20,6 +20,7 @@ use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream;
 use jiff::Timestamp;
+use serde_json::Value;
 use tokio::time::Instant;
 
 use self::collected::Collected;
@@ -204,17 +205,19 @@ impl Capture<'_> {
     /// Asks a diagnosis of what is there what it lacks, and reads that.
     async fn complete(&mut self) -> anyhow::Result<()> {
         let mut known: BTreeSet<String> = BTreeSet::new();
-        let (mut selections, mut is_sampled) = (BTreeSet::new(), false);
+        let (mut selections, mut faulty) = (BTreeSet::new(), None);
         for _ in 0..ROUNDS {
-            let (lacking, clusters) = self.lacking().await?;
+            let (lacking, clusters) = self.lacking(faulty.clone().unwrap_or_default()).await?;
             self.live.clusters(&clusters);
             let (mut reads, mut is_changed) = (Vec::new(), false);
             for cluster in clusters.iter().filter(|cluster| known.insert(cluster.ns.clone())) {
                 reads.extend(self.of_cluster(cluster));
             }
-            if !is_sampled && lacking.iter().any(ready_pods::is_of_sample) {
-                is_sampled = true;
-                reads.extend(self.pods_with_unusable_volumes().await);
+            if faulty.is_none() && lacking.iter().any(ready_pods::is_of_sample) {
+                for (ns, _) in faulty.insert(self.pods_with_unusable_volumes().await).iter() {
+                    is_changed = true;
+                    reads.push(self.list(kinds::POD, Some(ns.clone())).await);
+                }
             }
             for fact in lacking.into_iter().filter(|it| !ready_pods::is_of_sample(it)) {
                 match &fact {
@@ -278,9 +281,9 @@ impl Capture<'_> {
     }
 
     /// Facts that a diagnosis of the bundle lacked because they were not read.
-    async fn lacking(&self) -> anyhow::Result<(BTreeSet<Fact>, Vec<Cluster>)> {
+    async fn lacking(&self, faulty: BTreeSet<(String, String)>) -> anyhow::Result<(BTreeSet<Fact>, Vec<Cluster>)> {
         let bundle = self.collected.bundle(&self.manifest())?;
-        let asking = Asking { bundle, lacking: Mutex::default(), clusters: Mutex::default() };
+        let asking = Asking { bundle, lacking: Mutex::default(), clusters: Mutex::default(), faulty };
         let mut scope = Scope {
             timeout: Duration::from_secs(3600),
             overviews: overview::ALL.to_vec(),
@@ -309,14 +312,12 @@ impl Capture<'_> {
         namespaces.into_iter().map(|ns| Read::List { of: of.clone(), ns: Some(ns.to_owned()) }).collect()
     }
 
-    /// A diagnosis samples the pods of applications that work. Only the namespaces where it finds a fault are recorded.
-    async fn pods_with_unusable_volumes(&self) -> Vec<Read> {
+    /// A diagnosis samples the pods of applications that work. Only those where it finds a fault are recorded.
+    async fn pods_with_unusable_volumes(&self) -> BTreeSet<(String, String)> {
         let scope = Scope { timeout: self.deadline.duration_since(Instant::now()), ..self.plan.scope.clone() };
         let diagnoses = diagnose(self.live, &[&volume_unusable::CHECK], &scope, &|_, _| {}).await;
         let objects = diagnoses.iter().flat_map(|it| &it.findings).flat_map(|it| &it.finding.objects);
-        let of = self.live.resource(kinds::POD).await;
-        let pods = objects.filter(|it| it.kind == kinds::POD.kind);
-        pods.map(|pod| Read::List { of: of.clone(), ns: Some(pod.namespace.clone()) }).collect()
+        objects.filter(|it| it.kind == kinds::POD.kind).map(|it| (it.namespace.clone(), it.name.clone())).collect()
     }
 
     /// The read that provides a fact.
@@ -381,13 +382,21 @@ struct Asking {
     bundle: Bundle,
     lacking: Mutex<BTreeSet<Fact>>,
     clusters: Mutex<Vec<Cluster>>,
+    /// The only pods that the sample of Ready pods is shown, by namespace and name.
+    faulty: BTreeSet<(String, String)>,
 }
 
 impl Source for Asking {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
         Box::pin(async move {
-            let answer = self.bundle.fetch(fact).await;
+            let mut answer = self.bundle.fetch(fact).await;
+            let is_sample = ready_pods::is_of_sample(fact);
+            if is_sample && let Ok(Reading { answer: Answer::Objects(pods), .. }) = &mut answer {
+                let is = |it: &Value, (ns, name): &(String, String)| it["namespace"] == **ns && it["name"] == **name;
+                pods.retain(|pod| self.faulty.iter().any(|faulty| is(&pod["metadata"], faulty)));
+            }
             let is_lacking = match &answer {
+                _ if is_sample => true,
                 Ok(reading) => reading.flaws.contains(&Why::NotCaptured),
                 // Get may be allowed even if list is not.
                 Err(why) => *why == Why::NotCaptured || matches!(fact, Fact::Object { .. }),

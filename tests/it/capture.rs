@@ -157,6 +157,16 @@ fn sampled_applications_are_recorded_only_if_they_have_a_fault() {
     }
 }
 
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn log_of_a_working_application_is_not_recorded_for_the_fault_of_its_neighbor() {
+    let event = serde_json::json!([{"event": {"about": "Pod/apps/postgres-0", "reason": "Unhealthy", "message": "Readiness probe failed", "since": "1m"}}]);
+    let tree = crate::fixes::after(Scenario::named("CSI024-ready-with-old-errors-near-miss").tree(), event);
+    let (_, captured) = compared(tree, &Faults::none(), false);
+    assert!(captured.tree.below("namespaces/apps/core/pods").next().is_some());
+    assert!(captured.tree.below("namespaces/apps/pods/media").next().is_none());
+}
+
 /// Scenarios in which logs, commands, sockets and single objects decide, and such that are hard to see.
 const SCENARIOS: [&str; 13] = [
     "ACC005-not-captured",

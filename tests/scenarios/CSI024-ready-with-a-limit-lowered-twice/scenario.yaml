@@ -10,6 +10,6 @@ write:
     stat 9e50f58c-94ae-44a4-a712-9d8948310b44 pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0 4096 2621440 2000000 655360 9000
     end
   rookdoctor/exec/rook-ceph/csi-cephfsplugin-wqwhk/csi-cephfsplugin/inspect_mounts.stdout: end
-  ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_config_dump_--format_json-pretty: '[{"section": "global", "name": "mds_bal_fragment_size_max", "value": "50"}, {"section": "mds.myfs-a", "name": "mds_bal_fragment_size_max", "value": "100"}]'
+  ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_config_dump_--format_json-pretty: '[{"section": "global", "name": "mds_bal_fragment_size_max", "value": "50"}, {"section": "mds.shared-a", "name": "mds_bal_fragment_size_max", "value": "100"}]'
 expect:
-  finds: [{code: CSI024, severity: critical, says: [lowered to 100, config rm global mds_bal_fragment_size_max, config rm mds.myfs-a mds_bal_fragment_size_max]}]
+  finds: [{code: CSI024, severity: critical, says: [lowered to 100, config rm global mds_bal_fragment_size_max, config rm mds.shared-a mds_bal_fragment_size_max]}]

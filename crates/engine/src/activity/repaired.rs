@@ -18,6 +18,7 @@ const QUERIES: &[&str] = &[
     "failed to get ceph daemons versions",
     "failed to check mon health",
     "failed to check cluster health",
+    "failed to update maintenance noout",
 ];
 /// Requests to the API server, and how they fail while it restarts.
 const API_REQUESTS: &[&str] = &["/api/v1/", "/apis/", "watch of ", "etcdserver"];

@@ -5,8 +5,8 @@ use super::volume_fault::{Reason, Use};
 use crate::check::{Evidence, Remedy};
 use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::img::running;
-use crate::facts::{Cluster, Facts, Gap, Settled, optional};
-use crate::objects::ceph::Setting;
+use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
+use crate::objects::ceph::{HealthCheck, Setting};
 use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -27,7 +27,7 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
         Fault::TooLarge => too_large(facts, said, at).map(Some),
         // CephFS reports a full PVC as a quota error.
         Fault::Full if lower.contains("no space left on device") || lower.contains("enospc") => {
-            no_entry_left(facts, DELETES.iter().any(|word| lower.contains(word)))
+            no_entry_left(facts, at, DELETES.iter().any(|word| lower.contains(word)))
         }
         Fault::Links if lower.contains(".snap") => Ok(Some(snapshots(facts.cluster()?))),
         _ => Ok(None),
@@ -86,18 +86,23 @@ fn in_tebibytes(bytes: u64) -> String {
 }
 
 /// A directory, or the one for what is deleted, has as many entries as it may have; if no pool is full.
-fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap> {
-    const FULL: &[&str] = &["POOL_FULL", "OSD_FULL"];
+fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Option<Reason>, Gap> {
+    let filesystem = at.volume.and_then(|it| it.spec.csi.volume_attributes.get("fsName")).map(String::as_str);
     let cluster = facts.cluster()?;
     let Some(health) = optional(facts.ceph_health())? else { return Ok(None) };
-    if let Some(code) = FULL.iter().find(|code| health.checks.contains_key(**code)) {
+    let is_pool_full = match health.checks.get("POOL_FULL") {
+        Some(check) => may_concern(facts, check, filesystem)?,
+        None => false,
+    };
+    let full = is_pool_full.then_some("POOL_FULL").or(health.checks.contains_key("OSD_FULL").then_some("OSD_FULL"));
+    if let Some(code) = full {
         let fix = say!("Free up space or add OSDs: a larger PVC does not help, as it is the pool that is full");
         let remedy = Remedy::proved(fix);
         let evidence = vec![Evidence::ceph("health detail", code)];
         let reason = Reason::new(say!("the filesystem's pool is full, not the PVC"), remedy, evidence);
         return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));
     }
-    if let Some(reason) = lowered_limit(facts)? {
+    if let Some(reason) = lowered_limit(facts, filesystem)? {
         return Ok(Some(reason));
     }
     let more = set_mds_option(cluster, FRAGMENT_LIMIT, "200000").when("if the limit is lower now");
@@ -128,17 +133,31 @@ fn no_entry_left(facts: &Facts<'_>, deletes: bool) -> Result<Option<Reason>, Gap
     Ok(Some(Reason::new(why, Remedy::proved(fix).step(more), Vec::new())))
 }
 
-/// The limit on the entries of a directory, if it is set below its default for an MDS.
-fn lowered_limit(facts: &Facts<'_>) -> Result<Option<Reason>, Gap> {
+/// False if POOL_FULL names only pools that the filesystem does not use.
+fn may_concern(facts: &Facts<'_>, full: &HealthCheck, filesystem: Option<&str>) -> Result<bool, Gap> {
+    let (filesystems, pools) = both(facts.fs_dump(), facts.pools())?;
+    let map = filesystems.filesystems.iter().map(|it| &it.mdsmap).find(|it| Some(it.fs_name.as_str()) == filesystem);
+    let Some(map) = map.filter(|_| !full.detail.is_empty()) else { return Ok(true) };
+    let mut own = pools.iter().filter(|it| it.pool == map.metadata_pool || map.data_pools.contains(&it.pool));
+    Ok(own.any(|pool| full.details().any(|it| it.contains(&format!("'{}'", pool.pool_name)))))
+}
+
+/// The limit on the entries of a directory, if it is set below its default for an MDS of this filesystem.
+fn lowered_limit(facts: &Facts<'_>, filesystem: Option<&str>) -> Result<Option<Reason>, Gap> {
     const DEFAULT: u64 = 100_000;
     let (cluster, options) = (facts.cluster()?, optional(facts.ceph_options())?.unwrap_or_default());
-    let all = options.iter().filter(|it| it.name == FRAGMENT_LIMIT && it.mask.is_empty());
+    // Rook names an MDS after its filesystem and a letter.
+    let is_own = |section: &str| {
+        section.strip_prefix("mds.").and_then(|it| it.rsplit_once('-')).is_some_and(|(it, _)| Some(it) == filesystem)
+    };
+    let rank =
+        |it: &Setting| [it.section == "global", it.section == "mds", is_own(&it.section)].iter().position(|it| *it);
+    let all = options.iter().filter(|it| it.name == FRAGMENT_LIMIT && it.mask.is_empty() && rank(it).is_some());
     let is_low = |it: &Setting| it.value.parse().is_ok_and(|it: u64| it < DEFAULT);
-    let is_overridden = all.clone().any(|it| it.section == "mds" && !is_low(it));
-    let applies = |section: &str| section.split('.').next() == Some("mds") || (section == "global" && !is_overridden);
-    let lowered: Vec<&Setting> = all.filter(|it| is_low(it) && applies(&it.section)).collect();
+    let is_overridden = |it: &Setting| all.clone().any(|other| rank(other) > rank(it) && !is_low(other));
+    let lowered: Vec<&Setting> = all.clone().filter(|it| is_low(it) && !is_overridden(it)).collect();
     // The most specific section is in force.
-    let Some(first) = lowered.iter().max_by_key(|it| (it.section != "global", it.section.len())) else {
+    let Some(first) = lowered.iter().max_by_key(|it| rank(it)) else {
         return Ok(None);
     };
     let why = say!("{} is lowered to {}, so CephFS refuses more entries in a directory", FRAGMENT_LIMIT, first.value);

@@ -96,12 +96,15 @@ fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<L
 
 /// An error that only storage returns, in a line whose every path is on the volume. Working programs log the others too.
 fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Fault> {
-    let words = line.split([' ', '"', '\'', '`', '=', '(', '[']).enumerate().filter(|(_, word)| word.starts_with('/'));
-    // The name of the program, and a line of its source code.
-    let is_origin = |at: usize, word: &str| {
-        (at == 0 && !is_on_volume(word)) || word.split(':').nth(1).is_some_and(|it| it.starts_with(char::is_numeric))
+    let words = Vec::from_iter(line.split([' ', '"', '\'', '`', '=', '(', '[']));
+    // The name of the program, a line of its source code, and the URL of a request.
+    let is_context = |at: usize, word: &str| {
+        let is_source = word.split(':').nth(1).is_some_and(|it| it.starts_with(char::is_numeric));
+        let is_url = words.get(at + 1).is_some_and(|it| it.starts_with("HTTP/"));
+        is_url || ((at == 0 || is_source) && !is_on_volume(word))
     };
-    let mut paths = words.filter(|(at, word)| !is_origin(*at, word)).map(|(_, word)| word).peekable();
+    let paths = words.iter().enumerate().filter(|(at, word)| word.starts_with('/') && !is_context(*at, word));
+    let mut paths = paths.map(|(_, word)| *word).peekable();
     // inotify reports its limit with ENOSPC.
     let is_of_watch = ["inotify", "watcher", "to watch"].iter().any(|word| line.contains(word));
     Fault::of(line)
@@ -121,6 +124,8 @@ mod tests {
             ("/bin/sh: can't create /data/a: No space left on device", Some(Fault::Full)),
             (r#"{"caller":"/app/store.go:41","err":"open /data/a: no space left on device"}"#, Some(Fault::Full)),
             ("failed to watch /data/a: inotify_add_watch: no space left on device", None),
+            ("open /data/17:57:15.json: no space left on device", Some(Fault::Full)),
+            (r#"open() "/data/a" failed (28: No space left on device), request: "PUT /a HTTP/1.1""#, Some(Fault::Full)),
             ("cp /data/a /tmp/a: No space left on device", None),
             ("write failed: No space left on device", None),
             ("find: '/data/lost+found': Permission denied", None),
