@@ -47,6 +47,8 @@ impl Source for Comparable<'_> {
                 {
                     Err(Why::NotCaptured)
                 }
+                // No capture records it: it is true only for a moment.
+                _ if matches!(fact, Fact::OkToStop { .. }) => Err(Why::NotCaptured),
                 (Err(Why::NotCaptured), Ok(answer)) => panic!("{fact} was not recorded, but read: {answer:?}"),
                 (Err(Why::NotCaptured), Err(_)) => Err(Why::NotCaptured),
                 // Of some namespaces only, say.

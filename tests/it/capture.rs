@@ -27,12 +27,15 @@ use crate::support::{self, Scenario, run_of};
 const A_MINUTE: Duration = Duration::from_secs(60);
 const A_DAY: Duration = Duration::from_secs(24 * 3600);
 
-/// A live cluster with a frozen clock.
+/// A live cluster with a frozen clock, and without the one answer that no capture records.
 struct Still(Live, Timestamp);
 
 impl Source for Still {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> futures::future::BoxFuture<'a, Result<Reading, Why>> {
-        self.0.fetch(fact)
+        match fact {
+            Fact::OkToStop { .. } => Box::pin(async { Err(Why::NotCaptured) }),
+            _ => self.0.fetch(fact),
+        }
     }
     fn now(&self) -> Timestamp {
         self.1

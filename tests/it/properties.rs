@@ -61,6 +61,7 @@ impl Faulty {
 /// What bundles of older versions and other tools lack, and have to be diagnosed without: see `docs/limits.md`.
 fn is_optional(fact: &Fact) -> bool {
     match fact {
+        _ if rookdoctor::checks::csi::support::ready_pods::is_of_sample(fact) => true,
         Fact::Socket { command, .. } => query::command(command, "").is_some(),
         Fact::List { kind, .. } => {
             *kind == kinds::VOLUME_SNAPSHOT || (kind.group.contains("ceph") && *kind != kinds::CEPH_CLUSTER)
@@ -184,6 +185,10 @@ const FALLBACKS: &[(&str, &str, &str)] = &[
     ("CSI003-node-plugin-unhealthy-near-miss", "NODE017", "nodes"),
     ("OSD005-made-and-not-listed", "OSD007", "deployments"),
     ("pdb-blocks-drain", "CSI028", "nodes"),
+    ("cordoned-node-has-another-hostname", "CSI028", "nodes"),
+    ("cordoned-node-has-another-hostname", "CSI028", "Node "),
+    ("OPR014-errors-repeated-near-miss", "OPR014", "API discovery"),
+    ("OPR014-errors-repeated-near-miss", "OPR014", "objectbucketclaims"),
     // The mons' admin sockets stand in, and were read during an election.
     ("rollout-between-daemons", "MON001", "ceph status"),
     ("rollout-between-daemons", "MON002", "ceph status"),

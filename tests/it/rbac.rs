@@ -219,6 +219,8 @@ impl Passed {
         self.refused.extend(asked.iter().filter(|asked| !granted.iter().any(|right| right.allows(asked))).cloned());
         // Inspecting the CNI files from Multus' pod is optional, and no role allows exec in kube-system.
         self.refused.retain(|it| it.resource != "pods/exec" || it.ns != "kube-system");
+        // So is the log of an application, which no role allows either.
+        self.refused.retain(|it| it.resource != "pods/log" || it.ns != "default");
         for right in &granted {
             let is_used = asked.iter().any(|asked| right.allows(asked));
             if let Some(part) = part(right, places) {

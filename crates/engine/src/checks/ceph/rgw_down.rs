@@ -10,10 +10,11 @@ use crate::checks::common::age::older;
 use crate::checks::common::failures::failing_from;
 use crate::checks::common::operator::operator_object;
 use crate::checks::common::workloads::scaled::ScaledToZero;
-use crate::facts::{Facts, Gap, Select, Settled, both, kinds, optional};
+use crate::facts::{Facts, Gap, Select, Settled, both, kinds, known};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::{ObjectStore, ObjectZone};
 use crate::operation::Resource;
+use crate::reads::if_offered;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -62,14 +63,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if stores.is_empty() {
         return Ok(Answered::NotApplicable("Rook runs no object store gateway"));
     }
-    let (services, gaps) = serving(facts, rows, |row| lettered(row, "rook-ceph-rgw-"))?;
+    let (services, mut gaps) = serving(facts, rows, |row| lettered(row, "rook-ceph-rgw-"))?;
     // The operator comes to object stores when monitors, mgr and OSDs are there.
     let is_made = !is_being_made(facts)?;
     let mut findings = Vec::new();
     for store in stores {
         match services.get(store.metadata.name.as_str()) {
             None if (is_made && older(facts, store.metadata.creation_timestamp, time::RECONCILE))
-                || is_stopped(facts, store)? =>
+                || known(is_stopped(facts, store).settled()?, &mut gaps) == Some(true) =>
             {
                 findings.push(absent(facts, store)?);
             }
@@ -82,7 +83,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn is_stopped(facts: &Facts<'_>, store: &ObjectStore) -> Result<bool, Gap> {
     let (ns, name) = (&store.metadata.namespace, format!("rook-ceph-rgw-{}-a", store.metadata.name));
-    Ok(optional(facts.object::<Deployment>(ns, &name))?.flatten().and_then(ScaledToZero::of).is_some())
+    Ok(if_offered(facts.object::<Deployment>(ns, &name))?.flatten().and_then(ScaledToZero::of).is_some())
 }
 
 fn down(facts: &Facts<'_>, store: &ObjectStore, gateways: &Serving<'_>) -> Result<Option<Finding>, Gap> {

@@ -65,7 +65,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         both(both(plugins(facts), facts.csi_pods()), both(facts.mount_events(), facts.attach_events()))?;
     let mut gaps = Vec::new();
     let (unregistered, stranded) =
-        both(unregistered(facts, &plugins, rows, &mut gaps), stranded(facts, &plugins, rows))?;
+        both(unregistered(facts, &plugins, rows, &mut gaps), stranded(facts, &plugins, rows, &mut gaps))?;
     let mut unknown: BTreeMap<_, Option<&Event>> =
         unregistered.into_iter().chain(stranded).map(|it| (it, None)).collect();
     unknown.extend(

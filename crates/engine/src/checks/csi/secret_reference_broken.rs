@@ -10,9 +10,10 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::commands::import_again;
 use crate::checks::common::findings::{class_objects, grouped};
 use crate::checks::common::operator::{restart, rook_version};
-use crate::facts::{Cluster, Facts, Gap, both, kinds, optional};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::products::version::Version;
+use crate::reads::if_offered;
 use crate::references::{self, Referent};
 use crate::shell::{Command, quoted};
 use crate::{plural, say, time};
@@ -74,7 +75,9 @@ struct Complaint<'s> {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (provisions, (mounts, classes)) = both(refused_pvcs(facts), both(facts.mount_events(), ceph_classes(facts)))?;
     let mut complaints: Vec<_> = provisions.into_iter().filter_map(|(event, class)| complaint(event, class)).collect();
-    let overdue = optional(unprovisioned(&facts.fresh()))?.unwrap_or_default().into_iter();
+    let mut gaps = Vec::new();
+    let overdue = known(if_offered(unprovisioned(&facts.fresh())).settled()?, &mut gaps);
+    let overdue = overdue.flatten().unwrap_or_default().into_iter();
     let cluster = facts.cluster()?;
     // Rook may be about to create a Secret, but not in another namespace or under a misspelled name.
     let overdue = overdue.filter(|(pvc, class)| {
@@ -86,9 +89,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let unexplained =
         overdue.values().filter(|(_, class)| complaints.iter().all(|it| it.class.metadata.name != class.metadata.name));
     let logged = facts.fresh().each(unexplained, |facts, (pvc, class)| logged(facts, pvc, class))?;
+    gaps.extend(logged.blind);
     complaints.extend(logged.seen.into_iter().filter_map(|(_, it)| it));
     let mut refused = current(facts, mounts).filter(|event| flaw(&event.message).is_some()).peekable();
-    let mut gaps = Vec::new();
     if refused.peek().is_some() {
         let volumes = facts.volumes()?;
         let class_of = |event| classes.get(volume_of(event, volumes)?.storage_class.as_str());
@@ -96,7 +99,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let pods = facts.each(of_ceph, |facts, (event, _)| pod_of(facts, event))?;
         let waiting = pods.seen.into_iter().filter(|(_, pod)| pod.is_some_and(|pod| pod.is_starting()));
         complaints.extend(waiting.map(|((_, complaint), _)| complaint));
-        gaps = pods.blind;
+        gaps.extend(pods.blind);
     }
     let by_secret = grouped(complaints.into_iter().map(|it| ((it.flaw, it.secret.clone()), it)));
     // Without Rook there is no import script either.

@@ -53,7 +53,7 @@ check! {
     /// Kubernetes: "Configure a Security Context for a Pod or Container", "Using subPath". Rook:
     /// Troubleshooting/ceph-csi-common-issues.
     "CSI024" "volume-unusable" Csi,
-    needs: [Discovery, Operators, StorageClasses, Objects, Logs, Nodes, OsdDump, FsDump, CephHealth, CephClusters, CsiPods, CsiDeployments, DaemonSets, MonPods, Volumes, Claims, Attachments],
+    needs: [Discovery, Operators, StorageClasses, Objects, Logs, Nodes, OsdDump, Pools, FsDump, CephHealth, CephClusters, CsiPods, CsiDeployments, DaemonSets, MonPods, Volumes, Claims, Attachments],
     breaks: Mounted,
 }
 

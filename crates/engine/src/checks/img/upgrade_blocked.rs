@@ -12,13 +12,14 @@ use crate::checks::common::commands::ceph_call;
 use crate::checks::common::failures::still_failing;
 use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
 use crate::checks::common::osds::names;
-use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known, optional};
+use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
 use crate::knowledge::Step;
 use crate::lang::{cause, clauses};
 use crate::objects::ceph::Status;
 use crate::objects::kube::{Condition, Event, condition};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::ENDED_BY_UPGRADE;
+use crate::reads::if_offered;
 use crate::say;
 use crate::shell::Effect;
 use crate::time;
@@ -182,18 +183,21 @@ pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Fi
         return Ok(None);
     }
     let is_overdue = older(facts, since, time::MAINTENANCE);
-    let read = if is_overdue { operator_log(facts)? } else { optional(operator_log(facts))?.flatten() };
+    let read = if is_overdue { operator_log(facts)? } else { if_offered(operator_log(facts))?.flatten() };
     let Some((pod, log)) = read else { return Ok(None) };
     let Some(refusal) = refusal(facts, log) else { return Ok(None) };
     let moves_within = |limit| time::is_within(facts, log.last_of(STEPS).and_then(|line| line.at), limit);
     let is_stuck = is_overdue && !moves_within(time::MAINTENANCE);
     // The operator asks again every few seconds. An older refusal may be from before the PGs were clean.
     let is_refused_now = time::is_within(facts, refusal.at, time::FIRST_RETRIES) && !moves_within(time::FIRST_RETRIES);
-    let status = if is_stuck { Some(facts.ceph_status()?) } else { optional(facts.ceph_status())? };
-    let Some(status) = status.filter(|_| is_stuck || is_refused_now) else { return Ok(None) };
+    if !is_stuck && !is_refused_now {
+        return Ok(None);
+    }
+    let status = facts.ceph_status()?;
     let pools = unstoppable::pools(facts, status, osd_of(refusal))?;
     if pools.is_empty() && !is_stuck {
-        return Ok(None);
+        // Unread pools may hold the update.
+        return if_offered(facts.pools()).map(|_| None);
     }
     let osds = refused_osds(facts, log);
     let rows = facts.daemon_deployments()?;

@@ -9,8 +9,9 @@ use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::checks::common::commands::patch_spec;
 use crate::checks::common::operator::{OPERATOR, operator_log};
 use crate::checks::common::probes;
-use crate::facts::{Facts, Gap, Settled, optional};
+use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::cause;
+use crate::reads::if_offered;
 use crate::say;
 
 check! {
@@ -53,11 +54,15 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Quorum::Lost(_) => return Ok(Answered::passed()),
         Quorum::Open(gaps) => return Ok(Answered::passed().blind(gaps)),
     };
-    let mons = mons(facts).settled()?.unwrap_or_default();
-    let findings = outside.iter().map(|id| finding(facts, id, &inside, total, &mons).map(Some));
+    let mut gaps = Vec::new();
+    let mons = known(mons(facts).settled()?, &mut gaps).unwrap_or_default();
+    gaps.retain(|_| !facts.is_without_rook());
+    let findings = outside.iter().map(|id| finding(facts, id, &inside, total, &mons));
     let members = mons.iter().filter(|mon| inside.contains(&mon.id));
-    let flapping = members.map(|mon| optional(flapping::finding(&facts.fresh(), mon)).map(Option::flatten));
-    Ok(Answered::judged(findings.chain(flapping).filter_map(Result::transpose).collect::<Result<_, _>>()?))
+    let flapping = facts.fresh().each(members, |facts, mon| if_offered(flapping::finding(facts, mon)));
+    let (mut findings, flapping) = both(findings.collect::<Result<Vec<_>, _>>(), flapping)?;
+    findings.extend(flapping.seen.into_iter().filter_map(|(_, finding)| finding.flatten()));
+    Ok(Answered::judged(findings).blind(gaps).blind(flapping.blind))
 }
 
 fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[Mon<'_>]) -> Result<Finding, Gap> {

@@ -12,10 +12,11 @@ use crate::checks::common::pods::meant_for;
 use crate::checks::common::workloads::node_plugin;
 use crate::checks::common::workloads::setting::Field;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap, Settled, Unknown, both, known, optional};
 use crate::lang::listed;
 use crate::objects::kube::{Node, StorageClass, Taint, Toleration};
 use crate::operation::Edit;
+use crate::reads::if_offered;
 use crate::say;
 use crate::shell::Command;
 
@@ -35,9 +36,10 @@ pub(crate) fn stranded<'s, 'f: 's>(
     facts: &Facts<'f>,
     plugins: &'s [Plugin<'f>],
     rows: &'s [PodRow],
+    gaps: &mut Vec<Unknown>,
 ) -> Result<Vec<(&'s str, &'s str)>, Gap> {
     let facts = facts.fresh();
-    let nodes = optional(facts.nodes())?.unwrap_or_default();
+    let nodes = known(if_offered(facts.nodes()).settled()?, gaps).flatten().unwrap_or_default();
     let mut lacking = Vec::new();
     for plugin in plugins.iter().filter(|it| it.is_node_plugin()) {
         let covered = BTreeSet::from_iter(rows.iter().filter(|row| plugin.owns(row)).map(|row| row.node.as_str()));
@@ -47,10 +49,11 @@ pub(crate) fn stranded<'s, 'f: 's>(
     if lacking.is_empty() {
         return Ok(Vec::new());
     }
-    let attachments = optional(facts.attachments())?.unwrap_or_default();
+    let attachments = known(if_offered(facts.attachments()).settled()?, gaps).flatten().unwrap_or_default();
     let attached = BTreeSet::from_iter(attachments.iter().map(|it| (it.node.as_str(), it.attacher.as_str())));
     lacking.retain(|(node, plugin)| attached.contains(&(*node, plugin.driver())));
     let read = facts.each(lacking, |facts, (node, _)| facts.object::<Node>("", node))?;
+    gaps.extend(read.blind);
     // Kubernetes sets these for a condition of the node, which has its own finding.
     let is_custom = |taint: &&Taint| !taint.key.starts_with("node.kubernetes.io/");
     let tainted = read.seen.into_iter().filter(|((_, plugin), node)| {

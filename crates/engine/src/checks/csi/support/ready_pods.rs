@@ -36,7 +36,7 @@ pub fn is_of_sample(fact: &Fact) -> bool {
     matches!(fact, Fact::List { kind, select, .. } if *kind == kinds::POD && select.field.starts_with(RUNNING_ON))
 }
 
-/// The errors of a sample of the pods, and the reads that failed. A log that a bundle lacks or a role denies is no failure.
+/// The errors of a sample of the pods, and the reads that failed. A capture omits applications that work, and a role may deny their logs.
 pub(crate) fn logged_errors<'s>(facts: &Facts<'s>) -> Result<(Vec<LoggedError<'s>>, Vec<Unknown>), Gap> {
     let (nodes, _) = mounts::readable_sample(facts)?;
     let all = nodes.into_iter().flat_map(|(node, all)| all.iter().map(move |mount| (node, mount)));
@@ -48,7 +48,9 @@ pub(crate) fn logged_errors<'s>(facts: &Facts<'s>) -> Result<(Vec<LoggedError<'s
     let of_ceph = pvcs.iter().filter(|row| ceph.contains_key(row.storage_class.as_str()));
     let classes = of_ceph.map(|row| (row.volume.as_str(), row.storage_class.as_str())).collect();
     let mut read = facts.each(sample(working, &classes), |facts, (node, mount)| of_mount(facts, node, mount))?;
-    read.blind.retain(|it| !is_unavailable(&it.why));
+    read.blind.retain(|it| {
+        !(is_unavailable(&it.why) && (is_of_sample(&it.fact) || matches!(it.fact, Fact::FileErrors { .. })))
+    });
     Ok((read.seen.into_iter().filter_map(|(_, error)| error).collect(), read.blind))
 }
 
