@@ -27,6 +27,8 @@ pub const OLDEST_CHANGE: SignedDuration = SignedDuration::from_hours(24);
 
 // Cadences. A fault that lasts is reported again within this time, so an older message says nothing about now.
 
+/// A running application whose writes fail.
+pub(crate) const WRITE_REPEAT: SignedDuration = SignedDuration::from_mins(1);
 /// Kubelets, sidecars and health checks: the Event spam filter passes one in five minutes, and two may be missed.
 pub const POLL_REPEAT: SignedDuration = SignedDuration::from_mins(15);
 /// Controllers: their longest back-off is 1000 seconds.

@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::SignedDuration;
-
 use super::fault::Fault;
 use super::mounts;
 use crate::checks::common::inspections::is_unavailable;
@@ -15,8 +13,7 @@ use crate::time;
 
 /// A diagnosis reads the logs of at most this many pods.
 const PODS: usize = 8;
-/// An error counts if it was logged in two different seconds within this time, or [`BURST`] times.
-const CURRENT: SignedDuration = SignedDuration::from_mins(1);
+/// An error counts if it was logged in two different seconds of [`time::WRITE_REPEAT`], or this often.
 const BURST: usize = 10;
 const RUNNING_ON: &str = "status.phase=Running,spec.nodeName=";
 
@@ -85,7 +82,7 @@ fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<L
     for (container, _) in writers {
         let log = facts.file_errors(ns, &pod.metadata.name, &container.name, false)?;
         let is_on_pvc = |path: &str| pod.volume_named(&container.name, path).is_some_and(|it| is_pvc(&it.name));
-        let errors = log.lines.iter().filter(|line| time::is_within(facts, line.at, CURRENT));
+        let errors = log.lines.iter().filter(|line| time::is_within(facts, line.at, time::WRITE_REPEAT));
         let errors: Vec<_> = errors.filter_map(|line| Some((storage_fault(&line.text, is_on_pvc)?, line))).collect();
         let times: BTreeSet<_> = errors.iter().map(|(_, line)| line.at.map(|at| at.as_second())).collect();
         if let Some(&(fault, line)) = errors.last().filter(|_| times.len() > 1 || errors.len() >= BURST) {
