@@ -58,7 +58,9 @@ pub(super) fn find(facts: &Facts<'_>, said: &[Said], findings: &[Found]) -> Opti
         .find(|it| matches!(it.verdict, Verdict::SomeOsd { .. }))
         .or(devices.iter().find(has_filesystem))
         .or(devices.iter().find(is_rejected_disk))?;
-    let is_removable = said.iter().any(|it| is_large_and_removable(&it.words, &device.name));
+    // A paste can hold the disks of several hosts.
+    let mut rows = said.iter().filter_map(|it| is_large_and_removable(&it.words, &device.name)).peekable();
+    let is_removable = rows.peek().is_some() && rows.all(|it| it);
     let (summary, fix) = match &device.verdict {
         Verdict::Rejected(_) if is_removable => (
             say!("Rook skips disk {} as too small, because the kernel marks it as removable", device.name),
@@ -83,9 +85,9 @@ pub(super) fn find(facts: &Facts<'_>, said: &[Said], findings: &[Found]) -> Opti
     Some((&device_skipped::CHECK, finding.evidence([Evidence::new(source, "", device.line.text.trim())])))
 }
 
-/// Whether this is the row of `lsblk` of a removable disk of more than 5 GB: `sdb 8:16 1 1.8T 0 disk`.
-fn is_large_and_removable(row: &str, disk: &str) -> bool {
-    let [name, _, "1", size, _, "disk", ..] = Vec::from_iter(row.split_whitespace())[..] else { return false };
+/// Whether `lsblk` shows the disk as removable and over 5 GB: `sdb 8:16 1 1.8T 0 disk`. `None` if this is not its row.
+fn is_large_and_removable(row: &str, disk: &str) -> Option<bool> {
+    let [name, _, removable, size, _, "disk", ..] = Vec::from_iter(row.split_whitespace())[..] else { return None };
     let gb = size.strip_suffix('G').and_then(|it| it.parse::<f32>().ok());
-    name == disk && (size.ends_with('T') || gb.is_some_and(|it| it > 5.0))
+    (name == disk).then(|| removable == "1" && (size.ends_with('T') || gb.is_some_and(|it| it > 5.0)))
 }
