@@ -101,7 +101,8 @@ pub fn each<T: Sync>(work: &[T], one: impl Fn(&T) -> Option<String> + Sync) -> V
         for _ in 0..4 {
             scope.spawn(|| {
                 while let Some(item) = work.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    wrong.lock().unwrap().extend(one(item));
+                    let found = one(item);
+                    wrong.lock().unwrap().extend(found);
                 }
             });
         }
