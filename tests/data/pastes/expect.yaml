@@ -94,6 +94,7 @@ events-without-header: {codes: [NODE019], says: [the fixed address that the pod 
 indented-fence-on-one-line: {codes: [NODE019], says: [the CNI plugin ipvlan is not installed]}
 journal-without-mon-config: {codes: [NODE019], says: [cannot reach the mons], never: [kubectl -n, no steps are known]}
 removable-disk-called-small: {codes: [OSD003], says: [the kernel marks it as removable]}
+removable-disk-listed-twice: {codes: [OSD003], says: [the kernel marks it as removable]}
 small-disk-is-not-removable: {codes: [OSD003], says: [Insufficient space], never: [the kernel marks it]}
 removable-disk-on-another-host: {codes: [OSD003], says: [Insufficient space], never: [the kernel marks it]}
 error-within-a-sentence: {codes: [NODE019], says: [bad magic number]}
