@@ -132,7 +132,7 @@ fn ready(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
         let Some(at) = used(facts, pod, container, pvc)? else { return Ok(None) };
         let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
         let evidence = Evidence::log(ns, name, container, line);
-        if file_limits::is_confirmed(facts, fault, &line.text, &at)? {
+        if optional(file_limits::is_confirmed(facts, fault, &line.text, &at))? == Some(true) {
             return finding(facts, &[UnusableVolume { fault, said: Some(evidence), since: None, at }]);
         }
         let pod_ref = ObjectRef::pod(pod);
@@ -344,7 +344,7 @@ fn finding(facts: &Facts<'_>, group: &[UnusableVolume<'_>]) -> Result<Option<Fin
     };
     let grows = (nearer.is_none() && *fault == Fault::Full && at.is_to_grow())
         .then(|| ObjectRef::of::<Claim>(&at.claim.metadata));
-    let Some(Reason { why, remedy, evidence, also, lacks }) = nearer.or_else(|| fault.reason(at)) else {
+    let Some(Reason { why, remedy, evidence, also, lacks, is_inferred }) = nearer.or_else(|| fault.reason(at)) else {
         // Only the blocklist could have shown that the error is the volume's.
         return if facts.is_without_rook() { Ok(None) } else { both(facts.nodes(), facts.osd_dump()).map(|_| None) };
     };
@@ -354,6 +354,7 @@ fn finding(facts: &Facts<'_>, group: &[UnusableVolume<'_>]) -> Result<Option<Fin
     let pvc = ObjectRef::of::<Claim>(&at.claim.metadata);
     let summary = say!("{} cannot use its PVC {}: {}", name_some(&objects, 0), pvc.name, cause(&why));
     Ok(about(Severity::Critical, &objects, summary, remedy).map(|finding| {
+        let finding = if is_inferred { finding.inferred() } else { finding };
         finding
             .at(group.iter().map(|told| Place::node(&told.at.pod.spec.node_name)))
             .at([claim_place(&pvc.namespace, &pvc.name)])

@@ -1,5 +1,8 @@
 //! Operations that hit CephFS limits despite free space and write access.
 
+use std::collections::BTreeSet;
+use std::iter::successors;
+
 use super::fault::Fault;
 use super::volume_fault::{Reason, Use};
 use crate::check::{Evidence, Remedy};
@@ -36,7 +39,7 @@ pub(crate) fn reason(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) 
 
 /// Whether the reason rests on Ceph's state, and not on the message alone.
 pub(crate) fn is_confirmed(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use<'_>) -> Result<bool, Gap> {
-    Ok(reason(facts, fault, said, at)?.is_some_and(|it| !it.evidence.is_empty()))
+    Ok(reason(facts, fault, said, at)?.is_some_and(|it| !it.is_inferred))
 }
 
 fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap> {
@@ -49,10 +52,9 @@ fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap>
         let remedy = Remedy::proved(say!(
             "Raise the filesystem's max_file_size with \"ceph fs set\": no data is changed. Or use a block volume (RBD) for files this large"
         ));
-        return Ok(Reason::new(
+        return Ok(Reason::inferred(
             why,
             remedy.step(ceph_call(Effect::Changes, cluster, &raise).when("with the size that is needed")),
-            Vec::new(),
         ));
     };
     let (fs, limit) = (&map.fs_name, map.max_file_size);
@@ -114,7 +116,7 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
             "Spread the files across several directories, or delete some. Until then, raise mds_bal_fragment_size_max in small steps: very large directories strain the MDS and OSDs"
         ))
         .step(more);
-        return Ok(Some(Reason::new(why, remedy, Vec::new())));
+        return Ok(Some(Reason::inferred(why, remedy)));
     }
     let releases = facts.ceph_cluster().settled()?.map(running).unwrap_or_default();
     let old = releases.into_iter().find(|release| *release < SPLITS_STRAYS);
@@ -130,7 +132,7 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
             "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete unneeded snapshots: what they still hold stays in the stray directories"
         ),
     };
-    Ok(Some(Reason::new(why, Remedy::proved(fix).step(more), Vec::new())))
+    Ok(Some(Reason::inferred(why, Remedy::proved(fix).step(more))))
 }
 
 /// False if POOL_FULL names only pools that the filesystem does not use.
@@ -142,24 +144,26 @@ fn may_concern(facts: &Facts<'_>, full: &HealthCheck, filesystem: Option<&str>) 
     Ok(own.any(|pool| full.details().any(|it| it.contains(&format!("'{}'", pool.pool_name)))))
 }
 
-/// The limit on the entries of a directory, if it is set below its default for an MDS of this filesystem.
+/// The limit on the entries of a directory, if it is set below its default for an active MDS of this filesystem.
 fn lowered_limit(facts: &Facts<'_>, filesystem: Option<&str>) -> Result<Option<Reason>, Gap> {
     const DEFAULT: u64 = 100_000;
     let (cluster, options) = (facts.cluster()?, optional(facts.ceph_options())?.unwrap_or_default());
-    // Rook names an MDS after its filesystem and a letter.
-    let is_own = |section: &str| {
-        section.strip_prefix("mds.").and_then(|it| it.rsplit_once('-')).is_some_and(|(it, _)| Some(it) == filesystem)
-    };
-    let rank =
-        |it: &Setting| [it.section == "global", it.section == "mds", is_own(&it.section)].iter().position(|it| *it);
-    let all = options.iter().filter(|it| it.name == FRAGMENT_LIMIT && it.mask.is_empty() && rank(it).is_some());
-    let is_low = |it: &Setting| it.value.parse().is_ok_and(|it: u64| it < DEFAULT);
-    let is_overridden = |it: &Setting| all.clone().any(|other| rank(other) > rank(it) && !is_low(other));
-    let lowered: Vec<&Setting> = all.clone().filter(|it| is_low(it) && !is_overridden(it)).collect();
-    // The most specific section is in force.
-    let Some(first) = lowered.iter().max_by_key(|it| rank(it)) else {
-        return Ok(None);
-    };
+    let settings = Vec::from_iter(options.iter().filter(|it| it.name == FRAGMENT_LIMIT && it.mask.is_empty()));
+    let mut daemons = Vec::new();
+    if settings.iter().any(|it| it.section.starts_with("mds.")) {
+        let maps = facts.fs_dump()?.filesystems.iter().map(|it| &it.mdsmap);
+        let all = maps.filter(|it| filesystem.is_none_or(|name| it.fs_name == name)).flat_map(|it| it.info.values());
+        daemons.extend(all.filter(|it| it.state == "up:active").map(|it| format!("mds.{}", it.name)));
+    }
+    if daemons.is_empty() {
+        daemons.push("mds".to_owned());
+    }
+    let is_low = |it: &&Setting| it.value.parse().is_ok_and(|it: u64| it < DEFAULT);
+    // Removing a setting uncovers the next one.
+    let all = daemons.iter().flat_map(|daemon| by_precedence(&settings, daemon).take_while(is_low));
+    let mut sections = BTreeSet::new();
+    let lowered = Vec::from_iter(all.filter(|it| sections.insert(&it.section)));
+    let Some(first) = lowered.first() else { return Ok(None) };
     let why = say!("{} is lowered to {}, so CephFS refuses more entries in a directory", FRAGMENT_LIMIT, first.value);
     let remove = |it: &&Setting| {
         ceph(cluster, CephChange::Config { section: it.section.clone(), name: FRAGMENT_LIMIT.into(), value: None })
@@ -170,13 +174,19 @@ fn lowered_limit(facts: &Facts<'_>, filesystem: Option<&str>) -> Result<Option<R
     Ok(Some(Reason::new(why, remedy.steps(lowered.iter().map(remove)), evidence.collect())))
 }
 
+/// The settings that apply to a daemon, the one in force first: those of `mds.a.b`, `mds.a`, `mds`, and `global`.
+fn by_precedence<'s>(settings: &[&'s Setting], daemon: &str) -> impl Iterator<Item = &'s Setting> {
+    let sections = successors(Some(daemon), |it| Some(it.rsplit_once('.')?.0)).chain(["global"]);
+    sections.filter_map(|section| settings.iter().find(|it| it.section == section).copied())
+}
+
 fn snapshots(cluster: &Cluster) -> Reason {
     let why = say!("the directory has reached the CephFS snapshot limit (mds_max_snaps_per_dir, 100 by default)");
     let remedy = Remedy::proved(say!(
         "Delete unneeded snapshots (rmdir in the .snap directory), and keep fewer. If you need more, raise mds_max_snaps_per_dir in small steps"
     ))
     .step(set_mds_option(cluster, "mds_max_snaps_per_dir", "150").when("if more than 100 are wanted, and the limit is lower now"));
-    Reason::new(why, remedy, Vec::new())
+    Reason::inferred(why, remedy)
 }
 
 fn set_mds_option(cluster: &Cluster, name: &str, value: &str) -> Command {

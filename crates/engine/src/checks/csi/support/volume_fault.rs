@@ -34,11 +34,17 @@ pub(crate) struct Reason {
     /// Others that suffer from it.
     pub also: Vec<ObjectRef>,
     pub lacks: Option<&'static [State]>,
+    /// Nothing that was read confirms it.
+    pub is_inferred: bool,
 }
 
 impl Reason {
     pub fn new(why: Text, remedy: Remedy, evidence: Vec<Evidence>) -> Self {
-        Self { why, remedy, evidence, also: Vec::new(), lacks: Some(&[]) }
+        Self { why, remedy, evidence, also: Vec::new(), lacks: Some(&[]), is_inferred: false }
+    }
+
+    pub fn inferred(why: Text, remedy: Remedy) -> Self {
+        Self { is_inferred: true, ..Self::new(why, remedy, Vec::new()) }
     }
 }
 
