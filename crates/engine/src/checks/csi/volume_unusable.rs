@@ -132,7 +132,7 @@ fn ready(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
         let Some(at) = used(facts, pod, container, pvc)? else { return Ok(None) };
         let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
         let evidence = Evidence::log(ns, name, container, line);
-        if optional(file_limits::is_confirmed(facts, fault, &line.text, &at))? == Some(true) {
+        if file_limits::is_confirmed(facts, fault, &line.text, &at)? {
             return finding(facts, &[UnusableVolume { fault, said: Some(evidence), since: None, at }]);
         }
         let pod_ref = ObjectRef::pod(pod);

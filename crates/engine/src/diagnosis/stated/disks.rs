@@ -85,12 +85,13 @@ pub(super) fn find(facts: &Facts<'_>, said: &[Said], findings: &[Found]) -> Opti
     Some((&device_skipped::CHECK, finding.evidence([Evidence::new(source, "", device.line.text.trim())])))
 }
 
-/// Whether `lsblk` shows the disk as removable and over 5 GB: `sdb 8:16 1 1.8T 0 disk`. `None` for any other row or format.
+/// Whether `lsblk` shows the disk as removable and over 5 GB: `sdb 8:16 1 1.8T 0 disk`. `None` for any other row.
 fn is_large_and_removable(row: &str, disk: &str) -> Option<bool> {
     let [name, _, removable @ ("0" | "1"), size, _, "disk", ..] = Vec::from_iter(row.split_whitespace())[..] else {
         return None;
     };
-    let gb = size.strip_suffix('G').and_then(|it| it.parse::<f32>().ok());
-    (name == disk && size.ends_with(char::is_alphabetic))
-        .then(|| removable == "1" && (size.ends_with('T') || gb.is_some_and(|it| it > 5.0)))
+    let gb = size.strip_suffix('G').and_then(|it| it.parse::<f64>().ok());
+    // `lsblk -b` prints bytes.
+    let gb = gb.or(size.parse().ok().map(|bytes: f64| bytes / 1e9));
+    (name == disk).then(|| removable == "1" && (size.ends_with('T') || gb.is_some_and(|it| it > 5.0)))
 }

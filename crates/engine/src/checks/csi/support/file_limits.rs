@@ -9,7 +9,7 @@ use crate::check::{Evidence, Remedy};
 use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::img::running;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
-use crate::objects::ceph::{HealthCheck, Setting};
+use crate::objects::ceph::{FsDump, HealthCheck, Mds, Setting};
 use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -93,16 +93,21 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
     let cluster = facts.cluster()?;
     let Some(health) = optional(facts.ceph_health())? else { return Ok(None) };
     let is_pool_full = match health.checks.get("POOL_FULL") {
-        Some(check) => may_concern(facts, check, filesystem)?,
-        None => false,
+        Some(check) => optional(may_concern(facts, check, filesystem))?,
+        None => Some(false),
     };
-    let full = is_pool_full.then_some("POOL_FULL").or(health.checks.contains_key("OSD_FULL").then_some("OSD_FULL"));
-    if let Some(code) = full {
+    let full = match is_pool_full {
+        Some(true) => Some(("POOL_FULL", false)),
+        _ if health.checks.contains_key("OSD_FULL") => Some(("OSD_FULL", false)),
+        Some(false) => None,
+        None => Some(("POOL_FULL", true)),
+    };
+    if let Some((code, is_inferred)) = full {
         let fix = say!("Free up space or add OSDs: a larger PVC does not help, as it is the pool that is full");
         let remedy = Remedy::proved(fix);
         let evidence = vec![Evidence::ceph("health detail", code)];
         let reason = Reason::new(say!("the filesystem's pool is full, not the PVC"), remedy, evidence);
-        return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), ..reason }));
+        return Ok(Some(Reason { lacks: Some(&[State::PoolSpace]), is_inferred, ..reason }));
     }
     if let Some(reason) = lowered_limit(facts, filesystem)? {
         return Ok(Some(reason));
@@ -149,21 +154,20 @@ fn lowered_limit(facts: &Facts<'_>, filesystem: Option<&str>) -> Result<Option<R
     const DEFAULT: u64 = 100_000;
     let (cluster, options) = (facts.cluster()?, optional(facts.ceph_options())?.unwrap_or_default());
     let settings = Vec::from_iter(options.iter().filter(|it| it.name == FRAGMENT_LIMIT && it.mask.is_empty()));
-    let mut daemons = Vec::new();
-    if settings.iter().any(|it| it.section.starts_with("mds.")) {
-        let maps = facts.fs_dump()?.filesystems.iter().map(|it| &it.mdsmap);
-        let all = maps.filter(|it| filesystem.is_none_or(|name| it.fs_name == name)).flat_map(|it| it.info.values());
-        daemons.extend(all.filter(|it| it.state == "up:active").map(|it| format!("mds.{}", it.name)));
-    }
-    if daemons.is_empty() {
-        daemons.push("mds".to_owned());
+    let differs_by_daemon = settings.iter().any(|it| it.section.starts_with("mds."));
+    let dump = if differs_by_daemon { optional(facts.fs_dump())? } else { None };
+    let (mut active, standbys) = dump.map(|it| daemons(it, filesystem)).unwrap_or_default();
+    let is_inferred = differs_by_daemon && active.is_empty();
+    if active.is_empty() {
+        active.push("mds".to_owned());
     }
     let is_low = |it: &&Setting| it.value.parse().is_ok_and(|it: u64| it < DEFAULT);
     // Removing a setting uncovers the next one.
-    let all = daemons.iter().flat_map(|daemon| by_precedence(&settings, daemon).take_while(is_low));
-    let mut sections = BTreeSet::new();
+    let lowered_for = |daemon: &String| Vec::from_iter(by_precedence(&settings, daemon).take_while(is_low));
+    let Some(first) = active.iter().flat_map(lowered_for).next() else { return Ok(None) };
+    // That of a standby would bring the fault back at the next failover.
+    let (all, mut sections) = (active.iter().chain(&standbys).flat_map(lowered_for), BTreeSet::new());
     let lowered = Vec::from_iter(all.filter(|it| sections.insert(&it.section)));
-    let Some(first) = lowered.first() else { return Ok(None) };
     let why = say!("{} is lowered to {}, so CephFS refuses more entries in a directory", FRAGMENT_LIMIT, first.value);
     let remove = |it: &&Setting| {
         ceph(cluster, CephChange::Config { section: it.section.clone(), name: FRAGMENT_LIMIT.into(), value: None })
@@ -171,7 +175,18 @@ fn lowered_limit(facts: &Facts<'_>, filesystem: Option<&str>) -> Result<Option<R
     let remedy = Remedy::proved(say!("remove {} from the Ceph config: the default is {}", FRAGMENT_LIMIT, DEFAULT));
     let evidence =
         lowered.iter().map(|it| Evidence::ceph("config dump", format!("{} {FRAGMENT_LIMIT} {}", it.section, it.value)));
-    Ok(Some(Reason::new(why, remedy.steps(lowered.iter().map(remove)), evidence.collect())))
+    Ok(Some(Reason { is_inferred, ..Reason::new(why, remedy.steps(lowered.iter().map(remove)), evidence.collect()) }))
+}
+
+/// The daemons that hold a rank of the filesystem, and its standbys, as `mds.NAME`.
+fn daemons(dump: &FsDump, filesystem: Option<&str>) -> (Vec<String>, Vec<String>) {
+    let entry = dump.filesystems.iter().find(|it| filesystem.is_none_or(|name| it.mdsmap.fs_name == name));
+    let Some(entry) = entry else { return Default::default() };
+    let spare = dump.standbys.iter().filter(|it| it.join_fscid <= 0 || it.join_fscid == entry.id);
+    let all = entry.mdsmap.info.values().chain(spare);
+    let (standbys, active) = all.partition(|it| it.state.starts_with("up:standby"));
+    let names = |all: Vec<&Mds>| all.iter().map(|it| format!("mds.{}", it.name)).collect();
+    (names(active), names(standbys))
 }
 
 /// The settings that apply to a daemon, the one in force first: those of `mds.a.b`, `mds.a`, `mds`, and `global`.

@@ -15,8 +15,6 @@ use crate::time;
 const PODS: usize = 8;
 /// An error counts if it was logged in two different seconds of [`time::WRITE_REPEAT`], or this often.
 const BURST: usize = 10;
-/// An application's own code can be on the volume.
-const SOURCE_FILES: [&str; 7] = [".go:", ".java:", ".js:", ".php:", ".py:", ".rb:", ".rs:"];
 const RUNNING_ON: &str = "status.phase=Running,spec.nodeName=";
 
 pub(crate) struct LoggedError<'s> {
@@ -102,8 +100,7 @@ fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Faul
     let is_context = |at: usize, word: &str| {
         let is_source = word.split(':').nth(1).is_some_and(|it| it.starts_with(char::is_numeric));
         let is_url = words.get(at + 1).is_some_and(|it| it.starts_with("HTTP/"));
-        let is_code = SOURCE_FILES.iter().any(|it| word.contains(it));
-        is_url || (is_source && is_code) || ((at == 0 || is_source) && !is_on_volume(word))
+        is_url || ((at == 0 || is_source) && !is_on_volume(word))
     };
     let paths = words.iter().enumerate().filter(|(at, word)| word.starts_with('/') && !is_context(*at, word));
     let mut paths = paths.map(|(_, word)| *word).peekable();
@@ -125,8 +122,10 @@ mod tests {
             ("read /data/db/000017.sst: input/output error", Some(Fault::Damaged)),
             ("/bin/sh: can't create /data/a: No space left on device", Some(Fault::Full)),
             (r#"{"caller":"/app/store.go:41","err":"open /data/a: no space left on device"}"#, Some(Fault::Full)),
-            (r#"{"caller":"/data/app/store.go:41","err":"upload: no space left on device"}"#, None),
-            ("open /data/app/index.js: no space left on device", Some(Fault::Full)),
+            (
+                "Write of 812 bytes failed with errno=28 No space left on device in /data/Cache.php:41",
+                Some(Fault::Full),
+            ),
             ("failed to watch /data/a: inotify_add_watch: no space left on device", None),
             ("open /data/17:57:15.json: no space left on device", Some(Fault::Full)),
             (r#"open() "/data/a" failed (28: No space left on device), request: "PUT /a HTTP/1.1""#, Some(Fault::Full)),

@@ -1,0 +1,21 @@
+about: A Job gets ENOSPC on CephFS. The limit is lowered, but it is unknown whether the MDS that overrides it is active.
+base: healthy-classic-podnet
+happens:
+- event: {about: Job/apps/disk-28, reason: BackoffLimitExceeded, since: 25m, last: 25m, from: job-controller, message: "Job has reached the specified backoff limit"}
+write:
+  namespaces/apps/pods/disk-28-a/disk/disk/logs/current.log: |
+    2024-07-09T07:26:30.101Z touch: cannot touch '/images/runs/2019/r0639.nc': No space left on device
+  ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_config_dump_--format_json-pretty: '[{"section": "mds", "name": "mds_bal_fragment_size_max", "value": "100"}, {"section": "mds.shared-b", "name": "mds_bal_fragment_size_max", "value": "200000"}]'
+add:
+  - path: namespaces/apps/core/pods.yaml
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: {name: disk-28-a, namespace: apps, creationTimestamp: "2024-07-09T07:25:00Z", labels: {job-name: disk-28}, ownerReferences: [{apiVersion: batch/v1, kind: Job, name: disk-28, uid: 3d0f, controller: true}]}
+        spec: {nodeName: birch-w1, containers: [{name: disk, image: "docker.io/library/debian:12-slim", volumeMounts: [{name: images, mountPath: /images}, {name: scratch, mountPath: /scratch}]}], volumes: [{name: images, persistentVolumeClaim: {claimName: media-files}}, {name: scratch, emptyDir: {}}]}
+        status: {phase: Failed, containerStatuses: [{name: disk, ready: false, restartCount: 0, state: {terminated: {exitCode: 1, reason: Error, startedAt: "2024-07-09T07:25:10Z", finishedAt: "2024-07-09T07:26:31Z"}}}]}
+remove: [ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_fs_dump_--format_json-pretty]
+expect:
+  finds:
+    - {code: CSI024, severity: critical, confidence: medium, says: [lowered to 100]}
+  roots: [CSI024]
