@@ -9,7 +9,7 @@ use crate::check::{Evidence, Remedy};
 use crate::checks::common::commands::{ceph, ceph_call};
 use crate::checks::img::running;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
-use crate::objects::ceph::{FsDump, HealthCheck, Mds, Setting};
+use crate::objects::ceph::{FsDump, FsEntry, HealthCheck, Mds, Setting};
 use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -93,7 +93,7 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
     let cluster = facts.cluster()?;
     let Some(health) = optional(facts.ceph_health())? else { return Ok(None) };
     let is_pool_full = match health.checks.get("POOL_FULL") {
-        Some(check) => optional(may_concern(facts, check, filesystem))?,
+        Some(check) => optional(names_own_pool(facts, check, filesystem))?.flatten(),
         None => Some(false),
     };
     let full = match is_pool_full {
@@ -118,7 +118,7 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
             "one of its directories has more entries than CephFS allows (mds_bal_fragment_size_max); a full PVC is reported as quota exceeded"
         );
         let remedy = Remedy::proved(say!(
-            "Spread the files across several directories, or delete some. Until then, raise mds_bal_fragment_size_max in small steps: very large directories strain the MDS and OSDs"
+            "Spread the files across several directories. Until then, raise mds_bal_fragment_size_max in small steps: very large directories strain the MDS and OSDs"
         ))
         .step(more);
         return Ok(Some(Reason::inferred(why, remedy)));
@@ -140,13 +140,19 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
     Ok(Some(Reason::inferred(why, Remedy::proved(fix).step(more))))
 }
 
-/// False if POOL_FULL names only pools that the filesystem does not use.
-fn may_concern(facts: &Facts<'_>, full: &HealthCheck, filesystem: Option<&str>) -> Result<bool, Gap> {
-    let (filesystems, pools) = both(facts.fs_dump(), facts.pools())?;
-    let map = filesystems.filesystems.iter().map(|it| &it.mdsmap).find(|it| Some(it.fs_name.as_str()) == filesystem);
-    let Some(map) = map.filter(|_| !full.detail.is_empty()) else { return Ok(true) };
+/// Whether POOL_FULL names a pool of the filesystem. `None` if it names no pool, or the filesystem is unknown.
+fn names_own_pool(facts: &Facts<'_>, full: &HealthCheck, filesystem: Option<&str>) -> Result<Option<bool>, Gap> {
+    let (dump, pools) = both(facts.fs_dump(), facts.pools())?;
+    let Some(entry) = entry_of(dump, filesystem).filter(|_| !full.detail.is_empty()) else { return Ok(None) };
+    let map = &entry.mdsmap;
     let mut own = pools.iter().filter(|it| it.pool == map.metadata_pool || map.data_pools.contains(&it.pool));
-    Ok(own.any(|pool| full.details().any(|it| it.contains(&format!("'{}'", pool.pool_name)))))
+    Ok(Some(own.any(|pool| full.details().any(|it| it.contains(&format!("'{}'", pool.pool_name))))))
+}
+
+/// The filesystem that a volume names, or else the only one.
+fn entry_of<'s>(dump: &'s FsDump, filesystem: Option<&str>) -> Option<&'s FsEntry> {
+    let is_only = dump.filesystems.len() == 1;
+    dump.filesystems.iter().find(|it| filesystem.map_or(is_only, |name| it.mdsmap.fs_name == name))
 }
 
 /// The limit on the entries of a directory, if it is set below its default for an active MDS of this filesystem.
@@ -180,8 +186,7 @@ fn lowered_limit(facts: &Facts<'_>, filesystem: Option<&str>) -> Result<Option<R
 
 /// The daemons that hold a rank of the filesystem, and its standbys, as `mds.NAME`.
 fn daemons(dump: &FsDump, filesystem: Option<&str>) -> (Vec<String>, Vec<String>) {
-    let entry = dump.filesystems.iter().find(|it| filesystem.is_none_or(|name| it.mdsmap.fs_name == name));
-    let Some(entry) = entry else { return Default::default() };
+    let Some(entry) = entry_of(dump, filesystem) else { return Default::default() };
     let spare = dump.standbys.iter().filter(|it| it.join_fscid <= 0 || it.join_fscid == entry.id);
     let all = entry.mdsmap.info.values().chain(spare);
     let (standbys, active) = all.partition(|it| it.state.starts_with("up:standby"));
