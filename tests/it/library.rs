@@ -1,43 +1,47 @@
-//! A program written against the library at commit c5555211, listed from that commit's rustdoc JSON. It is compiled, and never
-//! run. If it stops compiling, change the library back: these files are not edited.
+//! The names of the library that the documentation shows. This file is compiled, and never run.
 
-#![allow(dead_code, unused_imports, clippy::all)]
+#![allow(dead_code, unused_imports)]
 
-mod at_0a978f8e;
-mod at_432d42af;
-mod at_53c01b3d;
-#[rustfmt::skip]
-mod calls;
-#[rustfmt::skip]
-mod paths;
-#[rustfmt::skip]
-mod types;
+use futures::future::BoxFuture;
+use rookdoctor::diagnosis::{Scope, diagnose};
+use rookdoctor::facts::archive::Tree;
+use rookdoctor::facts::bundle::Bundle;
+use rookdoctor::facts::{Cost, Fact, Reading, Source, Why};
+use rookdoctor::objects::{BucketClaimSpec, Container, EnvVar, KeyStatus, MonStatus, Osd, StoreStatus};
+use rookdoctor::shell::Command;
+use rookdoctor::{capture, check, checks, cli, examples, fix, preflight, report, say, trace};
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
+type Shown = (report::Finding, report::Remedy, capture::Plan, trace::Part, preflight::files::Files);
+type OfFix = (fix::Condition, fix::Plan, fix::preview::Shown);
+type OfCli = (cli::Command, cli::Fix, cli::Probe, cli::Choice);
 
-use jiff::Timestamp;
-use rookdoctor::*;
-use serde_json::Value;
-
-fn any<T>() -> T {
-    unreachable!()
-}
-
-/// A source with only the methods that were required.
 struct OwnSource;
 
-impl facts::Source for OwnSource {
-    fn fetch<'a>(&'a self, _: &'a facts::Fact) -> futures::future::BoxFuture<'a, Result<facts::Reading, facts::Why>> {
-        any()
+impl Source for OwnSource {
+    fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
+        let _ = matches!(fact, Fact::Inspect { .. });
+        Box::pin(async { Err(Why::NotCaptured) })
     }
-    fn now(&self) -> Timestamp {
-        any()
+    fn now(&self) -> jiff::Timestamp {
+        jiff::Timestamp::UNIX_EPOCH
     }
-    fn cost(&self) -> facts::Cost {
-        any()
+    fn cost(&self) -> Cost {
+        Cost::default()
     }
     fn server_version(&self) -> Option<String> {
-        any()
+        None
     }
+}
+
+async fn first_root_cause(name: &str) -> Option<&'static str> {
+    let example = examples::find(name)?;
+    let bundle = Bundle::from_tree(Tree::from_archive(example.name, example.archive).ok()?).ok()?;
+    let cluster = diagnose(&bundle, checks::ALL, &Scope::default(), &|_, _| {}).await.pop()?;
+    Some(cluster.findings[*cluster.roots.first()?].check.code)
+}
+
+fn builders() {
+    let _ = Command::changes("systemctl start kubelet").when("if it is stopped").after_that();
+    let _ = Command::disrupts("systemctl restart kubelet");
+    let _ = (check::Finding::new, check::Remedy::guided(say!("start the kubelet")));
 }

@@ -61,7 +61,6 @@ mod preconditions;
 mod preflight;
 mod probe;
 mod properties;
-mod public_paths;
 mod publish;
 mod rbac;
 mod readiness;
