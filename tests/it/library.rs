@@ -7,7 +7,10 @@ use rookdoctor::diagnosis::{Scope, diagnose};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::{Cost, Fact, Reading, Source, Why};
-use rookdoctor::objects::{BucketClaimSpec, Container, EnvVar, KeyStatus, MonStatus, Osd, StoreStatus};
+use rookdoctor::objects::ceph::{MonStatus, Osd};
+use rookdoctor::objects::kube::{Container, EnvVar};
+use rookdoctor::objects::object_bucket::BucketClaimSpec;
+use rookdoctor::objects::rook::{KeyStatus, StoreStatus};
 use rookdoctor::shell::Command;
 use rookdoctor::{capture, check, checks, cli, examples, fix, preflight, report, say, trace};
 
