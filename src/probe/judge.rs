@@ -201,6 +201,7 @@ mod tests {
             mtu: 0,
             fits: None,
             loses_large: false,
+            may_be_narrow: false,
         }
     }
 

@@ -1,6 +1,6 @@
 //! The answers as ways from node to node: what all addresses of a node on one network say together.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Asker, LOSS, Network, Party, Places, ROUND_TRIP, Seen, Target};
 
@@ -25,6 +25,8 @@ pub struct Link {
     pub fits: Option<u64>,
     /// Whether larger ones were lost in transit; otherwise the peer or a router reported them as too large.
     pub loses_large: bool,
+    /// Whether packets may be smaller than the interface by design: from a host to a pod, or on a whole overlay.
+    pub may_be_narrow: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
@@ -89,7 +91,7 @@ impl Link {
             _ if self.loses_large => State::LargeLost,
             _ if self.lost >= FEW && self.loss() > LOSS => State::Lossy,
             _ if self.round_trip.is_some_and(|ms| ms > ROUND_TRIP) => State::Slow,
-            _ if self.fits.is_some_and(|fits| fits < self.mtu) => State::Narrow,
+            _ if !self.may_be_narrow && self.fits.is_some_and(|fits| fits < self.mtu) => State::Narrow,
             _ => State::Well,
         }
     }
@@ -128,7 +130,15 @@ pub fn links(places: &Places, seen: &[Option<Seen>]) -> Vec<Link> {
             }
         }
     }
-    links.into_values().collect()
+    let mut sizes: BTreeMap<Network, BTreeSet<(u64, u64)>> = BTreeMap::new();
+    for link in links.values().filter(|it| it.party == Party::Daemon && it.from != it.to) {
+        sizes.entry(link.network).or_default().extend(link.fits.map(|fits| (link.mtu, fits)));
+    }
+    let judged = |link: Link| {
+        let is_uniform = sizes.get(&link.network).is_none_or(|it| it.len() <= 1);
+        Link { may_be_narrow: link.party == Party::Host || is_uniform, ..link }
+    };
+    links.into_values().map(judged).collect()
 }
 
 fn new(asker: &Asker, target: &Target) -> Link {
@@ -146,5 +156,6 @@ fn new(asker: &Asker, target: &Target) -> Link {
         mtu: 0,
         fits: None,
         loses_large: false,
+        may_be_narrow: false,
     }
 }

@@ -140,6 +140,21 @@ fn timeout_is_no_fault_while_the_bucket_is_served() {
 }
 
 #[test]
+fn endpoint_is_not_judged_for_clients_behind_a_proxy() {
+    let with = |variable: &str| {
+        let tree = old_host_answers(OLD_OBC, REFUSED, REFUSED);
+        let names = support::names(&tree, "namespaces/default/core/pods.yaml");
+        let client = names.iter().find(|it| it.starts_with("uploader-")).unwrap();
+        severity(edited(tree, "namespaces/default/core/pods.yaml", client, |it| {
+            let env = &mut it["spec"]["containers"][0]["env"];
+            let proxy = json!({"name": variable, "value": "http://proxy:3128"});
+            *env = env.as_array().into_iter().flatten().cloned().chain([proxy]).collect();
+        }))
+    };
+    assert_eq!(["HTTP_PROXY", "NO_PROXY"].map(with), [None, Some(Severity::Warning)]);
+}
+
+#[test]
 fn edit_of_the_obc_brought_the_host_unless_an_earlier_update_may_have() {
     let start = |tree, ns: &str, pod, time: &str| {
         edited(tree, &format!("namespaces/{ns}/core/pods.yaml"), pod, |it| {

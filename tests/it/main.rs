@@ -84,6 +84,7 @@ mod support;
 mod suppress;
 mod tailored;
 mod talos;
+mod targets;
 mod ticks;
 mod timeline;
 mod top;

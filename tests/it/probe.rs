@@ -102,6 +102,26 @@ fn a_network_that_is_well_is_proved_from_every_node() {
 }
 
 #[test]
+fn overlay_has_a_smaller_mtu_by_design() {
+    let probe = |mtu_of_pod: fn(&Command) -> u64| {
+        let fixture = Fixture::of(MULTUS);
+        network(&fixture, move |command, answer| {
+            ways(answer, "", json!({"whole": true, "fits": 1400}));
+            if !command.pod.starts_with("csi") {
+                answer["interfaces"][0]["mtu"] = mtu_of_pod(command).into();
+            }
+        });
+        let ended = fixture.run("probe -o json");
+        (ended.code, BTreeSet::from_iter(codes(&ended)))
+    };
+    // Kube-OVN lowers the MTU of a pod's interface, and Cilium that of its route.
+    assert_eq!(probe(|_| 1400), (Some(0), BTreeSet::new()));
+    assert_eq!(probe(|_| 1500), (Some(0), BTreeSet::new()));
+    let one_differs = probe(|it| if it.pod.starts_with("rook-ceph-osd-1-") { 9000 } else { 1400 });
+    assert_eq!(one_differs, (Some(1), BTreeSet::from(["NET021".to_owned()])));
+}
+
+#[test]
 #[cfg_attr(not(feature = "nightly"), ignore = "nightly")]
 fn each_fault_has_its_code_its_node_and_its_direction() {
     type Case = (&'static str, &'static str, fn(&Command, &mut Value), &'static str);

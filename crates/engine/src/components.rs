@@ -6,6 +6,7 @@ pub(crate) mod daemons;
 pub(crate) mod failures;
 pub(crate) mod gateway_logs;
 pub(crate) mod hostnames;
+pub(crate) mod installation;
 pub(crate) mod leases;
 pub(crate) mod maintenance;
 pub mod operator;

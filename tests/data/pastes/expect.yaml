@@ -96,6 +96,8 @@ journal-without-mon-config: {codes: [NODE019], says: [cannot reach the mons], ne
 removable-disk-called-small: {codes: [OSD003], says: [the kernel marks it as removable]}
 removable-disk-listed-twice: {codes: [OSD003], says: [the kernel marks it as removable]}
 small-disk-is-not-removable: {codes: [OSD003], says: [Insufficient space], never: [the kernel marks it]}
+removable-disk-on-its-host: {codes: [OSD003], says: [the kernel marks it as removable]}
+removable-disk-only-on-another-host: {codes: [OSD003], says: [Insufficient space], never: [the kernel marks it]}
 removable-disk-on-another-host: {codes: [OSD003], says: [Insufficient space], never: [the kernel marks it]}
 error-within-a-sentence: {codes: [NODE019], says: [bad magic number]}
 system-disk-is-skipped: {codes: []}

@@ -15,5 +15,5 @@ add:
         status: {phase: Failed, containerStatuses: [{name: disk, ready: false, restartCount: 0, state: {terminated: {exitCode: 1, reason: Error, startedAt: "2024-07-09T07:25:10Z", finishedAt: "2024-07-09T07:26:31Z"}}}]}
 expect:
   finds:
-    - {code: CSI024, severity: critical, confidence: medium, says: ["first moves deleted files to its stray directories", "config set mds mds_bal_fragment_size_max"]}
+    - {code: CSI024, severity: critical, confidence: medium, says: ["first moves deleted files to its stray directories", "config set mds mds_bal_fragment_size_max"], never: [snapshots]}
   roots: [CSI024]

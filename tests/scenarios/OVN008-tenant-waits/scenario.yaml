@@ -12,10 +12,10 @@ add:
       - apiVersion: kubeovn.io/v1
         kind: Subnet
         metadata: {name: infra, creationTimestamp: "2026-01-20T08:00:00Z"}
-        spec: {cidrBlock: 10.50.0.0/29, gateway: 10.50.0.1, excludeIps: [10.50.0.1], provider: ovn, vpc: ovn-cluster, namespaces: [kube-system], protocol: IPv4}
+        spec: {cidrBlock: 10.50.0.0/29, gateway: 10.50.0.1, excludeIps: [10.50.0.1], provider: ovn, vpc: ovn-cluster, namespaces: [kube-system], natOutgoing: true, protocol: IPv4}
         status: {v4availableIPs: 0, v4usingIPs: 5, v6availableIPs: 0, v6usingIPs: 0}
 expect:
   finds:
-    - {code: OVN008, id: OVN008/Subnet/infra, severity: warning, says: ['kubectl delete ips.kubeovn.io', "1 of the pods checked are waiting for one (0 from Rook)"]}
+    - {code: OVN008, id: OVN008/Subnet/infra, severity: warning, never: ['delete ips'], says: ['"natOutgoing":true', "1 of the pods checked are waiting for one (0 from Rook)"]}
   roots: [OVN008]
   below: {NET023: OVN008, OVN005: NET023}

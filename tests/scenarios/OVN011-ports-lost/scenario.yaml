@@ -7,11 +7,13 @@ write:
     2026-02-17T13:14:25.379885042Z E0217 13:14:25.379885       1 gc.go:459] lsp lost for pod rook-ceph-osd-1-798wnjcq9l-p6fwv.rook-ceph, please delete the pod and retry
     2026-02-17T13:14:25.379985042Z E0217 13:14:25.379985       1 gc.go:459] lsp lost for pod coredns-jlktpjtkrb-ftt55.kube-system, please delete the pod and retry
     2026-02-17T13:14:25.479985042Z E0217 13:14:25.479985       1 gc.go:459] lsp lost for pod gone-5d4f8c7b9-x2x9k.apps, please delete the pod and retry
+  rookdoctor/exec/kube-system/ovn-central-45flfzq9nw-7t24c/ovn-central/inspect_ovn-ports.stdout: |
+    {"data":[["node-elm-01"],["node-elm-02"]],"headings":["name"]}
 expect:
   finds:
     - code: OVN011
       id: OVN011/Pod/rook-ceph/rook-ceph-osd-1@elm-02
       severity: critical
-      reason: kube-ovn-lsp-lost-pod-delete-retry
+      confidence: high
       says: ["# when the one before is back", "2 running pod(s) (1 from Rook)", "kubectl -n rook-ceph delete pod rook-ceph-osd-1-798wnjcq9l-p6fwv"]
   roots: [OVN011]

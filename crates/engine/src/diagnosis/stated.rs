@@ -26,7 +26,7 @@ pub(super) fn add(facts: &Facts<'_>, pieces: &Pieces, outcomes: &mut [Outcome], 
     let judged = findings.len();
     findings.extend(common_cause::find(facts, findings));
     findings.extend(mons::find(facts));
-    findings.extend(disks::find(facts, &pieces.said, findings));
+    findings.extend(disks::find(facts, pieces, findings));
     health_codes(facts, findings);
     down_osds(facts, findings);
     for object in pieces.not_ready.iter().cloned().chain(cluster_phase(facts, outcomes)) {

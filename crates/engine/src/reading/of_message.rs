@@ -8,6 +8,7 @@ use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, RuledOut, S
 use crate::checks::common::known::whole;
 use crate::checks::common::namespaces::system_namespaces;
 use crate::checks::common::refusal::{Refusal, granted, misbound, refusal, unbound};
+use crate::components::installation::precedes_first_mon;
 use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions, Words};
 use crate::objects::kube::Pod;
@@ -223,6 +224,9 @@ fn is_confirmed(message: &Message) -> bool {
 
 /// An object that the message misses, if it is known who creates it.
 fn missing(facts: &Facts<'_>, observation: &Observation, versions: &Versions) -> Result<Option<Candidate>, Gap> {
+    if precedes_first_mon(facts, &observation.evidence)? {
+        return Ok(None);
+    }
     let named = named::objects(observation.text(), "").into_iter().map(|object| (object, true));
     for (object, is_named) in named.chain(observation.misses.clone().map(|object| (object, false))) {
         let Some(origin) = knowledge::all().origin(&object.kind, &object.name, versions) else { continue };

@@ -2,10 +2,11 @@
 
 use jiff::Timestamp;
 
-use super::Status;
 use super::error::Error;
+use super::{Phase, Status};
 use crate::check::{Evidence, ObjectRef};
 use crate::components::hostnames::bound_node;
+use crate::components::installation::precedes_first_mon;
 use crate::components::maintenance::in_maintenance;
 use crate::components::pods::{bound_to, status_evidence, unschedulable};
 use crate::facts::{Facts, Gap};
@@ -96,7 +97,13 @@ pub(super) fn pod(facts: &Facts<'_>, pod: &Pod) -> Result<Status, Gap> {
     // The kubelet reports a volume that another node is still releasing.
     let events = reads.finish(events)?.into_iter().flatten().filter(|it| !it.message.contains("Multi-Attach error"));
     let state = if pod.spec.node_name.is_empty() { "Pending" } else { "ContainerCreating" };
-    unfinished(state, since, Error::of_events(facts, &pod.metadata, events))
+    match Error::of_events(facts, &pod.metadata, events) {
+        // If the install is stuck, the CephCluster has failed, and not its toolbox.
+        Some(error) if precedes_first_mon(facts, &error.evidence)? => {
+            Ok(Status::new(Phase::InProgress, say!("{}", state), since))
+        }
+        error => unfinished(state, since, error),
+    }
 }
 
 /// The kubelet reports nothing while it pulls an image.

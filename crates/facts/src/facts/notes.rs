@@ -87,6 +87,8 @@ pub struct Pieces {
     pub said: Vec<Said>,
     /// The objects whose status shows a fault.
     pub not_ready: Vec<NotReady>,
+    /// The hosts that `lsblk` ran on, as far as a prompt or `ssh` names them.
+    pub lsblk_hosts: Vec<String>,
 }
 
 /// An object with a status that is not healthy.

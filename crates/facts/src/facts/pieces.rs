@@ -112,6 +112,18 @@ fn plain_text(bytes: &[u8]) -> String {
     if is_plain { text.into_owned() } else { anstream::adapter::strip_str(&text).to_string() }
 }
 
+/// The hosts in `root@ash-2:~# lsblk`, `[root@ash-2 ~]# lsblk` and `ssh ash-2 lsblk`, without their domain.
+fn lsblk_hosts(text: &str) -> impl Iterator<Item = &str> {
+    text.match_indices("lsblk").filter_map(|(at, _)| {
+        let before = text[..at].rsplit('\n').next()?;
+        let host = match before.split_once("ssh ") {
+            Some((_, target)) => target.split_whitespace().find(|it| !it.starts_with('-'))?.rsplit('@').next()?,
+            None => before.split_once('@')?.1,
+        };
+        host.split([':', ' ', '.', ']']).next()
+    })
+}
+
 /// Builds the cluster from these texts, each with its file name; `None` if no output is recognised. Unreadable parts are
 /// reported with the rest.
 pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline: Option<Instant>) -> Option<Tree> {
@@ -167,6 +179,7 @@ pub(super) fn arrange(files: &[(String, Vec<u8>)], refused: &[String], deadline:
     let (mut tree, mut notes) = gather::gather(&pieces, &ends, hosts.is_without_kubernetes);
     notes.pieces.left.append(&mut told.left);
     notes.pieces.read = told.read;
+    notes.pieces.lsblk_hosts = texts.iter().flatten().flat_map(|it| lsblk_hosts(it)).map(str::to_owned).collect();
     tree.set_notes(notes);
     if let Some(late) = late {
         tree.cut_off(late);

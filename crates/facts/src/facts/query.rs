@@ -9,7 +9,7 @@ mod mounts;
 mod osdmap;
 pub mod usage;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
@@ -41,6 +41,7 @@ pub(super) const ENDPOINT: &str = "endpoint";
 pub(super) const MON_LATENCY: &str = "mon-latency";
 pub(super) const VOLUME: &str = "volume";
 pub(super) const SYSCTLS: &str = "sysctls";
+pub(super) const OVN_PORTS: &str = "ovn-ports";
 
 /// Defines `client`, which replaces its shell by a Ceph client. One that catches SIGTERM is killed a second later.
 const CLIENT: &str = r#"client() { exec timeout --foreground -k 1 0 "$@"; }; "#;
@@ -55,6 +56,7 @@ const READ_IMAGE: &str =
 /// Both programs exit with ENOENT.
 const FIND_VOLUME: &str = r#"case $1 in rbd:*) it=$(admin rbd info "${1#*:}" 2>/dev/null);; *) set -f; IFS=/; set -- ${1#*:}; unset IFS; it=$(admin ceph fs subvolume getpath "$1" "$3" "$2" 2>/dev/null);; esac; case $? in 0) echo true;; 2) echo false;; *) exit 1;; esac"#;
 const LIST_SYSCTLS: &str = r#"require cat; printf {; for key in ipv4/ip_forward ipv4/conf/all/rp_filter ipv4/conf/all/arp_ignore ipv4/tcp_mtu_probing ipv4/tcp_syncookies ipv6/conf/all/forwarding ipv6/conf/all/disable_ipv6 bridge/bridge-nf-call-iptables core/somaxconn netfilter/nf_conntrack_max; do value=$(exec cat /proc/sys/net/$key 2>/dev/null) && printf '%s"net/%s":%s' "$comma" $key $value && comma=,; done; echo }"#;
+const LIST_OVN_PORTS: &str = "require ovn-nbctl; exec ovn-nbctl --format=json --columns=name list Logical_Switch_Port";
 const LIST_ADDRESSES: &str = r#"require cat paste sort; set -ef; trie=$(exec cat /proc/net/fib_trie); printf [; for word in $trie; do case $word in *.*) address=$word;; /*) length=$word;; LOCAL) [ $length != /32 ] || echo "\"$address\"";; esac; done | sort -u | paste -sd ,; echo ]"#;
 
 /// The command line of a query, and its name in a bundle; `None` for a command of the admin socket. `subject` is its argument.
@@ -73,6 +75,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         MON_LATENCY => daemons::TIME_MON.to_owned(),
         VOLUME => [CLIENT, AS_ADMIN, FIND_VOLUME].concat(),
         SYSCTLS => LIST_SYSCTLS.to_owned(),
+        OVN_PORTS => LIST_OVN_PORTS.to_owned(),
         ADDRESSES => LIST_ADDRESSES.to_owned(),
         ENDPOINT => gateway::REQUEST.to_owned(),
         OLDEST_OSDMAP => osdmap::READ_OLDEST.to_owned(),
@@ -167,6 +170,12 @@ impl<'s> Facts<'s> {
     pub fn sysctls(&self, pod: &Pod, container: &str) -> Result<&'s BTreeMap<String, i64>, Gap> {
         let (ns, pod) = (pod.metadata.namespace.clone(), pod.metadata.name.clone());
         self.get(Fact::Socket { ns, pod, container: container.into(), daemon: String::new(), command: SYSCTLS })
+    }
+
+    /// The names of the logical switch ports in OVN's northbound database. The pod must be its leader.
+    pub fn ovn_ports(&self, leader: &Pod) -> Result<&'s BTreeSet<String>, Gap> {
+        let (ns, pod) = (leader.metadata.namespace.clone(), leader.metadata.name.clone());
+        self.get(Fact::Socket { ns, pod, container: "ovn-central".into(), daemon: String::new(), command: OVN_PORTS })
     }
 
     /// The process of the daemon `kind.id`.

@@ -34,6 +34,26 @@ pub struct SubnetSpec {
     pub vlan: String,
     pub default: bool,
     pub namespaces: Vec<String>,
+    #[serde(flatten)]
+    others: serde_json::Map<String, Value>,
+}
+
+impl SubnetSpec {
+    /// The fields that decide how its pods reach others, and who reaches them.
+    pub fn traffic_rules(&self) -> impl Iterator<Item = (&'static str, &Value)> {
+        [
+            "natOutgoing",
+            "natOutgoingPolicyRules",
+            "gatewayType",
+            "gatewayNode",
+            "private",
+            "allowSubnets",
+            "acls",
+            "mtu",
+        ]
+        .into_iter()
+        .filter_map(|key| Some((key, self.others.get(key).filter(|it| *it != "")?)))
+    }
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -335,15 +335,10 @@ messages:
 - id: kube-ovn-host-ip-not-env-node-ips
   says: 'host ip {ip} not in env NODE_IPS'
   means: 'ovn-central runs on node {ip}, which is not in its list of control-plane nodes'
-  cure: 'Compare NODE_IPS of ovn-central with the nodes that have the label kube-ovn/role=master, and decide whether this node is meant to be a member. Do not run install.sh again: it deletes every pod that is not on the host network.'
-  risky:
-    interrupts: a change of the members can cost the databases their quorum and restarts ovs-ovn on all nodes, so run "kubectl ko nb backup" first and change one node at a time
-    advice: If the node is meant to be a member, add its address to MASTER_NODES (chart v1) or masterNodes (chart v2); without Helm to NODE_IPS of ovn-central and OVN_DB_IPS of kube-ovn-controller and ovs-ovn. Replicas must equal the number of addresses.
+  cure: 'The databases are on the nodes that NODE_IPS lists, so give exactly those the label kube-ovn/role=master. Do not put this node into the list in their place: OVN would start with empty databases. Do not run install.sh again: it deletes every pod that is not on the host network.'
   look: ['Deployment/ovn-central spec.replicas']
   run:
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set ''MASTER_NODES=<present addresses joined by \,>\,{ip}''', if: 'with chart v1, one node more at a time', hazard: stop-io}
-  - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set ''masterNodes={<present addresses>,{ip}}''', if: 'with chart v2', hazard: stop-io}
-  - {changes: 'kubectl label node {node} kube-ovn/role=master --overwrite', if: 'without Helm, if this node is meant to be a member'}
+  - {reads: 'kubectl get nodes -l kube-ovn/role=master -o wide', note: 'their addresses must be those of NODE_IPS'}
   seen: 'ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-illegal-instruction-core-dumped

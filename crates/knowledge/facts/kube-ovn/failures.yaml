@@ -15,12 +15,9 @@ failures:
   step: ovn-database
   says: ['not in env NODE_IPS']
   means: runs on a node that NODE_IPS does not list
-  cure: compare NODE_IPS of ovn-central with the nodes that it may run on, and decide whether this one is meant to be a member
-  risky:
-    interrupts: a change of the members can cost the databases their quorum and restarts ovs-ovn on all nodes, so run "kubectl ko nb backup" first and change one node at a time
-    advice: If the node is meant to be a member, add its address to NODE_IPS, by the chart or in the Deployment, not by running install.sh again
+  cure: 'the databases are on the nodes that NODE_IPS lists, so give exactly those the label kube-ovn/role=master. Do not put this node into the list in their place: OVN would start with empty databases'
   run:
-  - {changes: 'kubectl -n {object_ns} edit {object_kind}/{object}', if: 'if the node is meant to be a member, unless a chart creates the Deployment', hazard: stop-io}
+  - {reads: 'kubectl get nodes -l kube-ovn/role=master -o wide', note: 'their addresses must be those of NODE_IPS'}
   seen: ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-ovn-database-inconsistent-data

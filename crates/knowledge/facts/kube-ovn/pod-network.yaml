@@ -222,12 +222,12 @@ messages:
   says:
   - 'lsp lost for pod {port}, please delete the pod and retry'
   - 'lsp does not exist for pod {port}, please delete the pod and retry'
-  restart_cures: true
-  means: 'OVN has lost the port {port} of a running pod, so the pod has no network'
-  cure: Delete the pod whose port it is (the name is the pod, a dot and its namespace); a new one gets a new port. If many are named, first check whether ovn-central lost its database, and delete pods of Ceph one at a time.
+  weak: true
+  means: 'kube-ovn-controller did not find the port {port} in the northbound database'
+  cure: Look the port up, as the controller also logs this once after its start for ports that exist. Only a pod whose port is really missing has no network, and must be recreated; those of Ceph one at a time.
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {disrupts: 'kubectl -n <namespace> delete pod <pod>', if: 'with the pod and the namespace that {port} names'}
+  - {reads: 'kubectl ko nbctl lsp-get-addresses {port}'}
   - {reads: 'kubectl ko nb status'}
   seen:
   - 'lsp lost for pod web-0.shop, please delete the pod and retry'

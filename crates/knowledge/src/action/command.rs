@@ -4,6 +4,7 @@ mod install;
 mod line;
 mod paste;
 mod purpose;
+mod unnamed;
 
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -11,8 +11,8 @@ use super::exec::Container;
 use crate::facts::Why;
 
 /// Queries that start no Ceph client.
-const LIGHT: [&str; 8] =
-    ["mon-latency", "sysctls", "addresses", "cephfs-io", "throttling", "endpoint", "mounts", "process"];
+const LIGHT: [&str; 9] =
+    ["ovn-ports", "mon-latency", "sysctls", "addresses", "cephfs-io", "throttling", "endpoint", "mounts", "process"];
 /// Queries that run for each item of a sample, and the time after which the rest of the sample is skipped.
 const SAMPLED: [&str; 3] = ["bucket", "image", "object-user"];
 const SAMPLE_TIME: Duration = Duration::from_secs(15);

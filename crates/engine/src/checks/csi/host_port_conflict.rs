@@ -89,12 +89,7 @@ fn remedy(ns: &str, clash: &Clash<'_>, found: &Clashes<'_>, version: Option<Vers
             "find what is using port {} (`ss -ltnp` on the node shows the process), and move one of the two to another port",
             clash.port
         ));
-        let remedy = clash.edit_strangers(on_host(clash, remedy));
-        return remedy.step(
-            Command::disrupts("systemctl disable --now <unit>")
-                .on(first_node(clash))
-                .when("if it is a host service that is not needed"),
-        );
+        return clash.edit_strangers(on_host(clash, remedy));
     }
     if clash.is_of_csi_operator() {
         return clash.without_liveness(ns, version);

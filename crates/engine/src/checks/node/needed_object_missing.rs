@@ -36,7 +36,7 @@ check! {
     /// # Fix
     /// The operator recreates its own objects at startup, except for two that identify its cluster: the Secret
     /// `rook-ceph-mon` and the ConfigMap `rook-ceph-mon-endpoints`. Without them it may start a new cluster, so stop
-    /// the operator first, then restore them.
+    /// the operator first, then restore them. A first install has neither until it starts the mons, and is no fault.
     ///
     /// # References
     /// Kubernetes: Concepts, Configuration, "ConfigMaps" and "Secrets". Rook: Troubleshooting/disaster-recovery.

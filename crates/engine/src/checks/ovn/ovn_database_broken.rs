@@ -1,15 +1,16 @@
-use std::collections::{BTreeMap, BTreeSet};
+mod lost_ports;
+
+use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
 use super::ovn_central_down::faults;
 use super::{LogOf, central, central_object, leader_log, namespace, proof};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::age::older;
 use crate::checks::common::known::remedy_of;
 use crate::checks::common::networks::network;
-use crate::checks::common::pods::{daemon_place, delete};
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Unknown, both};
 use crate::knowledge::{Failure, Step};
 use crate::lang::listed;
@@ -27,7 +28,8 @@ check! {
     /// If ovn-central has no leader or has a pod that is not Ready: its logs and the kubelet's probe messages, for a
     /// database that is corrupt, inconsistent, stuck joining the others, on a full disk, or that lists a member under
     /// an address it does not have. And always the last fifteen minutes of the kube-ovn-controller leader's log:
-    /// `inconsistent data`, and `lsp lost for pod`, which names pods whose port is not in the northbound database.
+    /// `inconsistent data`, and `lsp lost for pod`. The controller also logs that once after its start for ports that
+    /// exist, so each such port is looked up in the northbound database.
     ///
     /// # Why it matters
     /// A database in this state accepts no new port, or never recovers on its own. A running pod whose port was lost,
@@ -47,7 +49,7 @@ check! {
     /// Kube-OVN: operation manual, "OVN DB backup and recovery"; dist/images/start-db.sh, ovn-healthcheck.sh;
     /// kube-ovn #3919, #2943, #1968, #1573, #1299.
     "OVN011" "ovn-database-broken" Ovn,
-    needs: [Discovery, DaemonSets, PodTables, Objects, Logs],
+    needs: [Discovery, DaemonSets, PodTables, Objects, Logs, Inspections],
     breaks: OvnCentral,
 }
 
@@ -76,7 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let starting =
         !status::select(facts, Phase::InProgress, pods, |it| Subject::of::<Pod>(&it.metadata), &mut gaps)?.is_empty();
     let suspects: Vec<&Pod> = pods.iter().filter(|pod| !starting && (leaderless || !pod.is_ready())).collect();
-    let lost = leader.map(|(_, log)| lost_ports(facts, log)).transpose();
+    let lost = leader.map(|(pod, log)| lost_ports::find(facts, pods, (ns, pod), log)).transpose();
     let (broken, lost) = both(broken(facts, &central_object(ns, pods).namespace, &suspects), lost)?;
     let (mut broken, unread) = broken;
     gaps.extend(unread);
@@ -84,8 +86,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     broken.extend(refused.and_then(|(pod, line)| Broken::of(Evidence::log(ns, pod, "kube-ovn-controller", line), "")));
     let total = leaderless && !starting || refused.is_some();
     let mut findings: Vec<Finding> = database(central_object(ns, pods), &broken, total).into_iter().collect();
-    if let (Some((pod, _)), Some((lost, unread))) = (leader, lost) {
-        findings.extend(ports(facts, ns, pod, lost)?);
+    if let Some((lost, unread)) = lost {
+        findings.extend(lost);
         gaps.extend(unread);
     }
     Ok(Answered::judged(findings).blind(gaps))
@@ -151,84 +153,4 @@ fn database(object: ObjectRef, broken: &[Broken<'_>], total: bool) -> Option<Fin
         .at(broken.iter().map(|it| Place::node(it.node)))
         .at(total.then(|| network("ovn")));
     Some(finding.evidence(broken.iter().take(4).map(|it| it.shown.clone())))
-}
-
-type Lost<'s> = (Vec<(&'s LogLine, &'s Pod)>, Vec<Unknown>);
-
-/// Running pods whose port the controller missed lately: `<pod>.<namespace>`, with a provider behind it for those of
-/// a NAD.
-fn lost_ports<'s>(facts: &Facts<'s>, log: &'s Log) -> Result<Lost<'s>, Gap> {
-    let mut named: BTreeSet<&str> = BTreeSet::new();
-    let lines = recent(facts, log, "lsp lost for pod ").into_iter().rev();
-    let ports = lines.filter_map(|line| Some((line, port(&line.text)?))).filter(|(_, port)| named.insert(port));
-    let ports: Vec<(&LogLine, &str)> = ports.collect();
-    let opened = facts.each(ports, |facts, (_, port)| {
-        let mut parts = port.split('.');
-        let (name, ns) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
-        facts.object::<Pod>(ns, name)
-    })?;
-    let still = |line: &LogLine, pod: &Pod| {
-        let older = pod.metadata.creation_timestamp.zip(line.at).is_some_and(|(made, said)| made < said);
-        older && pod.metadata.deletion_timestamp.is_none() && pod.status.phase == "Running"
-    };
-    let lost = opened.seen.into_iter().filter_map(|((line, _), pod)| Some((line, pod?)));
-    Ok((lost.filter(|(line, pod)| still(line, pod)).collect(), opened.blind))
-}
-
-/// The port that the controller misses; those of nodes have no dot.
-fn port(text: &str) -> Option<&str> {
-    let port = text.split_once("lsp lost for pod ")?.1.split(',').next()?;
-    port.contains('.').then_some(port)
-}
-
-fn ports(
-    facts: &Facts<'_>,
-    ns: &str,
-    controller: &str,
-    mut lost: Vec<(&LogLine, &Pod)>,
-) -> Result<Option<Finding>, Gap> {
-    let cluster = facts.cluster()?;
-    let ours = |pod: &Pod| [&cluster.ns, &cluster.operator_ns].contains(&&pod.metadata.namespace);
-    lost.sort_by_key(|(_, pod)| (!ours(pod), &pod.metadata.namespace, &pod.metadata.name));
-    let mut objects = lost.iter().map(|(_, pod)| ObjectRef::pod(pod));
-    let Some(first) = objects.next() else { return Ok(None) };
-    let hurt = lost.iter().filter(|(_, pod)| ours(pod)).count();
-    let severity = if hurt > 0 { Severity::Critical } else { Severity::Warning };
-    let summary = say!(
-        "{} running pod(s) ({} from Rook) no longer have a port in OVN's northbound database: they have no network",
-        lost.len(),
-        hurt
-    );
-    let mut remedy = Remedy::guided(say!(
-        "delete these pods one at a time, so that they are recreated with a port; monitors and OSDs only while quorum holds and PGs are active without them"
-    ));
-    for (at, (_, pod)) in lost.iter().take(5).enumerate() {
-        remedy = if at == 0 {
-            remedy.step(delete(pod))
-        } else {
-            remedy.step(delete(pod).when("when the one before is back"))
-        };
-    }
-    let finding = Finding::new(severity, first, summary, remedy)
-        .also(objects)
-        .at(lost.iter().filter_map(|(_, pod)| daemon_place(pod)))
-        .since(lost.iter().filter_map(|(line, _)| line.at).min())
-        .evidence(lost.iter().take(3).map(|(line, _)| Evidence::log(ns, controller, "kube-ovn-controller", line)));
-    Ok(Some(finding))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_line_names_the_port_of_a_pod() {
-        let line = |port: &str| {
-            format!("E0217 13:14:24.2 1 gc.go:459] lsp lost for pod {port}, please delete the pod and retry")
-        };
-        assert_eq!(port(&line("web-0.apps")), Some("web-0.apps"));
-        assert_eq!(port(&line("web-0.apps.fast.storage.ovn")), Some("web-0.apps.fast.storage.ovn"));
-        assert_eq!(port(&line("node-elm-02")), None);
-        assert_eq!(port("start to gc logical switch ports"), None);
-    }
 }

@@ -20,18 +20,17 @@ check! {
     ///
     /// # Why it matters
     /// A new pod gets no address, and stays in ContainerCreating until another releases one. Running pods keep theirs,
-    /// so it first shows after a restart or a drain. Addresses may also be held by IP objects whose pods are gone. A
-    /// full Subnet that no pod is waiting for is a warning if it is the default one or Rook uses it, and otherwise
-    /// informational: small ones are meant to be full.
+    /// so it first shows after a restart or a drain. A full Subnet that no pod is waiting for is a warning if it
+    /// is the default one or Rook uses it, and otherwise informational: small ones are meant to be full.
     ///
     /// # Confirm by hand
     /// `kubectl get subnets.kubeovn.io` (columns V4AVAILABLE, V6AVAILABLE), and events AcquireAddressFailed with
     /// `NoAvailableAddress`.
     ///
     /// # Fix
-    /// Look for IP objects whose pod does not exist and delete them; otherwise give the namespace another Subnet, or
-    /// remove addresses from `excludeIps`. A range cannot be enlarged under running pods: they must all be recreated. A
-    /// pod that is starting, and a stopped virtual machine or StatefulSet pod, still needs its IP object.
+    /// Give the namespace another Subnet, remove addresses from `excludeIps`, or scale down the workload that holds the
+    /// addresses. A range cannot be enlarged under running pods: they must all be recreated. Do not delete IP objects:
+    /// the address of a running pod would be assigned twice, and kube-ovn-controller collects those of deleted pods.
     ///
     /// # References
     /// Kube-OVN: user guide, "Subnet"; pkg/ipam (NoAvailableAddress); kube-ovn #5910 (counts that stay at 0).
@@ -115,15 +114,22 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
             )
         }
     };
-    let remedy = Remedy::proved(say!("delete the IP objects in {} whose pods no longer exist; if there are none, assign another Subnet to the namespace. A pod that is starting, and a stopped virtual machine or StatefulSet pod, still needs its IP object", name))
-        .step(super::addresses_of(name).when("to find those whose pod or virtual machine is gone"))
-        .step(Command::changes("kubectl delete ips.kubeovn.io <name>").when("for each of them"));
+    let remedy = Remedy::proved(say!(
+        "assign another Subnet to the namespace, or scale down the workload that holds the addresses of {}",
+        name
+    ))
+    .step(super::addresses_of(name).note("the pods that hold them"))
+    .step(Command::reads(format!("kubectl get subnets.kubeovn.io {name} -o yaml")).note("excludeIps"));
     // The range of an underlay network is not free to choose.
     let remedy = if spec.vlan.is_empty() {
         let ns = waiting.first().map(|it| &it.pod.metadata.namespace).or(spec.namespaces.first());
         let ns = ns.map_or("<namespace>", String::as_str);
-        let other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": [ns]});
-        remedy.step(super::new_subnet(&format!("{name}-2"), other).when("if all are in use"))
+        // With Kube-OVN's defaults, pods in the new Subnet would lose their egress and their isolation.
+        let mut other = serde_json::json!({"provider": spec.provider, "vpc": spec.vpc, "namespaces": [ns]});
+        for (key, value) in spec.traffic_rules() {
+            other[key] = value.clone();
+        }
+        remedy.step(super::new_subnet(&format!("{name}-2"), other).when("with a range that nothing else uses"))
     } else {
         remedy
     };

@@ -7,11 +7,12 @@ use crate::checks::node::pasted_error;
 use crate::checks::osd::device_skipped;
 use crate::checks::osd::support::own_fsid;
 use crate::checks::osd::support::prepare_log::{Device, Verdict, is_partition, parse};
-use crate::facts::pieces::Said;
+use crate::facts::pieces::Pieces;
 use crate::facts::{Facts, Log, LogLine};
 use crate::say;
 
-pub(super) fn find(facts: &Facts<'_>, said: &[Said], findings: &[Found]) -> Option<Found> {
+pub(super) fn find(facts: &Facts<'_>, pieces: &Pieces, findings: &[Found]) -> Option<Found> {
+    let said = &pieces.said;
     let first = said.iter().find(|it| it.words.contains("cephosd: skipping "))?;
     let lines = Vec::from_iter(said.iter().filter(|it| it.from == first.from).map(|it| &it.words));
     let (source, cluster) = (Source::parse(&first.from), ObjectRef::cluster(facts.cluster().ok()?));
@@ -60,7 +61,9 @@ pub(super) fn find(facts: &Facts<'_>, said: &[Said], findings: &[Found]) -> Opti
         .or(devices.iter().find(is_rejected_disk))?;
     // A paste can hold the disks of several hosts.
     let mut rows = said.iter().filter_map(|it| is_large_and_removable(&it.words, &device.name)).peekable();
-    let is_removable = rows.peek().is_some() && rows.all(|it| it);
+    let is_its_node =
+        |host: &String| ['-', '.'].iter().any(|end| first.from.contains(&format!("-prepare-{host}{end}")));
+    let is_removable = pieces.lsblk_hosts.iter().all(is_its_node) && rows.peek().is_some() && rows.all(|it| it);
     let (summary, fix) = match &device.verdict {
         Verdict::Rejected(_) if is_removable => (
             say!("Rook skips disk {} as too small, because the kernel marks it as removable", device.name),

@@ -102,13 +102,10 @@ pub(super) fn listener(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
             proved(
                 "port-held-on-node",
                 say!("{} listens on port {} on {}", holder, port, node.name),
-                Remedy::proved(say!("stop that process, or move it to another port; the pod then starts on its own"))
-                    .step(Command::reads(format!("ss -ltnp 'sport = :{port}'")).on(node.name))
-                    .step(
-                        Command::disrupts("systemctl disable --now <unit>")
-                            .on(node.name)
-                            .when("if its service is not needed"),
-                    ),
+                Remedy::proved(say!(
+                    "move one of the two to another port; the pod then starts on its own. The process may belong to another pod, such as a CSI plugin, and stopping it would break that one: its cgroup shows whose it is"
+                ))
+                .step(Command::reads(format!("ss -ltnpe 'sport = :{port}'")).on(node.name)),
                 node.evidence("/proc/net/tcp", format!("LISTEN on port {port}")),
             )
         },

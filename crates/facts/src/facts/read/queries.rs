@@ -1,6 +1,6 @@
 //! Parses the answers of the queries that run in a daemon's pod.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -24,6 +24,11 @@ pub(super) fn parse(name: &str, text: &[u8]) -> Result<Parsed, String> {
         query::MON_LATENCY => view::<query::MonLatency>(value(text)?),
         query::VOLUME => Ok(Box::new(serde_json::from_slice::<bool>(text).map_err(|error| error.to_string())?)),
         query::SYSCTLS => view::<BTreeMap<String, i64>>(value(text)?),
+        query::OVN_PORTS => {
+            let table = value(text)?;
+            let rows = table["data"].as_array().ok_or("the answer has no rows")?;
+            view::<BTreeSet<String>>(rows.iter().map(|row| row[0].clone()).collect())
+        }
         _ => sample(name, text),
     }
 }

@@ -140,6 +140,10 @@ impl Gateway<'_> {
             requests.iter().filter(|it| it.request.status < 400 && time::is_within(facts, it.at, time::FIRST_RETRIES));
         // A firewall may drop only the operator's packets. A request from any other address may have used the new endpoint.
         let pods = pods(facts, &stale)?;
+        // The operator's request did not take their route.
+        if !failure.is_not_found && !pods.is_empty() && pods.iter().all(|it| has_proxy(it)) {
+            return Ok(None);
+        }
         let is_served = |pod: &&Pod| served.clone().any(|it| it.request.address == pod.status.pod_ip);
         if failure.is_timeout
             && !pods.is_empty()
@@ -245,6 +249,11 @@ fn pods<'s>(facts: &Facts<'s>, buckets: &[(&BucketClaim, &ObjectBucket)]) -> Res
         .into_iter()
         .flat_map(|(_, pods)| pods)
         .collect())
+}
+
+fn has_proxy(pod: &Pod) -> bool {
+    let mut variables = pod.spec.containers.iter().flat_map(|it| &it.env);
+    variables.any(|it| ["http_proxy", "https_proxy", "all_proxy"].contains(&it.name.to_lowercase().as_str()))
 }
 
 fn restarts<'s>(pods: impl Iterator<Item = &'s Pod>, condition: &'static str) -> impl Iterator<Item = Command> {

@@ -130,11 +130,11 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
     );
     let fix = match old {
         Some((major, minor, patch)) => say!(
-            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete unneeded snapshots: what they still hold stays in the stray directories. Upgrade Ceph from {} to 16 or later, which fragments these directories",
+            "Raise mds_bal_fragment_size_max in small steps, and retry the deletion in smaller batches. Upgrade Ceph from {} to 16 or later, which fragments these directories",
             format!("{major}.{minor}.{patch}")
         ),
         None => say!(
-            "Raise mds_bal_fragment_size_max in small steps, and delete the files in smaller batches. Delete unneeded snapshots: what they still hold stays in the stray directories"
+            "Retry the deletion in smaller batches, as the MDS splits these directories when they fill. If it still fails, raise mds_bal_fragment_size_max in small steps"
         ),
     };
     Ok(Some(Reason::inferred(why, Remedy::proved(fix).step(more))))
@@ -203,7 +203,7 @@ fn by_precedence<'s>(settings: &[&'s Setting], daemon: &str) -> impl Iterator<It
 fn snapshots(cluster: &Cluster) -> Reason {
     let why = say!("the directory has reached the CephFS snapshot limit (mds_max_snaps_per_dir, 100 by default)");
     let remedy = Remedy::proved(say!(
-        "Delete unneeded snapshots (rmdir in the .snap directory), and keep fewer. If you need more, raise mds_max_snaps_per_dir in small steps"
+        "Count the entries of its .snap directory. If they are at the limit, raise mds_max_snaps_per_dir in small steps, or let the schedule keep fewer"
     ))
     .step(set_mds_option(cluster, "mds_max_snaps_per_dir", "150").when("if more than 100 are wanted, and the limit is lower now"));
     Reason::inferred(why, remedy)

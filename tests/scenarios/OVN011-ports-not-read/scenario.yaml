@@ -1,0 +1,12 @@
+about: The controller has logged that it misses ports, and the northbound database could not be read.
+base: healthy-multus-kubeovn
+write:
+  namespaces/kube-system/pods/kube-ovn-controller-rgmjx2vhs-m6prt/kube-ovn-controller/kube-ovn-controller/logs/current.log: |
+    2026-02-17T13:08:24.379885042Z I0217 13:08:24.379885       1 gc.go:155] start to gc logical switch
+    2026-02-17T13:08:25.379885042Z E0217 13:08:25.379885       1 gc.go:459] lsp lost for pod rook-ceph-osd-1-798wnjcq9l-p6fwv.rook-ceph, please delete the pod and retry
+    2026-02-17T13:14:25.379885042Z E0217 13:14:25.379885       1 gc.go:459] lsp lost for pod rook-ceph-osd-1-798wnjcq9l-p6fwv.rook-ceph, please delete the pod and retry
+    2026-02-17T13:14:25.379985042Z E0217 13:14:25.379985       1 gc.go:459] lsp lost for pod coredns-jlktpjtkrb-ftt55.kube-system, please delete the pod and retry
+    2026-02-17T13:14:25.479985042Z E0217 13:14:25.479985       1 gc.go:459] lsp lost for pod gone-5d4f8c7b9-x2x9k.apps, please delete the pod and retry
+expect:
+  unknown: [OVN011]
+  roots: []
