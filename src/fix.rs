@@ -24,6 +24,7 @@ pub mod restart;
 pub(crate) mod review;
 pub mod runbook;
 pub mod running;
+mod scheduling;
 pub mod script;
 pub(crate) mod trust;
 pub mod undo;

@@ -1,6 +1,6 @@
 //! The rules that every plan passes before it is shown, whichever check or fact it comes from.
 
-use rookdoctor_engine::actions::{holds, operator_can_start, reverted};
+use rookdoctor_engine::actions::{holds, obstacle, operator_can_start, reverted};
 use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, CephTask, Mutation, Precondition};
 use rookdoctor_knowledge::hazard::Hazard as Harm;
@@ -43,6 +43,16 @@ pub(super) fn review(
         if holds(facts, &keeps)? != Some(true) {
             return Ok(Proposal::Guided(say!("it cannot be ruled out that {}", keeps.harm())));
         }
+    }
+    let movements = Vec::from_iter(steps.iter().flat_map(|it| it.command.movements()));
+    if let Some(fits) = action::data_fits(movements.clone())
+        && holds(facts, &fits)? != Some(true)
+    {
+        let unknown = || say!("it cannot be ruled out that {}", fits.harm());
+        return Ok(Proposal::Guided(obstacle(facts, &movements).unwrap_or_else(unknown)));
+    }
+    if let Some(why) = super::scheduling::review(facts, &mut plan)? {
+        return Ok(Proposal::Guided(why));
     }
     // The user may have given the values, or chosen a step that is refused.
     for precondition in steps.iter().filter_map(|it| action::preconditions(&it.command)).flatten() {

@@ -54,6 +54,7 @@ mod manifests;
 mod manual;
 mod masked;
 mod monitoring;
+mod movement;
 mod order;
 mod overviews;
 mod pasted;

@@ -11,8 +11,9 @@ pub mod reverted;
 use serde_json::Value;
 
 pub use self::preconditions::holds;
+pub(crate) use self::reconcile::clusters;
 pub use self::reconcile::operator_can_start;
-use crate::action::{self, CephShell, Mutation, Precondition, State};
+use crate::action::{self, CephShell, Movement, Mutation, Precondition, State};
 use crate::check::{FixKind, Remedy, Text};
 use crate::checks::common::commands::{ceph_shell, data_shell};
 use crate::checks::common::operator::operator;
@@ -23,7 +24,7 @@ use crate::hazard::{Hazard, Replaced};
 use crate::lang::listed;
 use crate::objects::kube::Deployment;
 use crate::shell::{Command, Platform};
-use crate::{hazards, say};
+use crate::{hazards, movement, say};
 
 impl State for Cluster<'_, '_> {
     fn holds(&self, precondition: &Precondition) -> Option<bool> {
@@ -58,6 +59,8 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
     }
     install::decide(facts, remedy);
     let first = remedy.steps.iter().find(|it| it.acts_now()).and_then(action::preconditions).unwrap_or_default();
+    let required = remedy.steps.iter().filter(|it| it.acts_now());
+    let required = Vec::from_iter(required.flat_map(Command::movements));
     let mut harm = None;
     remedy.edit_steps(|steps| {
         for step in steps.iter_mut().filter(|it| it.restores().is_none() && lowers_memory_limit(facts, it)) {
@@ -73,14 +76,25 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
     for warning in action::caveats(&remedy.steps).into_iter().chain(reverted) {
         remedy.summary = say!("{}. {}", remedy.summary, warning);
     }
+    let refused = remedy.steps.iter().filter(|it| it.refusal().is_some());
+    if let Some(obstacle) = refused.map(Command::movements).find_map(|it| obstacle(facts, &it)) {
+        remedy.summary = say!("{}; {}", remedy.summary, obstacle);
+    }
     if let Some(harm) = harm {
         // A plan has guards of its own for the other preconditions.
         if harm == Precondition::OperatorCanStart.harm() && remedy.fix == FixKind::Auto {
             remedy.fix = FixKind::Guided;
         }
         let harm = first.iter().find(|it| it.harm() == harm).and_then(|it| with_pods(facts, it)).unwrap_or(harm);
+        let lacks_room = harm == Precondition::DataFits(Vec::new()).harm();
+        let harm = obstacle(facts, &required).filter(|_| lacks_room).unwrap_or(harm);
         remedy.summary = say!("not now, as {}. After that: {}", harm, remedy.summary);
     }
+}
+
+/// Why the data of these changes does not fit, as far as that was read.
+pub fn obstacle(facts: &Facts<'_>, movements: &[Movement]) -> Option<Text> {
+    movement::forecast(facts, movements).ok()?.obstacle()
 }
 
 /// The harm of restarting a node plugin, with the pods that it would hit.
@@ -107,7 +121,10 @@ fn lowers_memory_limit(facts: &Facts<'_>, step: &Command) -> bool {
 
 /// Requests the reads that the check of a remedy needs.
 pub fn read(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
-    let all = Vec::from_iter(remedy.steps.iter().filter_map(action::preconditions).flatten());
+    let of = |step: &Command| {
+        action::preconditions(step).unwrap_or_else(|| Vec::from_iter(action::data_fits(step.movements())))
+    };
+    let all = Vec::from_iter(remedy.steps.iter().flat_map(of));
     // A precondition that does not arise must not keep the others from being read.
     let wanted = |facts: &Facts<'_>, it: &&Precondition| match preconditions::holds(facts, it) {
         Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) => Ok(None),

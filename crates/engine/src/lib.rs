@@ -51,6 +51,7 @@ pub mod inspect;
 #[doc(hidden)]
 pub mod lifecycle;
 pub mod lookup;
+mod movement;
 pub mod needs;
 #[doc(hidden)]
 pub mod obstacles;

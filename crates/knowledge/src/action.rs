@@ -14,6 +14,7 @@ mod check;
 pub(crate) mod command;
 pub mod fields;
 mod hazard;
+mod movement;
 mod mutation;
 mod object;
 mod parse;
@@ -29,6 +30,7 @@ pub use self::check::{State, check};
 use self::check::{Verdict, trusted};
 use self::command::Command;
 use self::hazard::of_write as hazard;
+pub use self::movement::Movement;
 pub use self::mutation::{CephTask, Mutation, Pods};
 pub use self::object::{Kind, Object};
 pub(crate) use self::parse::parse;
@@ -78,7 +80,13 @@ pub fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
             && (!it.ns.is_empty() || !it.kind.is_namespaced())
     };
     let is_well_formed = write.clone().words().iter().all(is_word) && write.object().is_none_or(is_named);
-    catalog::ALL.iter().filter(|_| is_well_formed).find_map(|action| (action.terms)(write, is_rollback))
+    let terms = catalog::ALL.iter().filter(|_| is_well_formed).find_map(|action| (action.terms)(write, is_rollback))?;
+    Some(terms.requiring(data_fits(Movement::of_write(write))))
+}
+
+/// The precondition of making these changes at once. `None` if there are none.
+pub fn data_fits(movements: Vec<Movement>) -> Option<Precondition> {
+    (!movements.is_empty()).then_some(Precondition::DataFits(movements))
 }
 
 /// The terms of a step's writes, whatever the answers to its `<placeholders>`. `None` unless all are actions.
@@ -101,9 +109,12 @@ pub fn preconditions(step: &Command) -> Option<Vec<Precondition>> {
         match precondition {
             // They stop together. The command may ask Ceph itself.
             Precondition::OsdsCanStop(ids) => osds.extend(ids.into_iter().filter(|id| !step.asks_about_osd(id))),
+            // They move data together.
+            Precondition::DataFits(_) => {}
             other => all.push(other),
         }
     }
+    all.extend(data_fits(step.movements()));
     all.extend((!osds.is_empty()).then_some(Precondition::OsdsCanStop(osds)));
     (mons < 2).then_some(all)
 }

@@ -7,7 +7,8 @@ use serde_json::Value;
 use super::Held;
 use crate::checks::common::quantity::{bytes, text};
 use crate::facts::{Facts, Gap, Select, both};
-use crate::objects::kube::{Container, Meta, Node, Pod, Resources};
+use crate::fix::scheduling::{has_finished, request};
+use crate::objects::kube::{Meta, Node, Pod};
 use crate::say;
 
 /// A pod that finds no room stays Pending, and its daemon is gone: what cannot be seen refuses. The limit is what is
@@ -55,22 +56,8 @@ pub(super) fn room(facts: &Facts<'_>, ns: &str, label: &str, needed: u64) -> Res
     }
 }
 
-/// The pod's request as the scheduler counts it: the sum of all containers, or the largest init container.
 fn requested(pod: &Pod) -> Option<u64> {
-    if matches!(pod.status.phase.as_str(), "Succeeded" | "Failed") {
-        return Some(0);
-    }
-    // A container's request defaults to its limit.
-    let of = |container: &Container| {
-        let Resources { limits, requests } = &container.resources;
-        requests.get("memory").or(limits.get("memory")).map_or(Some(0), quantity)
-    };
-    let mut running: u64 = 0;
-    for container in &pod.spec.containers {
-        running = running.saturating_add(of(container)?);
-    }
-    let before: Option<Vec<u64>> = pod.spec.init_containers.iter().map(of).collect();
-    Some(running.max(before?.into_iter().max().unwrap_or(0)))
+    if has_finished(pod) { Some(0) } else { request(&pod.spec, "memory").map(|it| it as u64) }
 }
 
 fn quantity(value: &Value) -> Option<u64> {

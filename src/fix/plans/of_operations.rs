@@ -156,6 +156,7 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
         guards.push(Condition::Quorum { without: Vec::new() });
         plan.interrupts.push(say!("Rook restarts every daemon that then differs from the spec"));
     }
+    plan.interrupts.extend(restarts(kind, target, edit).filter(|it| !plan.interrupts.contains(it)));
     if kind == kinds::CONFIG_MAP && matches!(edit, Edit::Merge(patch) if patch.to_string().contains("CSI_")) {
         plan.interrupts.push(say!("the CSI driver pods are replaced: volumes mounted with ceph-fuse or rbd-nbd hang until their pods are restarted"));
     }
@@ -172,6 +173,20 @@ fn patched(facts: &Facts<'_>, target: &action::Object, edit: &Edit, plan: &mut P
     });
     let patch = Step { does, guards, act: Act::Patch { object, before, after } };
     Ok(Ok(quorum.into_iter().chain([patch]).chain(stopped).collect()))
+}
+
+/// The pods that a change of a filesystem, an object store or a workload restarts.
+fn restarts(kind: Kind, target: &action::Object, edit: &Edit) -> Option<Text> {
+    let (fields, name) = (edit.fields(), &target.name);
+    let restarts_daemons = fields.iter().any(|(path, _)| action::fields::restarts_daemons(&target.kind, path));
+    if restarts_daemons && kind == kinds::FILESYSTEM {
+        Some(say!("each MDS of {} restarts, one at a time; its clients wait while another takes over", name))
+    } else if restarts_daemons && kind == kinds::OBJECT_STORE {
+        Some(say!("each gateway of {} restarts, and its open S3 requests fail", name))
+    } else {
+        let is_of_template = fields.iter().any(|(path, _)| path.get(1).is_some_and(|it| it == "template"));
+        is_of_template.then(|| say!("the pods of {} {} restart", kind.kind, name))
+    }
 }
 
 /// An operator that is still terminating would act on the next steps.

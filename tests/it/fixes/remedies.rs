@@ -116,8 +116,8 @@ fn quorum_is_not_restored_before_the_backup_exists() {
     let without = fixture.typed(FIX, "\nq\n");
     assert!(without.says("the backup mon-c.tar.gz is missing or empty"), "{without:?}");
     std::fs::write(&backup, "a store").unwrap();
-    let with = fixture.typed(FIX, "\ny\nq\n");
-    assert!(with.says("stopped before step 2") && with.says("restore-quorum c"), "{with:?}");
+    let with = fixture.typed(FIX, "\n\n\ny\nq\n");
+    assert!(with.says("stopped before step 4") && with.says("restore-quorum c"), "{with:?}");
     assert_eq!(fixture.double.writes(), [""; 0]);
 }
 

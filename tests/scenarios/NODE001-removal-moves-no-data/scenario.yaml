@@ -4,6 +4,7 @@ happens:
 - osd_down: [2, 5]
 - answer: {to: status, set: {/pgmap/pgs_by_state/0/state_name: active+undersized}}
 - answer: {to: status, set: {/pgmap/bytes_used: 8200000000000, /pgmap/bytes_total: 10000000000000}}
+- answer: {to: osd df, set: {/nodes/0/utilization: 82, /nodes/1/utilization: 82, /nodes/2/utilization: 82, /nodes/3/utilization: 82, /nodes/4/utilization: 82, /nodes/5/utilization: 82}}
 patch:
 - path: cluster-scoped-resources/core/nodes/birch-w3.yaml
   name: birch-w3

@@ -5,6 +5,7 @@ happens:
 - osd_down: [2]
 - answer: {to: osd pool ls detail, set: {/1/size: 4}}
 - answer: {to: status, set: {/pgmap/bytes_used: 8200000000000, /pgmap/bytes_total: 10000000000000}}
+- answer: {to: osd df, set: {/nodes/0/utilization: 82, /nodes/1/utilization: 82, /nodes/2/utilization: 82, /nodes/3/utilization: 82, /nodes/4/utilization: 82, /nodes/5/utilization: 82}}
 write:
   namespaces/rook-ceph/pods/rook-ceph-osd-2-q5chrfdz7-c54r5/activate/activate/logs/previous.log: |
     no disk found with OSD ID 2

@@ -2,6 +2,7 @@ about: three disks were made twice as large, and their OSDs keep the weight of b
 base: healthy-classic-podnet
 happens:
 - health: {warn: {OSD_NEARFULL: ["2 nearfull osd(s)", "osd.3 is near full", "osd.5 is near full"]}}
+- answer: {to: osd tree, set: {/nodes/3/crush_weight: 0.4656, /nodes/6/crush_weight: 0.4656, /nodes/9/crush_weight: 0.4656}}
 - answer:
     to: osd df
     set:

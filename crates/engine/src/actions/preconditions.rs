@@ -17,6 +17,7 @@ use crate::checks::opr::support::missing_crds;
 use crate::checks::ovn;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
+use crate::movement;
 use crate::objects::kube::{Claim, CsiNode, DaemonSet, Deployment, Namespace, Pod};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::Nfs;
@@ -123,6 +124,7 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
         Precondition::IsAboveOsdUse(ratio) => is_above_osd_use(facts, ratio),
         Precondition::KeepsBackfill(ratio) => keeps_backfill(facts, ratio),
         Precondition::IsAbovePoolUse { pool, field, quota } => is_above_pool_use(facts, pool, field, quota),
+        Precondition::DataFits(movements) => Ok(movement::forecast(facts, movements)?.fits()),
         Precondition::HasNoDiskErrors(osd) => {
             let failing = failing_disks(facts.ceph_health()?);
             Ok(osd.parse().ok().map(|id| !failing.contains(&id)))

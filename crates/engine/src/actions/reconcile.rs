@@ -58,7 +58,7 @@ fn may_delete_data(facts: &Facts<'_>) -> Result<bool, Gap> {
     Ok(!read.blind.is_empty() || read.seen.iter().any(|(_, is_deleted)| *is_deleted))
 }
 
-pub(super) fn clusters<'s>(facts: &Facts<'s>) -> Result<&'s [CephCluster], Gap> {
+pub(crate) fn clusters<'s>(facts: &Facts<'s>) -> Result<&'s [CephCluster], Gap> {
     optional(facts.list(None, Select::all()))?.map_or_else(|| facts.ceph_clusters(), Ok)
 }
 

@@ -218,6 +218,5 @@ messages:
   look: ['Pods {ns} app=rook-ceph-mon']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.15.4', if: 'on Rook 1.15, without Helm'}
-  - {destroys: 'kubectl rook-ceph --operator-namespace {operator_ns} -n {ns} mons restore-quorum <healthy mon>', if: 'only if the quorum is lost, with the plugin rook-ceph', hazard: lower-redundancy}
   seen: 'I | op-mon: there is an extra mon deployment that is not needed and not in quorum'
   source: https://github.com/rook/rook/pull/14805

@@ -24,6 +24,8 @@ pub fn caveats(steps: &[Command]) -> Vec<Text> {
     for (step, choice) in changes {
         match step.verdict() {
             Verdict::False(precondition) if is_new(&precondition.harm()) => caveats.extend(step.refusal()),
+            // Such advice is shown only with its own line, which has the condition.
+            Verdict::Unknown(_) if choice.is_some() && super::preconditions(step).is_none() => {}
             Verdict::Unknown(all) if is_rolling && choice.is_none() && all.iter().all(is_of_mon) => {
                 caveats.extend(Some(say!("Stop a mon only if the quorum survives")).filter(&mut is_new));
             }

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::command::Command;
-use super::{Mutation, Precondition, preconditions};
+use super::{Mutation, Precondition, data_fits, preconditions};
 use crate::hazard::{Hazard, Replaced};
 use crate::lang::Text;
 
@@ -47,17 +47,27 @@ pub(super) fn trusted(command: &str) -> Verdict {
 /// such step stays as a comment, because scripts choose the later ones by number.
 pub fn check(steps: &mut Vec<Command>, state: &dyn State) -> Option<Text> {
     let (mut follows_change, mut follows_upgrade, mut has_stopped_daemon) = (false, false, false);
+    let required = data_fits(steps.iter().filter(|it| it.acts_now()).flat_map(Command::movements).collect());
     for step in steps.iter_mut().filter(|step| !step.only_reads()) {
-        let preconditions = preconditions(step).or_else(|| step.is_from_own_fact().then(Vec::new));
+        let fits = Vec::from_iter(data_fits(step.movements()));
+        let preconditions = preconditions(step).or_else(|| step.is_from_own_fact().then(|| fits.clone()));
         let stops_daemon = |it: &Precondition| matches!(it, Precondition::MonCanStop(_) | Precondition::OsdsCanStop(_));
         // The state was read before any step.
         let holds = |it: &Precondition| match state.holds(it) {
+            // The required steps are pasted together. No earlier step makes room.
+            holds if matches!(it, Precondition::DataFits(_)) => {
+                required.as_ref().filter(|_| step.acts_now()).map_or(holds, |all| state.holds(all))
+            }
             Some(false) if *it == Precondition::OperatorHasCrds && !follows_upgrade => Some(false),
             Some(false) if follows_change || step.follows() => None,
             Some(true) if has_stopped_daemon && step.acts_now() && stops_daemon(it) => None,
             holds => holds,
         };
-        let verdict = preconditions.as_ref().map_or(Verdict::Unchecked, |all| verdict(step, all, holds));
+        let verdict = match (&preconditions, verdict(step, preconditions.as_ref().unwrap_or(&fits), holds)) {
+            // Advice can be refused, but never passes.
+            (None, Verdict::Passed(_)) => Verdict::Unchecked,
+            (_, verdict) => verdict,
+        };
         follows_change |= step.acts_now();
         follows_upgrade |= step.writes().iter().any(|it| matches!(it, Mutation::Upgrade(_)));
         has_stopped_daemon |= step.acts_now() && preconditions.iter().flatten().any(stops_daemon);

@@ -2,6 +2,7 @@
 
 mod install;
 mod line;
+mod moves;
 mod paste;
 mod purpose;
 mod unnamed;
@@ -12,7 +13,7 @@ use serde::Serialize;
 pub use self::install::Install;
 pub use self::paste::{as_pasted, lines, lines_in};
 pub use self::purpose::Purpose;
-use crate::action::{self, CephShell, Mutation, Verdict};
+use crate::action::{self, CephShell, Movement, Mutation, Verdict};
 use crate::hazard::{Current, Hazard};
 use crate::operation::Operation;
 use crate::quoting::placeholder;
@@ -128,6 +129,7 @@ pub struct Command {
     is_from_untrusted_text: bool,
     is_from_own_fact: bool,
     operations: Vec<Operation>,
+    declared_movements: Vec<Movement>,
     /// Derived from the writes.
     hazard: Option<Hazard>,
     /// Known only from its context.
@@ -167,6 +169,7 @@ impl Command {
             is_from_untrusted_text: false,
             is_from_own_fact: false,
             operations: Vec::new(),
+            declared_movements: Vec::new(),
             hazard: None,
             added_hazard: None,
             restores: None,
@@ -464,7 +467,7 @@ impl Command {
         let is_open = match &self.verdict {
             _ if self.is_for_another_install => true,
             Verdict::Unknown(all) => all.iter().any(|it| !it.is_guarded()),
-            Verdict::False(it) => !it.is_guarded(),
+            Verdict::False(it) => !it.is_guarded() || matches!(it, action::Precondition::DataFits(_)),
             Verdict::Unchecked | Verdict::Passed(_) => false,
         };
         action::terms_of(self).filter(|_| !is_open && self.added_hazard != Some(Hazard::Downgrade))

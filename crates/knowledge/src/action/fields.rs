@@ -190,6 +190,11 @@ pub(super) fn reach(kind: &Kind, path: &[String]) -> Option<Reach> {
     row(kind, path).map(|(_, _, _, reach, _)| *reach)
 }
 
+/// Whether Rook restarts daemons of Ceph to apply a change of this field.
+pub fn restarts_daemons(kind: &Kind, path: &[String]) -> bool {
+    reach(kind, path) == Some(CephDaemons)
+}
+
 pub(super) fn restarts_pods(kind: &Kind, path: &[String]) -> bool {
     reach(kind, path) != Some(Nothing)
 }

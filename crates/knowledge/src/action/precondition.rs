@@ -1,6 +1,6 @@
 //! What must hold in the cluster for an action to be safe.
 
-use super::{Kind, Object};
+use super::{Kind, Movement, Object};
 use crate::lang::Text;
 use crate::say;
 
@@ -90,6 +90,8 @@ pub enum Precondition {
         field: String,
         quota: String,
     },
+    /// After these changes the data has a place under each pool's CRUSH rule, and no OSD that gets some is nearly full.
+    DataFits(Vec<Movement>),
 }
 
 /// Some pods of a DaemonSet.
@@ -167,6 +169,7 @@ impl Precondition {
             Self::IsFreeOsdId(osd) => say!("if osd.{} is not in the OSD map, and has no Deployment", osd),
             Self::IsAboveOsdUse(ratio) | Self::KeepsBackfill(ratio) => say!("if every OSD is less full than {}", ratio),
             Self::IsAbovePoolUse { pool, .. } => say!("if the new quota is above what {} holds", pool),
+            Self::DataFits(_) => say!("if the data fits on the OSDs that its CRUSH rule allows"),
         }
     }
 
@@ -225,6 +228,7 @@ impl Precondition {
             Self::IsAbovePoolUse { pool, quota, .. } => {
                 say!("{} has reached {} already, and would refuse writes", pool, quota)
             }
+            Self::DataFits(_) => say!("the data does not fit on the OSDs that its CRUSH rule allows"),
         }
     }
 
@@ -244,6 +248,7 @@ impl Precondition {
                 | IsUnbound(_)
                 | HasRebooted(_)
                 | IsAbovePoolUse { .. }
+                | DataFits(_)
         )
     }
 }

@@ -5,10 +5,10 @@ use super::{of_codes, pg_of, places, pool_names, pools_of};
 use crate::action::{CephTask, Mutation};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
+use crate::checks::common::ceph_commands::mark_out;
 use crate::checks::common::commands::{ceph_call, ceph_task, data_call};
 use crate::checks::common::health::{acting, raised};
 use crate::facts::{Facts, Gap, Settled, Unknown, known};
-use crate::hazard::Hazard;
 use crate::lang::{Listed, clauses, listed};
 use crate::objects::ceph::{Health, HealthCheck, OsdTree};
 use crate::objects::kube::Deployment;
@@ -99,7 +99,7 @@ fn inconsistent(
             "replace the disk of osd.{}: mark the OSD out, wait until all placement groups are active+clean and safe-to-destroy passes, then remove it and install a new disk. A repair helps only until the next scrub; it restores the replicas for now",
             osd
         ))
-        .step(ceph_call(Effect::Disrupts, cluster, &format!("osd out osd.{osd}")).with_hazard(Hazard::LowerRedundancy));
+        .step(mark_out(cluster, &format!("osd.{osd}")).when("to replace the disk"));
         let remedy = remedy.steps(shown.map(|group| blind_repair(group).when("for now")));
         let remedy = remedy.step(
             ceph_call(Effect::Reads, cluster, &format!("osd safe-to-destroy {osd}")).when("when all are active+clean"),

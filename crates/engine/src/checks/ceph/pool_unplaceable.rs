@@ -4,6 +4,7 @@ use super::support::crowded::{buckets, crowded};
 use super::support::low_weight;
 use super::support::pool_users::users;
 use super::{is_being_made, of_codes};
+use crate::action::Movement;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::ceph_commands::{min_size_advice, set_pool};
@@ -210,6 +211,7 @@ pub(crate) fn set_class(cluster: &Cluster, osd: i64, class: &str) -> Command {
     let off = ceph_command(cluster, &format!("osd crush rm-device-class osd.{osd}"));
     let on = ceph_command(cluster, &format!("osd crush set-device-class {} osd.{osd}", quoted(class)));
     let command = Command::disrupts(format!("{off} && {on}"));
+    let command = command.moving([Movement::DeviceClass { osd: osd.to_string(), class: class.to_owned() }]);
     if cluster.external { command.on_external_ceph() } else { command }
 }
 

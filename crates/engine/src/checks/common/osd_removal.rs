@@ -3,12 +3,11 @@
 use super::commands::ceph_command;
 use super::crush::room_on;
 use super::recovery::plugin;
+use crate::action::Movement;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
+use crate::movement::forecast;
 use crate::objects::ceph::{CrushRule, Osd, OsdDump, OsdTree, Pool};
 use crate::shell::{Command, quoted};
-
-/// Ceph's default nearfull ratio.
-const NEARFULL: f64 = 0.85;
 
 /// OSDs whose removal nothing that was read speaks against.
 pub(crate) struct Removal<'s> {
@@ -31,32 +30,32 @@ impl<'s> Removal<'s> {
     }
 
     fn new(facts: &Facts<'s>, ids: &[i64], find: fn(&'s OsdDump, i64) -> Option<&'s Osd>) -> Result<Option<Self>, Gap> {
-        let maps = optional(both(both(facts.osd_dump(), facts.osd_tree()), both(facts.pools(), facts.ceph_status())));
-        let (Some(((dump, tree), (pools, status))), (rules, true)) =
+        let maps = optional(both(both(facts.osd_dump(), facts.osd_tree()), facts.pools()));
+        let (Some(((dump, tree), pools)), (rules, true)) =
             both(maps, both(optional(facts.crush_rules()), are_down_osds_redundant(facts)))?
         else {
             return Ok(None);
         };
         let Some(osds) = ids.iter().map(|id| find(dump, *id)).collect() else { return Ok(None) };
-        let up = dump.osds.iter().filter(|osd| osd.up != 0 && !ids.contains(&osd.osd));
-        let effects: Vec<_> = pools.iter().map(|pool| PoolEffect::of(pool, rules?, tree, ids)).collect();
-        let needs_force = effects.iter().flatten().any(|it| it.stays_undersized);
-        let backfills = effects.is_empty() || effects.iter().any(|it| it.as_ref().is_none_or(|it| it.backfills));
-        // An estimate: the total is that of the OSDs that are in, which are taken to be of one size.
-        let share =
-            (up.count() as f64 / f64::from(status.osdmap.num_in_osds.unwrap_or(status.osdmap.num_osds))).min(1.0);
-        let has_space = (status.pgmap.bytes_used as f64) < NEARFULL * share * status.pgmap.bytes_total as f64;
-        Ok((has_space || !backfills).then_some(Self { cluster: facts.cluster()?, osds, needs_force }))
+        let needs_force =
+            pools.iter().any(|pool| rules.and_then(|rules| stays_undersized(pool, rules, tree, ids)) == Some(true));
+        let removal = Self { cluster: facts.cluster()?, osds, needs_force };
+        // Where that is not known, the steps say so.
+        Ok((forecast(facts, &removal.movements())?.fits() != Some(false)).then_some(removal))
     }
 
     pub fn purge(&self) -> Vec<Command> {
         let purge = |osd: &&Osd| {
             let force = if self.needs_force { " --force" } else { "" };
             let purge = plugin(self.cluster, &format!("rook purge-osd {}{force}", osd.osd));
-            let command = if_same_osd(self.cluster, osd, &purge).after_that();
+            let command = if_same_osd(self.cluster, osd, &purge).moving(self.movements()).after_that();
             if self.needs_force { command } else { command.note("it waits until the OSD is safe to destroy") }
         };
         self.osds.iter().map(purge).collect()
+    }
+
+    fn movements(&self) -> Vec<Movement> {
+        self.osds.iter().map(|it| Movement::Remove(it.osd.to_string())).collect()
     }
 
     /// Runs the command only while the ID is still that of the first OSD.
@@ -65,25 +64,12 @@ impl<'s> Removal<'s> {
     }
 }
 
-/// The effect of a removal on one pool.
-struct PoolEffect {
-    stays_undersized: bool,
-    /// Other OSDs take over the data, unless a failure domain is lost that the rule cannot replace.
-    backfills: bool,
-}
-
-impl PoolEffect {
-    /// `None` if the pool's rule is not known or not understood.
-    fn of(pool: &Pool, rules: &[CrushRule], tree: &OsdTree, removed: &[i64]) -> Option<Self> {
-        let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
-        let before = room_on(rule, tree, pool.size, |osd| !osd.is_down() || removed.contains(&osd.id))?;
-        let after = room_on(rule, tree, pool.size, |osd| !osd.is_down() && !removed.contains(&osd.id))?;
-        let is_affected = before.osds != after.osds;
-        Some(Self {
-            stays_undersized: is_affected && after.copies < pool.size,
-            backfills: is_affected && (after.copies == before.copies || before.buckets > pool.size),
-        })
-    }
+/// Whether the removal leaves too few failure domains for a pool. `None` if its rule is not known or not understood.
+fn stays_undersized(pool: &Pool, rules: &[CrushRule], tree: &OsdTree, removed: &[i64]) -> Option<bool> {
+    let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
+    let before = room_on(rule, tree, pool.size, |osd| !osd.is_down() || removed.contains(&osd.id))?;
+    let after = room_on(rule, tree, pool.size, |osd| !osd.is_down() && !removed.contains(&osd.id))?;
+    Some(before.osds != after.osds && after.copies < pool.size)
 }
 
 /// `ceph osd purge` for an OSD that is down.
@@ -105,6 +91,7 @@ fn with_uuid(dump: &OsdDump, id: i64) -> Option<&Osd> {
 fn if_same_osd(cluster: &Cluster, osd: &Osd, command: &str) -> Command {
     let info = ceph_command(cluster, &format!("osd info {} -f json", osd.osd));
     let command = Command::destroys(format!("{info} | grep -q {} && {command}", osd.uuid));
+    let command = command.moving([Movement::Remove(osd.osd.to_string())]);
     if cluster.external { command.on_external_ceph() } else { command }
 }
 

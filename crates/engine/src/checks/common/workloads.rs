@@ -18,7 +18,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use self::component::{Component, SetIn};
-use self::setting::Setting;
+use self::setting::{Field, Setting, settings};
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, FixKind, Remedy, Text};
 use crate::checks::common::quantity::text;
@@ -127,7 +127,7 @@ impl<'s> Workload<'s> {
         Ok(suspect.and_then(|[old, _]| PodSpec::deserialize(&old.template["spec"]).ok()))
     }
 
-    /// The specs of the healthy pods of its component.
+    /// The specs of the healthy pods of its component that get their resources from the same setting.
     fn peers(&self, facts: &Facts<'s>) -> Result<Vec<&'s PodSpec>, Gap> {
         let (facts, app) = (facts.fresh(), self.label("app"));
         let rows = if kinds::is_name(app) { optional(facts.pods_where(self.ns, &format!("app={app}")))? } else { None };
@@ -135,9 +135,25 @@ impl<'s> Workload<'s> {
         let pods = facts.each(healthy, |facts, row| facts.pod(&row.ns, &row.name))?;
         let is_of_same_resource = |pod: &&Pod| match self.component.set_in {
             SetIn::Resource { label, .. } => pod.metadata.labels.get(label) == self.labels.get(label),
-            _ => true,
+            _ => ["device-class", "ceph.rook.io/DeviceSet"]
+                .iter()
+                .all(|it| pod.metadata.labels.get(*it) == self.labels.get(*it)),
         };
-        Ok(pods.seen.into_iter().map(|(_, pod)| pod).filter(is_of_same_resource).map(|it| &it.spec).collect())
+        let mut peers = Vec::new();
+        for peer in pods.seen.into_iter().map(|(_, pod)| pod).filter(is_of_same_resource).filter_map(Self::of_pod) {
+            if std::ptr::eq(peer.component, self.component) && peer.sized_by(&facts)? == self.sized_by(&facts)? {
+                peers.push(peer.spec);
+            }
+        }
+        Ok(peers)
+    }
+
+    /// The path of an OSD's resources, which may be set for its device class, device set or node.
+    fn sized_by(&self, facts: &Facts<'s>) -> Result<Option<Vec<String>>, Gap> {
+        if !self.component.selects_disks() {
+            return Ok(None);
+        }
+        Ok(settings(facts, self, Field::Resources(self.component.container))?.into_iter().next().map(|it| it.path))
     }
 
     /// The first value that `pick` accepts: from before the last update, or else from a peer.

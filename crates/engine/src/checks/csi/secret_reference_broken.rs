@@ -5,12 +5,13 @@ use jiff::Timestamp;
 use super::support::events::{current, pod_of, quoted_after, refused_pvcs, subject, volume_of};
 use super::support::pending_pvcs::{provisioner_line, unprovisioned};
 use super::{ceph_classes, recreate_class};
+use crate::actions::clusters;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::commands::import_again;
 use crate::checks::common::findings::{class_objects, grouped};
 use crate::checks::common::operator::{restart, rook_version};
-use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::products::version::Version;
 use crate::reads::if_offered;
@@ -106,8 +107,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let external = !cluster.without_rook && facts.ceph_cluster()?.spec.external.enable;
     let rook = if by_secret.is_empty() { None } else { rook_version(facts)? };
     let home = &cluster.ns;
+    let is_foreign = by_secret.values().flatten().any(|it| !is_of(it.class, home));
+    let clusters = if is_foreign { optional(clusters(&facts.fresh()))?.unwrap_or_default() } else { &[] };
     let findings = by_secret.iter().filter_map(|((flaw, secret), group)| {
         let finding = finding(*flaw, secret, group, cluster, external, rook)?;
+        let mut others = clusters.iter().map(|it| &it.metadata.namespace).filter(|ns| *ns != home);
+        if let Some(other) = others.find(|ns| group.iter().any(|it| is_of(it.class, ns))) {
+            let remedy = Remedy::proved(say!(
+                "keep its clusterID: the StorageClass is of the CephCluster in {}, which must provide the Secret. Diagnose that cluster",
+                other
+            ));
+            let diagnose = Command::reads(format!("kubectl rookdoctor diagnose -n {}", quoted(other)));
+            return Some(Finding { remedy: remedy.step(diagnose), ..finding });
+        }
         // A brother that works shows what the class should say.
         let is_broken = |class: &StorageClass| group.iter().any(|it| it.class.metadata.name == class.metadata.name);
         let right = classes.values().filter(|class| !is_broken(class)).find_map(|class| well_named(class, home));
@@ -171,6 +183,11 @@ fn complaint<'s>(event: &'s Event, class: &'s StorageClass) -> Option<Complaint<
 
 pub(crate) fn parameter<'c>(class: &'c StorageClass, key: &str) -> &'c str {
     class.parameters.get(&format!("csi.storage.k8s.io/{key}")).map_or("", String::as_str)
+}
+
+/// Whether its volumes are in the CephCluster of this namespace.
+fn is_of(class: &StorageClass, ns: &str) -> bool {
+    class.parameters.get("clusterID").is_some_and(|id| id == ns)
 }
 
 /// A class that looks for its Secret where the CephCluster is.
@@ -243,7 +260,11 @@ fn finding(
             ns,
             home
         ));
-        remedy.steps(renamed(group, &["secret-namespace", "clusterID"], ns, home))
+        // Any other clusterID may be that of another Ceph cluster.
+        let is_certain = group.iter().all(|it| is_of(it.class, home));
+        let chosen =
+            |it: Command| if is_certain { it } else { it.when(format!("if it is meant for the cluster in {home}")) };
+        remedy.steps(renamed(group, &["secret-namespace", "clusterID"], ns, home).into_iter().map(chosen))
     } else if external {
         let remedy = Remedy::proved(say!(
             "rerun the import script with the variables that the provider printed for the installed Rook version; restricted users have Secrets named after the pool and cluster, and the StorageClass must reference those"

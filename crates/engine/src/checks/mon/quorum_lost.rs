@@ -1,10 +1,10 @@
 use std::collections::BTreeSet;
 
+use super::support::restore;
 use super::{Lost, Quorum, assigned_nodes, daemon, list, majority, mons, node_of, own, quorum};
 use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::recovery::{restore_quorum, survivors};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::MonStatus;
@@ -63,7 +63,7 @@ fn elects_new_mon(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<bool, Gap> {
     Ok(electing >= majority(lost.map.len()) && facts.mon_pods()?.iter().any(is_new))
 }
 
-fn finding(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<Finding, Gap> {
+fn finding<'s>(facts: &Facts<'s>, lost: &Lost<'s>) -> Result<Finding, Gap> {
     let cluster = facts.cluster()?;
     let (pods, assigned) = (mons(facts)?, assigned_nodes(facts)?);
 
@@ -85,8 +85,10 @@ fn finding(facts: &Facts<'_>, lost: &Lost<'_>) -> Result<Finding, Gap> {
     );
     let sockets = lost.answered.iter().map(|status| Evidence::socket(&format!("mon.{}", status.name), state(status)));
     let unheard = pods.iter().filter(|mon| lost.missing.contains(&mon.id));
-    let restore = restore_quorum(facts, &survivors(&lost.answered), "only if they are powered off for good")?;
-    Ok(Finding::critical(ObjectRef::cluster(cluster), summary, remedy(lost, &nodes, restore))
+    let survivor = restore::survivor(facts, lost)?;
+    let restore = survivor
+        .map_or(Ok(Vec::new()), |it| restore::steps(facts, lost, it, "only if they are powered off for good"))?;
+    Ok(Finding::critical(ObjectRef::cluster(cluster), summary, remedy(lost, &nodes, survivor, restore))
         .at(lost.map.iter().map(|id| daemon(id)).chain(nodes.iter().map(|(_, node)| Place::node(*node))))
         .evidence(sockets)
         .evidence(unheard.map(|mon| Evidence::pod_row(mon.pod, &cluster.ns)))
@@ -99,7 +101,7 @@ fn state(status: &MonStatus) -> String {
 }
 
 /// A monitor on an unreachable node is not proven dead; report that before any destructive step.
-fn remedy(lost: &Lost<'_>, nodes: &[(&str, &str)], restore: Vec<Command>) -> Remedy {
+fn remedy(lost: &Lost<'_>, nodes: &[(&str, &str)], survivor: Option<&str>, restore: Vec<Command>) -> Remedy {
     let needed = majority(lost.map.len());
     let far: Vec<&str> = nodes.iter().map(|(_, node)| *node).filter(|node| lost.gone.contains(node)).collect();
     if far.is_empty() {
@@ -119,9 +121,9 @@ fn remedy(lost: &Lost<'_>, nodes: &[(&str, &str)], restore: Vec<Command>) -> Rem
     } else {
         say!("unreachable monitors are not confirmed dead")
     };
-    let Some(survivor) = survivors(&lost.answered).first().copied().filter(|_| !restore.is_empty()) else {
+    let Some(survivor) = survivor.filter(|_| !restore.is_empty()) else {
         return Remedy::advice(say!(
-            "bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. The rook-ceph plugin cannot restore the quorum of a stretch cluster, or without a running monitor",
+            "bring {} back (power, console): the monitors return with their disks and nothing is lost; {}. The rook-ceph plugin cannot restore the quorum of a stretch cluster, or without a running monitor whose store is current",
             names,
             serving
         ));

@@ -5,7 +5,7 @@ use crate::time;
 use std::collections::BTreeSet;
 
 use super::osd_not_enlarged;
-use super::support::{coarse_pool, full_ratio, low_ratio, wrong_weight};
+use super::support::{coarse_pool, full_ratio, low_ratio, small_domain, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::ceph::pool_full::is_of_quota;
@@ -15,9 +15,10 @@ use crate::checks::common::changed_options;
 use crate::checks::common::health::{osds_of, quoted_codes, raised, unless_muted, worst};
 use crate::checks::common::operator;
 use crate::checks::common::rules;
-use crate::facts::{Cluster, Facts, Gap, Settled, optional};
+use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
 use crate::lang::{clauses, listed};
-use crate::objects::ceph::{Health, HealthCheck, OsdDf};
+use crate::movement::{self, Domain};
+use crate::objects::ceph::{Health, HealthCheck, OsdDf, OsdUsage};
 use crate::objects::kube::condition;
 use crate::say;
 use crate::usage::space::largest;
@@ -40,7 +41,8 @@ check! {
     ///
     /// # Fix
     /// Add OSDs, or delete data (deleting needs writes too). If one OSD is far above the average, let the balancer
-    /// spread the data. The full ratio may be raised, to below 0.97, for as long as deleting takes, never just to keep
+    /// spread the data. That, or another weight, cannot help a host that must hold a whole replica, as with three hosts and
+    /// three replicas: add capacity to that host. The full ratio may be raised, to below 0.97, for as long as deleting takes, never just to keep
     /// going: an OSD that runs completely out of space stops and does not start again. In a terminal `fix` raises the ratio,
     /// waits while you free space, and sets it back.
     ///
@@ -63,8 +65,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, usage) = (facts.cluster()?, optional(facts.osd_df())?);
     let uneven = usage.filter(|usage| is_uneven(fullest, usage));
     let ratio = optional(facts.osd_dump())?.and_then(|it| it.full_ratio);
-    let found = finding(cluster, health, &codes, usage, ratio, uneven.is_some());
     let misfits = usage.map(wrong_weight::find).unwrap_or_default();
+    let (small, misfits) = both(
+        usage.filter(|_| uneven.is_some() || !misfits.is_empty()).map_or(Ok(None), |it| too_small(facts, fullest, it)),
+        movable(facts, misfits),
+    )?;
+    let (uneven, misfits) = if small.is_some() { (None, Vec::new()) } else { (uneven, misfits) };
+    let found = finding(cluster, health, &codes, usage, ratio, uneven.is_some());
     let low = low_ratio::explain(facts, code, &found)?;
     let mut gaps = Vec::new();
     let mut found = rules::best(
@@ -75,6 +82,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             ("ratio-too-low", &|it| Ok(low.clone().unwrap_or(it))),
             ("osd-not-enlarged", &|it| {
                 Ok(if cluster.external { it } else { caused_by(osd_not_enlarged::behind(facts)?, it) })
+            }),
+            ("failure-domain-too-small", &|it| match small.as_ref().filter(|_| low.is_none()) {
+                Some(domain) => Ok(small_domain::blamed(domain, *code == "OSD_FULL", it)),
+                None => Ok(it),
             }),
             ("wrong-crush-weight", &|it| {
                 Ok(if misfits.is_empty() { it } else { wrong_weight::blamed(cluster, &misfits, it) })
@@ -91,6 +102,19 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         );
     }
     Ok(Answered::judged(vec![with_largest_pool(facts, low.is_none() && *code == "OSD_FULL", found)?]).blind(gaps))
+}
+
+/// The failure domain of the fullest OSD, if no weight can make room there.
+fn too_small(facts: &Facts<'_>, check: &HealthCheck, usage: &OsdDf) -> Result<Option<Domain>, Gap> {
+    let all = osds_of(check).into_iter().filter_map(|osd| Some((osd, used(osd, usage)?)));
+    all.max_by(|one, other| one.1.total_cmp(&other.1)).map_or(Ok(None), |(osd, _)| movement::full_domain(facts, osd))
+}
+
+/// The OSDs with a wrong weight, unless the data is known not to fit with the right ones.
+fn movable<'u>(facts: &Facts<'_>, misfits: Vec<&'u OsdUsage>) -> Result<Vec<&'u OsdUsage>, Gap> {
+    let cluster = facts.cluster()?;
+    let movements = Vec::from_iter(misfits.iter().flat_map(|osd| wrong_weight::reweight(cluster, osd).movements()));
+    Ok(if movement::forecast(facts, &movements)?.fits() == Some(false) { Vec::new() } else { misfits })
 }
 
 /// Names the pool that has most of the data of full OSDs, and its largest owners.

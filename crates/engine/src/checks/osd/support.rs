@@ -27,6 +27,7 @@ pub mod prepare_log;
 pub(crate) mod replacement;
 pub(crate) mod reused_ids;
 pub(crate) mod skipped_node;
+pub(crate) mod small_domain;
 pub(crate) mod stale_reports;
 pub(crate) mod template_diff;
 pub(crate) mod unanswered;

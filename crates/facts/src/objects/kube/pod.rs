@@ -149,6 +149,7 @@ pub struct PodSpec {
     pub volumes: Vec<Volume>,
     pub service_account_name: String,
     pub priority_class_name: String,
+    pub priority: i64,
     pub termination_grace_period_seconds: Option<i64>,
     pub security_context: PodSecurity,
 }

@@ -1,12 +1,13 @@
 //! Pools whose rule cannot be met without the OSDs that have weight 0, or so little that CRUSH gives up on them.
 
-use crate::action::CephTask;
+use crate::action::{CephTask, Mutation};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph_task;
+use crate::checks::common::commands::ceph_shell;
 use crate::checks::common::osds::names;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::ceph::{CrushRule, OsdTree, Pool, TreeNode};
 use crate::say;
+use crate::shell::Command;
 
 /// CRUSH tries 50 times to find an OSD, so it often misses one with less than this share of another's weight.
 const LEAST_SHARE: f64 = 0.05;
@@ -39,13 +40,13 @@ pub(crate) fn finding(
         return Ok(None);
     }
     let sizes = optional(facts.fresh().osd_df())?;
-    let commands = low.iter().map(|TreeNode { id, reweight, .. }| {
+    let tasks = low.iter().map(|TreeNode { id, reweight, .. }| {
         if *reweight <= LEAST_SHARE {
-            return ceph_task(cluster, CephTask::ResetWeight(*id));
+            return CephTask::ResetWeight(*id);
         }
         let size = sizes.and_then(|all| all.nodes.iter().find(|it| it.id == *id && it.kb > 0.0));
         let weight = size.map_or("<TiB>".to_owned(), |it| format!("{:.4}", it.kb / f64::from(1 << 30)));
-        ceph_task(cluster, CephTask::CrushWeight { osd: *id, weight })
+        CephTask::CrushWeight { osd: *id, weight }
     });
     let osds = names(ids.iter().copied());
     let summary = match low.iter().all(|it| it.crush_weight == 0.0) {
@@ -66,8 +67,9 @@ pub(crate) fn finding(
         true => say!("set the reweight back to 1, or add an OSD in another failure domain"),
         false => say!("set the weight to the size in TiB, or add an OSD in another failure domain"),
     };
-    let remedy = Remedy::proved(remedy)
-        .steps(commands.map(|it| it.when("if the OSD is healthy and was not drained on purpose")));
+    // The first OSD of a failure domain to get its weight would get the data of all.
+    let together = Command::of(tasks.map(Mutation::CephTask)).in_shell(ceph_shell(cluster));
+    let remedy = Remedy::proved(remedy).step(together.when("if the OSD is healthy and was not drained on purpose"));
     let evidence = low.iter().take(4).map(|it| {
         Evidence::ceph(
             "osd tree",

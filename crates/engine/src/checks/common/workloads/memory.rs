@@ -5,12 +5,12 @@ use serde_json::{Value, json};
 
 use super::component::{Component, SetIn, sidecar_key};
 use super::setting::{Field, settings};
-use super::{Fix, Origin, Workload};
+use super::{Fix, Origin, Workload, readable};
 use crate::action::Mutation;
 use crate::check::{Evidence, Remedy};
 use crate::checks::common::quantity::{MIB, bytes, text};
 use crate::facts::{Facts, Gap};
-use crate::objects::kube::{Container, ContainerStatus, Pod, PodSpec, Terminated};
+use crate::objects::kube::{Container, ContainerStatus, Node, Pod, PodSpec, Terminated};
 use crate::say;
 
 const SIGKILL: i32 = 137;
@@ -98,7 +98,7 @@ pub(crate) enum Raise {
     Pending { setting: Evidence, rollback: Option<Box<Mutation>> },
 }
 
-/// `None` if the setting is not known, or is lower still than the pod's limit.
+/// `None` if the setting is not known, is lower still than the pod's limit, or the node has no room for a higher one.
 pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Raise>, Gap> {
     let Some((workload, current)) = Workload::of_pod(pod).zip(pod.container(container).and_then(limit)) else {
         return Ok(None);
@@ -118,10 +118,15 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     // `fix --yes` raises the limits of the components that are safe to restart, and does nothing else to them. It applies no rollback.
     let is_attended = !workload.component.is_safe_to_restart || workload.stalled_rollback(facts)?.is_some();
     let restores_all = is_set && is_attended && pod.container(container).is_some_and(|it| is_far_too_low(pod, it));
+    let node = Some(&pod.spec.node_name).filter(|it| !it.is_empty());
+    let node = readable(node.map_or(Ok(None), |it| facts.fresh().object::<Node>("", it)))?;
+    let allocatable = node.and_then(|it| bytes(&text(it.status.allocatable.get("memory")?)));
     let known = workload.known_good(facts, |spec: &PodSpec, origin| {
         let other = spec.containers.iter().chain(&spec.init_containers).find(|it| it.name == container)?;
         let value = other.resources.limits.get("memory");
         let is_enough = match limit(other) {
+            // A peer may be on a larger node.
+            Some(limit) if origin == Origin::Peer && allocatable.is_none_or(|it| limit > it) => false,
             Some(limit) => limit > current && limit >= least(Some(workload.component), container) / 8.0,
             None => restores_all && origin == Origin::Previous,
         };
@@ -130,6 +135,10 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     })?;
     let ((value, request), origin) =
         known.unwrap_or(((raised_in(pod, container).into(), Value::Null), Origin::Computed));
+    // Without a request, such a limit keeps the pod off its node.
+    if origin == Origin::Computed && allocatable.is_some_and(|it| bytes(&text(&value)) > Some(it)) {
+        return Ok(None);
+    }
     let (field, object) = (setting.field(LIMIT), setting.object());
     let mut summary = match &value {
         Value::Null => say!("remove {} from {}", field, object),

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use super::component::SetIn;
 use super::setting::{Field, Setting, settings};
-use super::{Fix, Origin, Workload, jobs};
+use super::{Fix, Origin, Workload, jobs, memory};
 use crate::action::{Mutation, Object};
 use crate::checks::common::hostnames::bound_node;
 use crate::checks::common::pods::meant_for;
@@ -305,16 +306,27 @@ fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message:
             let falls_back = value.is_none() && field[0] == "requests" && !setting.get(&["limits", resource]).is_null();
             // Healthy peers may be on larger nodes, so they show only that an impossible request is a mistake.
             (needs < current && needs <= room && !falls_back && (origin == Origin::Previous || current > room))
-                .then(|| value.cloned().unwrap_or_default())
+                .then(|| (value.cloned().unwrap_or_default(), resources.limits.get(resource).cloned()))
         })?;
         let default =
             if resource == "cpu" { DEFAULT_CPU.to_owned() } else { format!("{}Mi", workload.component.memory) };
         // A request that works on other nodes is no mistake, and a lower limit could get the pod killed.
         let is_mistake = current > room && field[0] == "requests" && workload.peers(facts)?.is_empty();
-        let computed = (is_mistake && bytes(&default) <= Some(room)).then(|| (default.into(), Origin::Computed));
-        if let Some(right) = known.or(computed) {
-            return Fix::new(facts, workload, (setting, &field), right);
+        let computed =
+            (is_mistake && bytes(&default) <= Some(room)).then(|| ((default.into(), None), Origin::Computed));
+        let Some(((request, its_limit), origin)) = known.or(computed) else { continue };
+        // Ceph's daemons size their caches by the limit.
+        let is_of_ceph = matches!(workload.component.set_in, SetIn::Cluster { .. } | SetIn::Resource { .. });
+        if !is_of_ceph || field != ["requests", "memory"] || amount(setting.get(&["limits", resource])) <= Some(room) {
+            return Fix::new(facts, workload, (setting, &field), (request, origin));
         }
+        let doubled = memory::raised(Some(workload.component), container, amount(&request).unwrap_or_default());
+        let limit = its_limit.into_iter().chain([doubled.into()]).find(|it| amount(it).is_some_and(|it| it <= room));
+        let limit = limit.unwrap_or_else(|| request.clone());
+        let (name, object) = (setting.field(&field), setting.object());
+        let summary = say!("set {} in {} to {}, and its limit to {}", name, object, text(&request), text(&limit));
+        let patch = json!({"requests": {"memory": request}, "limits": {"memory": limit}});
+        return Fix::of_patch(facts, workload, (setting, &field), (patch, origin), summary);
     }
     Ok(None)
 }

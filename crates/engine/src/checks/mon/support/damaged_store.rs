@@ -2,14 +2,15 @@
 
 use crate::action::Mutation;
 use crate::check::Remedy;
-use crate::checks::common::recovery::{restore_quorum, resynchronize_mon, survivors};
+use crate::checks::common::recovery::resynchronize_mon;
 use crate::checks::mon::support::exits::Failed;
-use crate::checks::mon::{Quorum, majority, mons, quorum};
+use crate::checks::mon::support::restore;
+use crate::checks::mon::{Lost, Quorum, majority, mons, quorum};
 use crate::facts::{Facts, Gap, Why};
 use crate::say;
 use crate::shell::Command;
 
-/// `None` if it is not known whether the others have a quorum, or none of them runs.
+/// `None` if it is not known whether the others have a quorum.
 pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Result<Option<Remedy>, Gap> {
     let cluster = facts.cluster()?;
     Ok(match quorum(facts)? {
@@ -24,26 +25,33 @@ pub(crate) fn remedy(facts: &Facts<'_>, Failed { mon, pod }: &Failed<'_>) -> Res
             );
             Some(Remedy::proved(summary).steps(copy.into_iter().flatten()).step(fail_over(&cluster.ns, mon.id)))
         }
-        Quorum::Lost(lost) => from_survivors(facts, &survivors(&lost.answered))?,
+        Quorum::Lost(lost) => from_survivor(facts, &lost)?,
         // Ceph was never asked.
         Quorum::Open(gaps)
             if gaps.iter().all(|gap| matches!(gap.why, Why::Forbidden(_) | Why::NotCaptured | Why::NotOffered(_))) =>
         {
             None
         }
-        // The pods show it too, if a busy survivor does not respond in time.
+        // The pods show it too, but not what the store of one that runs holds.
         Quorum::Open(_) => {
             let all = mons(facts)?;
-            let running: Vec<&str> = all.iter().filter(|mon| mon.pod.is_well()).map(|mon| mon.id).collect();
-            // Of several, it is not known which has the newest store.
-            if running.len() == 1 && majority(all.len()) > 1 { from_survivors(facts, &running)? } else { None }
+            (all.iter().filter(|mon| mon.pod.is_well()).count() < majority(all.len())).then(without_survivor)
         }
     })
 }
 
-fn from_survivors(facts: &Facts<'_>, survivors: &[&str]) -> Result<Option<Remedy>, Gap> {
-    let steps = restore_quorum(facts, survivors, "if no other monitor can be brought back")?;
-    let Some(survivor) = survivors.first().filter(|_| !steps.is_empty()) else { return Ok(None) };
+fn without_survivor() -> Remedy {
+    Remedy::proved(say!(
+        "copy the store of every monitor, delete none, and bring back any monitor whose store is intact. Do not restore the quorum: no monitor that runs is known to have a current store. If all are damaged, follow \"Recovery using OSDs\" in Ceph's documentation"
+    ))
+}
+
+fn from_survivor<'s>(facts: &Facts<'s>, lost: &Lost<'s>) -> Result<Option<Remedy>, Gap> {
+    let Some(survivor) = restore::survivor(facts, lost)? else { return Ok(Some(without_survivor())) };
+    let steps = restore::steps(facts, lost, survivor, "if no other monitor can be brought back")?;
+    if steps.is_empty() {
+        return Ok(None);
+    }
     let summary = say!("first bring back any monitor whose store is intact").then_losing(
         say!("restoring the quorum discards the other monitors, so back up mon.{} first", survivor),
         say!("Only if that gives no quorum, restore the quorum from mon.{}", survivor),
