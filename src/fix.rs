@@ -9,6 +9,7 @@ pub(crate) mod clean_pgs;
 pub mod condition;
 pub mod consumers;
 pub(crate) mod dialog;
+pub(crate) mod gate;
 pub(crate) mod goal;
 pub mod hazard;
 pub mod journal;

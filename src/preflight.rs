@@ -5,7 +5,7 @@
 //! - `kustomize` builds kustomizations; `releases` and `umbrella` find Helm values, which `chart_keys` and the module of each chart judge.
 //!   `chart_pair` compares two releases, and `flux` checks the resources that deploy them; `sync` applies their changes.
 //! - `references`, `constraints`, `crush_roots`, `gateway_ports`: whether names resolve, pools fit and ports differ.
-//! - `required`, `ceph_settings`, `storage_class`, `device_selection`: single values.
+//! - `required`, `ceph_settings`, `storage_class`, `device_selection`, `destructive`: single values.
 //! - `bump`, `key_rotation`: the versions (`pin`) and keys in the files, against those that run.
 //! - `node`: whether a node may go down.
 //! - `install`: whether a cluster is ready for Rook; `disks` tells which disks are blank.
@@ -25,6 +25,7 @@ mod chart_pair;
 mod cluster_chart;
 mod constraints;
 mod crush_roots;
+mod destructive;
 mod device_selection;
 mod disks;
 mod driver_values;

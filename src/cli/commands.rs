@@ -275,7 +275,7 @@ pub struct Fix {
     #[arg(long, value_name = "MODE", value_enum, num_args = 0..=1, require_equals = true,
         default_missing_value = "client", requires = "check")]
     pub dry_run: Option<DryRun>,
-    /// Do not prompt for confirmation; never applies to irreversible changes
+    /// Do not prompt for confirmation; a plan with hazards also needs --set accept=NAME
     #[arg(short, long)]
     pub yes: bool,
     /// Print the plan as a shell script instead of applying it

@@ -32,6 +32,7 @@ use super::opening::{Opened, Reach, is_there, open, or_interrupt, scope, target}
 use super::progress::Progress;
 use crate::check::{Check, FixKind};
 use crate::checks;
+use crate::checks::opr::do_not_reconcile_left::is_cleanup_policy;
 use crate::clean::{self, clean};
 use crate::cli::{Cli, Command, DryRun, Fix, FixAction, Format};
 use crate::diagnosis::{Diagnosis, Placed, Scope, Status, diagnose_since};
@@ -324,6 +325,10 @@ async fn of_check(session: &Session<'_>, flags: &Fix, check: &'static Check) -> 
     if is_interactive(session, flags) {
         let mut seen = BTreeSet::new();
         wanted = wanted.into_iter().map(|(diagnosis, it)| (diagnosis, curable(diagnosis, it))).collect();
+        // It blocks every other fix.
+        let diagnosis = wanted[0].0;
+        let cleanup = diagnosis.findings.iter().filter(|it| is_cleanup_policy(it.check, &it.finding));
+        wanted.splice(..0, cleanup.map(|it| (diagnosis, it)));
         wanted.retain(|(_, it)| seen.insert(&it.id));
     }
     if wanted.len() > 1 {

@@ -94,6 +94,8 @@ pub enum Condition {
     OvnLasts { ns: String, node: String },
     /// As `NoMaintenance`, but daemons may be scaled down.
     NoDeclaredMaintenance,
+    /// The CephCluster is not being deleted.
+    NotDeleted,
     /// These PVCs are Bound, and these pods are Ready.
     ConsumersWork { consumers: Vec<Consumer> },
 }
@@ -118,6 +120,7 @@ impl Condition {
         match self {
             Self::NoMaintenance => kube::no_maintenance(facts, true),
             Self::NoDeclaredMaintenance => kube::no_maintenance(facts, false),
+            Self::NotDeleted => kube::not_deleted(facts),
             Self::Quorum { without } => ceph::quorum(facts, without),
             Self::MonIn { mon } => ceph::mon_in(facts, mon),
             Self::OkToStop { osds } => ceph::ok_to_stop(facts, osds),
@@ -173,6 +176,10 @@ impl Condition {
         Some(match self {
             Self::NoMaintenance => format!("{} -e '=0 '", no_maintenance(cluster)),
             Self::NoDeclaredMaintenance => no_maintenance(cluster),
+            Self::NotDeleted => format!(
+                "deleted=$(kubectl -n {ns} get cephcluster {} -o jsonpath='{{.metadata.deletionTimestamp}}') && test -z \"$deleted\"",
+                cluster.name
+            ),
             Self::ConsumersWork { consumers } if consumers == &[Consumer::FirstOsd] => {
                 json("status", r#"grep -q '"num_up_osds":[1-9]'"#)
             }
@@ -303,6 +310,7 @@ impl Condition {
         let ids = |osds: &[i64]| osds.iter().map(|osd| format!("osd.{osd}")).collect::<Vec<_>>().join(", ");
         match self {
             Self::NoMaintenance | Self::NoDeclaredMaintenance => say!("no maintenance or deletion is in progress"),
+            Self::NotDeleted => say!("the CephCluster is not being deleted"),
             Self::Quorum { without } if without.is_empty() => say!("the monitors have quorum"),
             Self::Quorum { without } => {
                 let mons: Vec<String> = without.iter().map(|mon| format!("mon.{mon}")).collect();

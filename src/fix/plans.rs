@@ -2,6 +2,7 @@
 
 pub mod archive_crashes;
 pub mod attachment_missing;
+mod cancel_cleanup;
 pub mod csi_addons_ports;
 pub mod delete_webhook;
 pub mod enable_application;

@@ -4,20 +4,24 @@ use crate::check::{Confidence, FixKind, Severity};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use serde_json::Value;
+
 use super::apply::unseen;
 use super::journal::{Begun, ClusterId, History};
 use super::plans::{self, known_cure, of_operations};
 use super::restart::READY_WITHIN;
 use super::review::review;
-use super::{Act, Case, Condition, Fix, Plan, Proposal, Step, consumers, preview, trust};
+use super::{Act, Case, Condition, Fix, Object, Plan, Proposal, Risk, Step, consumers, preview, trust};
 use crate::checks::net::attachment_missing;
+use crate::checks::node::memory_limit_too_small;
 use crate::diagnosis::{Diagnosis, Placed, Scope, ask};
 use crate::facts::{Facts, Gap, Source, both};
 use crate::lang::{Text, phrase};
-use crate::operation::RemedyStep;
+use crate::operation::fields::changes;
+use crate::operation::{Procedure, RemedyStep};
 use crate::preflight::manifests::caused_by;
 use crate::say;
-use crate::shell::Recorded;
+use crate::shell::{Command, Recorded};
 
 impl ClusterId {
     /// The cluster that was diagnosed.
@@ -101,6 +105,21 @@ pub(crate) async fn propose_operations(
     .await
 }
 
+/// The plan of a patch that no finding has proposed, with the hazards that it would have in any fix.
+pub(crate) fn propose_patch(
+    facts: &Facts<'_>,
+    patch: &Command,
+    object: Object,
+    [before, after]: [&Value; 2],
+) -> Result<Proposal, Gap> {
+    let is_mild = changes(&[], before, after).iter().all(|it| memory_limit_too_small::is_mild(&object.kind, &it.path));
+    let step = Step::new(say!("patch {}", object), Act::Patch { object, before: before.clone(), after: after.clone() });
+    let mut plan = Plan::new(step.does.clone(), Risk::Safe).step(step);
+    let steps = Procedure::new(std::slice::from_ref(patch), |_| true).select(&[]);
+    of_operations::require_consent(&mut plan, &steps, |_| is_mild);
+    review(facts, None, plan, (&steps, Origin::Remedy))
+}
+
 /// The one way from a draft to a plan that may be shown and applied.
 async fn reviewed(
     source: &dyn Source,
@@ -116,7 +135,7 @@ async fn reviewed(
         ask(source, cluster, at_most, |facts| match both(draft(facts), consumers_work(facts, diagnosis, placed))? {
             (Proposal::Plan(plan), work) => {
                 let wait = work.map(|until| Step::wait(say!("wait until {}", until.text()), until, READY_WITHIN));
-                review(facts, &placed.finding, plan.steps(wait), (steps, origin))
+                review(facts, Some(&placed.finding), plan.steps(wait), (steps, origin))
             }
             (other, _) => Ok(other),
         });

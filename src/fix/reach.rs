@@ -1,6 +1,7 @@
 //! The maximum scope of a fix, known before any fault occurs so that someone can approve unattended fixes in advance. Each
 //! plan declares it in its `REACH` and stays within it.
 
+use super::gate::{Consent, unaccepted};
 use super::{Act, Plan, Risk};
 use crate::facts::{Kind, kinds};
 
@@ -49,7 +50,7 @@ pub fn needs_a_person(plan: &Plan) -> Option<&'static str> {
     let (pods, others): (Vec<&Act>, Vec<&Act>) = last.map(|step| &step.act).partition(|act| is_restart(act));
     match (plan.risk, pods.len(), others.len()) {
         (Risk::Irreversible, ..) => Some("it cannot be taken back"),
-        _ if !plan.hazards.is_empty() => Some("a person must accept its effects"),
+        _ if !unaccepted(plan, &Consent::default()).is_empty() => Some("a person must accept its effects"),
         (_, _, 1..) => Some("a part of it cannot be taken back"),
         (_, 2.., _) => Some("it recreates more than one pod"),
         (Risk::Disruptive, 0, _) => Some("it interrupts more than the restart of one pod does"),

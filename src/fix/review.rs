@@ -22,9 +22,11 @@ use crate::say;
 use crate::shell::Recorded;
 
 /// The plan with its risk, hazards and warnings, or why it must not be applied.
+///
+/// An agent's own patch has no finding.
 pub(super) fn review(
     facts: &Facts<'_>,
-    finding: &Finding,
+    finding: Option<&Finding>,
     mut plan: Plan,
     (steps, origin): (&[RemedyStep], Origin),
 ) -> Result<Proposal, Gap> {
@@ -73,9 +75,9 @@ pub(super) fn review(
         if recorded == Recorded::InLog {
             plan.add_hazard(Accept::LoggedValue, say!("only the operator's log records the old value"));
         }
-    } else if !finding.has_reason && steps.iter().any(|it| it.command.is_of_history()) {
+    } else if finding.is_some_and(|it| !it.has_reason) && steps.iter().any(|it| it.command.is_of_history()) {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));
-    } else if !is_confirmed(finding, &plan) {
+    } else if finding.is_some_and(|it| !is_confirmed(it, &plan)) {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
     }
     let written = Vec::from_iter(plan.steps.iter().filter_map(|step| match &step.act {

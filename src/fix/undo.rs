@@ -1,12 +1,14 @@
 //! The plan that takes a fix back.
 
+use rookdoctor_knowledge::hazard::destructive::Destructive;
+
 use super::journal::{Run, Stand};
 use super::plans::of_operations::is_request;
 use super::{Act, Object, Plan, Risk, Step, pause};
 use crate::facts::kinds;
 use crate::say;
 
-/// Rolls back a fix's changes in reverse order. Has no steps if there is nothing to undo.
+/// Rolls back a fix's changes in reverse order. Has no steps if there is nothing to undo. It restores no value that destroys data.
 pub fn plan(run: &Run) -> Plan {
     let mut plan = Plan::new(say!("undo: {}", run.begun.plan.does), Risk::Disruptive);
     // Someone working on the cluster now may want to undo it.
@@ -19,6 +21,9 @@ pub fn plan(run: &Run) -> Plan {
         let is_in_effect = match pause::end(steps, at) {
             // The new PVC may hold data, and the pod that removed a file has done its work.
             _ if matches!(&step.act, Act::Create { object, .. } if is_kept(object)) => false,
+            _ if matches!(&step.act, Act::Patch { object, before, after } if Destructive::set_by(&object.kind, after, before).is_some()) => {
+                false
+            }
             // Rook has created it again.
             _ if matches!(&step.act, Act::Delete { object, .. } if object.kind == kinds::JOB.kind) => false,
             Some(end) if matches!(&step.act, Act::Delete { object, .. } if is_kept(object)) => {

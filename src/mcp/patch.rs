@@ -1,4 +1,5 @@
-//! Judges a patch that an agent proposes, by the catalog of actions and by `preflight`. It is applied only in memory.
+//! Judges a patch that an agent proposes, by the catalog of actions, the review of a plan and `preflight`. It is applied only in
+//! memory.
 
 use anyhow::{Context, ensure};
 use futures::future::{BoxFuture, join};
@@ -14,7 +15,10 @@ use crate::capture::single::Reader;
 use crate::check::Remedy;
 use crate::checks::common::quantity;
 use crate::diagnosis::{Scope, ask};
-use crate::facts::{Cluster, Cost, Fact, Facts, Reading, Source, Why, kinds};
+use crate::facts::{Cluster, Cost, Fact, Facts, Reading, Source, Why, both, kinds, optional};
+use crate::fix::gate::{Consent, unaccepted};
+use crate::fix::propose::propose_patch;
+use crate::fix::{self, Proposal};
 use crate::preflight::files::Files;
 use crate::preflight::{Answer, Document, May, manifests};
 use crate::report::{FailOn, Step};
@@ -22,6 +26,7 @@ use crate::say;
 use crate::shell::Command;
 
 const NO: &str = "no";
+const UNKNOWN: &str = "not known to be safe";
 /// The catalog adds its warnings to the summary of a remedy.
 const SUMMARY: &str = "the patch";
 
@@ -46,22 +51,29 @@ pub(crate) async fn check(reader: &Reader<'_>, scope: &Scope, arguments: &Argume
     let proposed = Command::from(Mutation::patch(Object::new(&kind.resource(), ns, name), patch.clone()));
     let judge = |facts: &Facts<'_>| {
         let mut remedy = Remedy::guided(say!("{}", SUMMARY)).step(proposed.clone());
-        actions::read(facts, &remedy)?;
+        let proposal = propose_patch(facts, &proposed, fix::Object::of(kind, &before), [&before, &after]);
+        let (_, proposal) = both(actions::read(facts, &remedy), optional(proposal))?;
         actions::check(facts, &mut remedy);
-        Ok(remedy)
+        Ok((remedy, proposal))
     };
     let remedy = ask(reader.source, &cluster(reader, scope).await?, scope.timeout, judge).await;
-    let remedy = remedy.ok().context("its preconditions could not be read in time")?;
+    let (remedy, proposal) = remedy.ok().context("its preconditions could not be read in time")?;
     let preflight = preflight(reader, scope, before.clone(), after).await;
 
     let (step, preconditions) = (remedy.steps.first(), action::preconditions(&proposed));
     let (removed, hazard) = (removed_items("", &before, &patch), step.unwrap_or(&proposed).hazard());
-    let is_safe = step.is_some_and(Command::is_runnable) && only_raises_limits(&before, &patch);
+    let (hazards, is_accepted, refusal) = match proposal {
+        Some(Proposal::Plan(plan)) => (plan.hazards.clone(), unaccepted(&plan, &Consent::default()).is_empty(), None),
+        Some(Proposal::Guided(why) | Proposal::Later { why, .. }) => (Vec::new(), false, Some(why.english())),
+        None => (Vec::new(), false, Some("its hazards could not be read".to_owned())),
+    };
+    let is_safe = is_accepted && step.is_some_and(Command::is_runnable) && only_raises_limits(&before, &patch);
     let (verdict, advice) = match preflight.may() {
         _ if step.is_none() || hazard == Some(Hazard::LoseData) => (NO, "do not apply it"),
         May::No => (NO, "do not apply it"),
         May::Yes if is_safe => ("no objection", "it may be applied"),
-        May::Yes | May::Unknown => ("not known to be safe", "its new values were not judged; a person has to"),
+        _ if !hazards.is_empty() => (UNKNOWN, "a person has to accept its hazards, and judge its new values"),
+        May::Yes | May::Unknown => (UNKNOWN, "its new values were not judged; a person has to"),
     };
     Ok(json!({
         "verdict": verdict,
@@ -70,6 +82,8 @@ pub(crate) async fn check(reader: &Reader<'_>, scope: &Scope, arguments: &Argume
         "warnings": remedy.summary.english().replace(SUMMARY, "").trim_matches(['.', ' ']).trim_end_matches(". After that:"),
         "step": step.filter(|_| verdict != NO).map(Step::from),
         "hazard": hazard.map(|it| it.text().english()),
+        "hazards": hazards,
+        "refusal": refusal,
         "preconditions": Vec::from_iter(preconditions.iter().flatten().map(|it| it.condition().english())),
         "listsThatLoseItems": removed,
         "preflight": Document::new(&preflight, preflight.exit(FailOn::Warning)),

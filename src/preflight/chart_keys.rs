@@ -125,7 +125,9 @@ fn ignored(values: &Manifest, chart: Chart, section: &str, key: &str, known: &'s
             .iter()
             .any(|(of, known)| of.split(' ').any(|it| it == section) && words(known).any(|it| it == key))
     };
-    if let Some(near) = words(known).find(|it| is_typo_of(key, it)) {
+    if let Some(warning) = super::destructive::instead_of_correction(values, &pointer, key) {
+        warning
+    } else if let Some(near) = words(known).find(|it| is_typo_of(key, it)) {
         at(say!("the chart has no value {}, so Helm ignores it: did you mean {}?", path, near))
     } else if let Some(home) = home(chart, section, key) {
         let home = if home.is_empty() { say!("at the top level") } else { say!("under {}", dotted(home)) };

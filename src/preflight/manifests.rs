@@ -8,8 +8,8 @@ use super::files::{Files, Manifest};
 use super::holes::{Hole, filled, unjudged};
 use super::spelling::{is_of_storage, spelling};
 use super::{
-    About, Answer, Reason, alone, bump, ceph_settings, constraints, crush_roots, device_selection, drivers_chart,
-    gateway_ports, planned, references, storage_class,
+    About, Answer, Reason, alone, bump, ceph_settings, constraints, crush_roots, destructive, device_selection,
+    drivers_chart, gateway_ports, planned, references, storage_class,
 };
 use crate::check::{Check, Finding, Severity};
 use crate::checks::common::operator::OPERATOR;
@@ -93,6 +93,7 @@ pub async fn ask(files: &Files, source: Option<&dyn Source>, scope: &Scope) -> A
     answer.reasons.extend(drivers_chart::unserved(files));
     answer.reasons.extend(crush_roots::overlap(files));
     gateway_ports::check(files, &with, &mut answer);
+    destructive::check(files, &before, &mut answer);
     device_selection::check(files, &mut answer);
     ceph_settings::check(files, rook, &mut answer);
     let clusters: Vec<_> =

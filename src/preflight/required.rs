@@ -1,5 +1,6 @@
 //! Required fields that are missing, and values that a schema does not list.
 
+use rookdoctor_knowledge::hazard::destructive::Destructive;
 use serde_json::Value;
 
 use super::Reason;
@@ -32,6 +33,8 @@ fn below(manifest: &Manifest, pointer: &str, value: &Value, schema: &Value) -> V
             .enumerate()
             .flat_map(|(at, it)| below(manifest, &format!("{pointer}/{at}"), it, &schema["items"]))
             .collect(),
+        // The value that its schema lists must not be offered.
+        Value::String(_) if Destructive::at(&Vec::from_iter(pointer.split('/').skip(1))).is_some() => Vec::new(),
         Value::String(text) if schema["enum"].is_array() && !is_open(text) && names("enum").all(|it| it != text) => {
             let allowed = listed(names("enum").filter(|it| !it.is_empty()));
             vec![Reason::at(

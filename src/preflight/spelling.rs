@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
+use super::destructive::instead_of_correction;
 use super::fields::{Fault, Stray, at, is_open, schema, strays};
 use super::files::{Files, Manifest};
 use super::{Answer, Reason};
@@ -66,7 +67,12 @@ pub(super) async fn spelling(files: &Files, cluster: Option<&dyn Source>, rook: 
                 later.insert(format!("{} ({})", full(manifest.kind(), &stray.pointer), releases.replace(' ', ", ")));
                 continue;
             }
-            answer.reasons.push(Reason::at(manifest, &stray.pointer, summary(manifest.kind(), &stray, rook)));
+            let warning = match &stray.fault {
+                Fault::Unknown(Some(near)) => instead_of_correction(manifest, &stray.pointer, near),
+                _ => None,
+            };
+            let fault = || Reason::at(manifest, &stray.pointer, summary(manifest.kind(), &stray, rook));
+            answer.reasons.push(warning.unwrap_or_else(fault));
         }
     }
     if !later.is_empty() {

@@ -23,7 +23,7 @@ const PYTHON: &str = "ROOKDOCTOR_TEST_MCP_PYTHON";
 const STORY: &str = "story5-kubeovn-after-reboot";
 
 /// Ends with the test, however that ends.
-struct Agent {
+pub struct Agent {
     server: Child,
     said: BufReader<ChildStdout>,
     asked: u64,
@@ -37,7 +37,7 @@ impl Drop for Agent {
 }
 
 impl Agent {
-    fn start(arguments: &[&str]) -> Self {
+    pub fn start(arguments: &[&str]) -> Self {
         let mut command = program();
         command.arg("mcp").args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut server = command.spawn().unwrap();
@@ -74,7 +74,7 @@ impl Agent {
     }
 
     /// The response data, which follows the note.
-    fn data(&mut self, tool: &str, arguments: Value) -> Value {
+    pub fn data(&mut self, tool: &str, arguments: Value) -> Value {
         data(&self.call(tool, arguments).unwrap())
     }
 }

@@ -273,7 +273,7 @@ fn each_mistake_in_a_valid_installation_is_found() {
         ("{name: c}", "{name: c, devices: [{name: 'sd[bc]'}]}", NO, "not a pattern"),
         ("[{name: rook-ceph}", "[{name: rook-ceph, namespace: other}", UNKNOWN, "not in other"),
         ("[{name: rook-ceph}", "[{name: rook-ceph-b}", YES, "yes"),
-        ("mgr: {count: 2}", "cleanupPolicy: {confirmation: none}", NO, "only yes-really-destroy-data"),
+        ("mgr: {count: 2}", "cleanupPolicy: {confirmation: none}", NO, "remove it, or leave it empty"),
         ("mgr: {count: 2}", "mon: {volumeClaimTemplate: {spec: {storageClassName: fiels}}}", NO, "did you mean files"),
         ("mgr: {count: 2}", "mon: {volumeClaimTemplate: {spec: {storageClassName: local}}}", YES, "yes"),
         ("rbd: {name", "rbd: {enabled: false, name", NO, "StorageClass ceph-block needs the driver"),

@@ -25,6 +25,7 @@ mod cost;
 mod credentials;
 mod declared;
 mod degraded;
+mod destructive;
 mod diff;
 mod double;
 mod engine;
@@ -38,6 +39,7 @@ mod gateway_host;
 mod gateway_port;
 mod gitops;
 mod guard;
+mod hazards;
 mod hostile;
 #[cfg(target_os = "linux")]
 mod inspection_scripts;

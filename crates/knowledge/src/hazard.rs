@@ -1,5 +1,6 @@
 //! The harm that a command can do. A printed command that has a hazard is commented out, and a plan of `fix` must be accepted.
 
+pub mod destructive;
 mod safeguards;
 
 use serde::Deserialize;

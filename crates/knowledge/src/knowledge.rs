@@ -71,6 +71,9 @@ pub struct Message {
     /// A generic message, used only if nothing better matches.
     #[serde(default)]
     pub weak: bool,
+    /// It reports a fault, although the program logs it at the level info.
+    #[serde(default)]
+    pub info_level: bool,
     /// Ids of the facts that it ranks above when both match, whatever their [`Rank`].
     #[serde(default)]
     pub overrides: Vec<String>,

@@ -7,18 +7,20 @@ use rookdoctor_engine::actions::holds;
 use rookdoctor_knowledge::action::{Mutation, Precondition};
 
 use super::offer::{Extent, offer};
+use super::past::take_back;
 use super::walk::{show, tell};
 use super::{Session, Went};
 use crate::cli::Fix;
-use crate::commands::opening::or_interrupt;
+use crate::commands::opening::{or_interrupt, or_terminate};
 use crate::diagnosis::{Diagnosis, Placed, ask};
 use crate::exit::{Exit, Failed};
 use crate::facts::{Cluster, Gap};
 use crate::fix::apply::unseen;
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
+use crate::fix::journal::{ClusterId, Run};
 use crate::fix::propose::{Origin, propose_operations};
-use crate::fix::{Act, Condition, Proposal};
+use crate::fix::{Act, Condition, Proposal, undo};
 use crate::operation::{Answers, CephChange, RemedyStep, procedure};
 use crate::say;
 
@@ -35,6 +37,47 @@ fn full_ratio(step: &RemedyStep) -> Option<f64> {
 
 /// `None` if the remedy has no such steps, or the first cannot be planned.
 pub(super) async fn lead(
+    session: &Session<'_>,
+    flags: &Fix,
+    fault @ (diagnosis, placed, _): (&Diagnosis, &Placed, Option<&Goal>),
+    consent: (&Answers, &BTreeSet<Accept>),
+) -> Result<Option<Went>, Failed> {
+    let earlier = session.journal.history()?.runs.len();
+    let went = raise_and_restore(session, flags, fault, consent).await;
+    if matches!(went, Err(Failed { exit: Exit::Interrupted, .. }) | Ok(Some(Went::Stopped(Exit::Interrupted)))) {
+        let history = session.journal.history()?;
+        let is_own = |run: &&Run| run.begun.finding == placed.id && run.begun.cluster == ClusterId::of(diagnosis);
+        // A second run is the one that sets the ratio back.
+        if let [raise] = Vec::from_iter(history.runs.iter().skip(earlier).filter(is_own))[..] {
+            undo_if_there_is_room(session, diagnosis, raise).await?;
+        }
+    }
+    went
+}
+
+/// With the old ratio, OSDs that are still above it would block the deletions that are under way.
+async fn undo_if_there_is_room(session: &Session<'_>, diagnosis: &Diagnosis, raise: &Run) -> Result<(), Failed> {
+    const PATIENCE: Duration = Duration::from_secs(15);
+    let before = undo::plan(raise).steps.into_iter().find_map(|it| match it.act {
+        Act::Ceph { mut words, .. } => words.pop(),
+        _ => None,
+    });
+    let (Some(before), Some(cluster)) = (before, &diagnosis.cluster) else { return Ok(()) };
+    let (source, has_room) = (session.fresh(), Precondition::IsAboveOsdUse(before.clone()));
+    let room = or_interrupt(async { Ok(ask(source.as_ref(), cluster, PATIENCE, |it| holds(it, &has_room)).await) });
+    if room.await? == Ok(Some(true)) {
+        take_back(session, diagnosis, raise).await?;
+    } else {
+        let text = say!(
+            "the full ratio stays raised, as an OSD may still be fuller than {}. It is reported until it is set back",
+            before.trim_end_matches('0')
+        );
+        tell(session, &text);
+    }
+    Ok(())
+}
+
+async fn raise_and_restore(
     session: &Session<'_>,
     flags: &Fix,
     (diagnosis, placed, goal): (&Diagnosis, &Placed, Option<&Goal>),
@@ -72,9 +115,15 @@ pub(super) async fn lead(
     }
     let below = format!("{:.3}", ratio - MARGIN);
     tell(session, &say!("Now delete data. Waiting until every OSD is less full than {}.", below));
-    tell(session, &say!("Ctrl-C stops waiting and leaves the ratio at {}; this step sets it back:", raised));
+    tell(
+        session,
+        &say!(
+            "Ctrl-C stops waiting, and sets the ratio back if there is room. If it stays at {}, this step does:",
+            raised
+        ),
+    );
     show(session, &session.context(diagnosis, placed), restore.number, &restore.command);
-    if let Err(gap) = or_interrupt(async { Ok(wait_for_room(session, cluster, below).await) }).await? {
+    if let Err(gap) = or_terminate(async { Ok(wait_for_room(session, cluster, below).await) }).await? {
         tell(session, &say!("the use of the OSDs cannot be read, so the ratio stays at {}: {}", raised, unseen(&gap)));
         return Ok(Some(Went::Stopped(Exit::FixFailed)));
     }

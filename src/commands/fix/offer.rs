@@ -17,11 +17,12 @@ use crate::facts::Cluster;
 use crate::facts::live::Permission;
 use crate::fix::apply::{LATER_STEPS, dry_run, obstacles, permissions, refusals, rejection};
 use crate::fix::dialog::plan::{Extras, details, short};
+use crate::fix::gate::{self, Consent};
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
 use crate::fix::preview::{self, PlanKind, Shown, ShownPermission, ShownStep};
 use crate::fix::propose::begin;
-use crate::fix::script::{script, script_with_goal};
+use crate::fix::script::{commented, script, script_with_goal};
 use crate::fix::{Condition, Plan};
 use crate::lang::Text;
 use crate::operation::{Answers, procedure};
@@ -42,28 +43,15 @@ pub(super) async fn offer(
     flags: &Fix,
     (diagnosis, placed): (&Diagnosis, &Placed),
     (plan, extent): (Plan, Extent<'_>),
-    (answers, mut accepted): (&Answers, BTreeSet<Accept>),
+    (answers, accepted): (&Answers, BTreeSet<Accept>),
 ) -> Result<Went, Failed> {
     let Some(cluster) = &diagnosis.cluster else { return Ok(Went::ByHand) };
-    if flags.script {
-        session.screen.write(&match extent {
-            Extent::Whole(Some(goal)) => {
-                script_with_goal(&placed.id, &plan, cluster, &goal.clone().with_plan(&plan), &session.aim)?
-            }
-            _ => session.aim.aimed(&script(&placed.id, &plan, cluster)),
-        })?;
-        return Ok(Went::Fixed);
-    }
-    if is_interactive(session, flags) {
-        // The plan shows these, so one confirmation is enough.
-        let is_typed = |accept: &Accept| plan.hazards.iter().any(|it| it.accept == *accept && it.is_typed);
-        accepted.extend(plan.hazards.iter().map(|it| it.accept).filter(|it| !is_typed(it)));
-    }
-    // Nothing runs before the user has read and committed the edit.
-    accepted.extend((flags.repo.is_some() && placed.check.code == "NODE009").then_some(Accept::Unattended));
+    let unaccepted =
+        gate::unaccepted(&plan, &Consent { named: accepted, is_interactive: is_interactive(session, flags) });
     let retry = retry::command(session, flags, placed, answers, &plan);
-    let unaccepted: BTreeSet<Accept> =
-        plan.hazards.iter().map(|it| it.accept).filter(|it| !accepted.contains(it)).collect();
+    if flags.script {
+        return write_script(session, flags, (cluster, placed), (&plan, extent), (&unaccepted, &retry)).await;
+    }
     if let Some(root) = &flags.repo {
         return Ok(repo::run(session, (flags, root), (diagnosis, placed), &plan, (&unaccepted, &retry)).await?.into());
     }
@@ -71,12 +59,11 @@ pub(super) async fn offer(
     let is_possible = shown.refusals.is_empty();
     let holds = is_possible && (unaccepted.is_empty() || !flags.yes);
     if !unaccepted.is_empty() && !is_interactive(session, flags) && !is_preview(session, flags) {
-        let names: Vec<String> = unaccepted.iter().map(|it| it.name()).collect();
         let owner = if flags.all { format!("{}:", placed.id) } else { String::new() };
         shown.refusals.push(say!(
             "--yes alone does not apply this plan: add --set {}accept={}",
             owner,
-            names.join(",")
+            gate::names(&unaccepted)
         ));
     }
     let format = session.cli.output.output;
@@ -143,6 +130,41 @@ pub(super) async fn offer(
         }
     };
     apply(session, live, cluster, Going { begun: &begun, goal: goal.as_ref(), id: None, from: 0 }).await
+}
+
+/// A script checks its guards when it runs. Those that a shell cannot check must hold now.
+async fn write_script(
+    session: &Session<'_>,
+    flags: &Fix,
+    (cluster, placed): (&Cluster, &Placed),
+    (plan, extent): (&Plan, Extent<'_>),
+    (unaccepted, retry): (&BTreeSet<Accept>, &str),
+) -> Result<Went, Failed> {
+    let mut guards = plan.first_guards();
+    guards.retain(|it| it.command(cluster).is_none());
+    let mut refusals = or_interrupt(async { Ok(obstacles(session.fresh().as_ref(), cluster, &guards).await) }).await?;
+    let is_possible = refusals.is_empty();
+    if !unaccepted.is_empty() {
+        let hazards = plan.hazards.iter().filter(|it| unaccepted.contains(&it.accept));
+        refusals.extend(hazards.map(|it| say!("{}: {}", it.accept.name(), it.effect)));
+        refusals.push(say!("a script of this plan needs --set accept={}", gate::names(unaccepted)));
+    }
+    if refusals.is_empty() {
+        session.screen.write(&match extent {
+            Extent::Whole(Some(goal)) => {
+                script_with_goal(&placed.id, plan, cluster, &goal.clone().with_plan(plan), &session.aim)?
+            }
+            _ => session.aim.aimed(&script(&placed.id, plan, cluster)),
+        })?;
+        return Ok(Went::Fixed);
+    }
+    let lines = Vec::from_iter(refusals.iter().map(|it| clean(&it.told(session.lang), clean::SENTENCE)));
+    session.screen.write(&commented(&lines.join("\n")))?;
+    lines.iter().for_each(|it| session.screen.complain(it));
+    if is_possible {
+        retry::show(session, flags, retry);
+    }
+    Ok(Went::Stopped(Exit::FixNotApplied))
 }
 
 /// The plan with what is seen of it now.

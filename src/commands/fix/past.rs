@@ -357,7 +357,7 @@ async fn resume(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Resu
     apply(session, live, cluster, going).await.map(Went::exit)
 }
 
-async fn take_back(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Result<Exit, Failed> {
+pub(super) async fn take_back(session: &Session<'_>, diagnosis: &Diagnosis, run: &Run) -> Result<Exit, Failed> {
     let (Some(live), Some(cluster)) = (session.opened.live(), &diagnosis.cluster) else {
         return Err(Failed::usage(anyhow::anyhow!("a bundle cannot be changed")));
     };

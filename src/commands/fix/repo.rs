@@ -12,11 +12,11 @@ use crate::cli::{Fix, Format};
 use crate::commands::explain;
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::{Exit, Failed};
-use crate::fix::Plan;
 use crate::fix::apply::refusals;
 use crate::fix::hazard::{Accept, Hazard};
 use crate::fix::preview::owners;
 use crate::fix::repo::{Checkout, Refusal, edit};
+use crate::fix::{Plan, gate};
 use crate::lang::{Text, listed};
 use crate::page::{Ink, Page};
 use crate::products::version::parse_version;
@@ -98,9 +98,9 @@ pub(super) async fn run(
         }
         let details = || explain::run(placed.check.code, Format::Human, session.lang, session.screen);
         if !confirmed(session, flags.yes, unaccepted, details).await? {
-            let why = match &unaccepted.iter().map(|it| it.name()).collect::<Vec<_>>()[..] {
-                [] => say!("add --yes, or confirm in a terminal"),
-                names => say!("--yes alone does not apply this plan: add --set {}accept={}", "", names.join(",")),
+            let why = match gate::names(unaccepted).as_str() {
+                "" => say!("add --yes, or confirm in a terminal"),
+                names => say!("--yes alone does not apply this plan: add --set {}accept={}", "", names),
             };
             return refuse(session, document, why.into()).inspect(|_| super::retry::show(session, flags, retry));
         }

@@ -24,8 +24,9 @@ pub(super) fn command(session: &Session<'_>, flags: &Fix, placed: &Placed, answe
     let own = Aim::new(repo.chain(answers.iter().map(|(name, value)| ("--set", format!("{name}={value}")))));
     let baseline = session.baseline.as_ref().map(Baseline::flag).unwrap_or_default();
     let comment = if hazards.iter().any(|it| it.is_harm()) { "# " } else { "" };
+    let mode = if flags.script { "--script" } else { "--yes" };
     format!(
-        "{comment}kubectl rookdoctor fix {} --yes{own}{baseline}{}{}",
+        "{comment}kubectl rookdoctor fix {} {mode}{own}{baseline}{}{}",
         quoted(&placed.id),
         again(session.cli),
         session.aim

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use jiff::Timestamp;
 use schemars::JsonSchema;
 use serde::Serialize;
 use tokio::task::JoinHandle;
@@ -17,7 +18,7 @@ use crate::facts::live::Live;
 use crate::facts::{Cluster, Source};
 use crate::fix::apply::{Applying, News, Pace, has_new_root_cause, is_worse, part_applied};
 use crate::fix::goal::Goal;
-use crate::fix::journal::{Begun, Ended, Trail, What};
+use crate::fix::journal::{Begun, Ended, History, Trail, What};
 use crate::fix::preview::owners;
 use crate::fix::{Act, undo};
 use crate::guard::book::Book;
@@ -62,7 +63,7 @@ pub(super) async fn apply(
     going: Going<'_>,
 ) -> Result<Went, Failed> {
     let Going { begun, goal, id, from } = going;
-    let new = format!("{}-{:x}", live.now().strftime("%Y%m%dT%H%M%SZ"), std::process::id());
+    let new = new_id(&session.journal.history()?, live.now());
     if id.is_none() {
         session.journal.begin(&new, live.now(), begun, goal)?;
     }
@@ -126,6 +127,17 @@ pub(super) async fn apply(
     } else {
         exit.into()
     })
+}
+
+/// One process may begin two plans within a second.
+fn new_id(history: &History, mut at: Timestamp) -> String {
+    loop {
+        let id = format!("{}-{:x}", at.strftime("%Y%m%dT%H%M%SZ"), std::process::id());
+        if history.runs.iter().all(|run| run.id != id) {
+            return id;
+        }
+        at += Duration::from_secs(1);
+    }
 }
 
 async fn stop_after(time: Duration, stop: Arc<AtomicBool>) {

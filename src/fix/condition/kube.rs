@@ -25,15 +25,21 @@ use crate::watch::stage::all;
 /// Rook's annotations on an OSD that is being replaced.
 const REPLACED: &str = "osd.rook.io/replace";
 
+pub(super) fn not_deleted(facts: &Facts<'_>) -> Result<Held, Gap> {
+    let meta = &facts.ceph_cluster()?.metadata;
+    Ok(Held::when(meta.deletion_timestamp.is_none(), || say!("the CephCluster {} is being deleted", meta.name)))
+}
+
 pub(super) fn no_maintenance(facts: &Facts<'_>, counts_scaled_down: bool) -> Result<Held, Gap> {
     let cluster = facts.cluster()?;
     let daemons = facts.deployments_where("app in (rook-ceph-mon,rook-ceph-osd)");
     let (object, (daemons, marked)) = both(facts.ceph_cluster(), both(daemons, facts.marked_deployments()))?;
-    if object.metadata.deletion_timestamp.is_some() {
-        return Ok(Held::No(say!("the CephCluster {} is being deleted", cluster.name)));
+    if let deleted @ Held::No(_) = not_deleted(facts)? {
+        return Ok(deleted);
     }
-    if !object.spec.cleanup_policy.confirmation.is_empty() {
-        return Ok(Held::No(say!("the CephCluster has a cleanup policy that destroys its data")));
+    if object.awaits_deletion() {
+        let why = say!("the CephCluster has a cleanup policy that destroys its data");
+        return Ok(Held::No(say!("{}: `fix OPR006` removes it", why)));
     }
     if let Some(stands_in) = daemons.iter().find(|it| it.name.ends_with("-maintenance")) {
         return Ok(Held::No(say!("someone is working on a daemon: Deployment {} exists", stands_in.name)));

@@ -46,7 +46,7 @@ pub(crate) fn of_rollback(facts: &Facts<'_>, finding: &Finding, steps: &[RemedyS
     Ok(proposal)
 }
 
-fn require_consent(plan: &mut Plan, steps: &[RemedyStep], may_apply: impl Fn(&Command) -> bool) {
+pub(crate) fn require_consent(plan: &mut Plan, steps: &[RemedyStep], may_apply: impl Fn(&Command) -> bool) {
     for command in steps.iter().map(|it| &it.command).filter(|it| !may_apply(it)) {
         let rule = say!("fix applies these steps only after a person has read them");
         plan.add_hazard_of(Source::NeedsReader, Accept::Unattended, rule);

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::check::Text;
 use crate::checks::common::operator::{DO_NOT_RECONCILE, operator};
-use crate::checks::opr::do_not_reconcile_left::{image_of, runs_newer, waits};
+use crate::checks::opr::do_not_reconcile_left::{image_of, is_cleanup_policy, runs_newer, waits};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::fix::reach::Reach;
 use crate::fix::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step};
@@ -21,7 +21,9 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
     let Some(object) = case.finding.objects.first() else {
         return Ok(Proposal::Guided(say!("no object is specified")));
     };
-    if object.kind == kinds::CEPH_CLUSTER.kind {
+    if is_cleanup_policy(case.check, case.finding) {
+        super::cancel_cleanup::plan(case.facts)
+    } else if object.kind == kinds::CEPH_CLUSTER.kind {
         of_the_cluster(case.facts)
     } else {
         of_a_daemon(case.facts, &object.namespace, &object.name)

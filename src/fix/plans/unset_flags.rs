@@ -20,6 +20,9 @@ pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
         let left = osd.map_or_else(|| flag.clone(), |osd| format!("{flag} osd.{osd}"));
         case.flags_left.contains(&left)
     };
+    if flags.is_empty() && detail == "full-ratio" {
+        return Ok(Proposal::Guided(say!("this needs human judgment")));
+    }
     if flags.is_empty() || !flags.iter().all(ours) {
         return Ok(Proposal::Guided(say!(
             "ask whoever set these flags whether they are still needed: this tool's journal does not show that it set them all"

@@ -31,7 +31,7 @@ fn values_are_edited_wherever_they_are() {
         "kind: Application\nspec:\n  source:\n    helm:\n      values: |\n",
     ] {
         let (file, other) = (format!("{holder}{indented}"), "cephBlockPools: []\n");
-        let (ran, after) = fix(&fixture, "NODE009 --yes", &[&file, other]);
+        let (ran, after) = fix(&fixture, "NODE009 --yes --set accept=unattended", &[&file, other]);
         assert_eq!((ran.code, after), (Some(0), vec![file.replace("256Mi", "1024Mi"), other.into()]), "{ran:?}");
     }
 }
@@ -49,7 +49,7 @@ fn nothing_is_written_without_consent_or_one_matching_place() {
         ("--yes", &[&fixed], 0, "already has this change"),
         ("--yes", &["ceph: ["], 5, "no manifest or Helm values"),
     ] {
-        let (ran, after) = fix(&fixture, &format!("NODE009 {flags}"), files);
+        let (ran, after) = fix(&fixture, &format!("NODE009 --set accept=unattended {flags}"), files);
         assert!(ran.code == Some(status) && ran.says(says) && after == files, "{says}: {ran:?}");
     }
 }
@@ -75,7 +75,7 @@ fn yes_does_not_override_a_guard() {
             cluster.remove("rook-ceph", "pods", &name);
         }
     });
-    let (ran, after) = fix(&fixture, "NODE009 --yes", &[VALUES]);
+    let (ran, after) = fix(&fixture, "NODE009 --yes --set accept=unattended", &[VALUES]);
     assert!(ran.code == Some(5) && ran.says("a guard fails") && after == [VALUES], "{ran:?}");
 }
 

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use super::Placed;
 use crate::check::{Area, Confidence, Severity};
 use crate::checks::node::pasted_error;
+use crate::checks::opr::do_not_reconcile_left::is_cleanup_policy;
 use crate::facts::kinds;
 use crate::state::State::*;
 
@@ -75,6 +76,7 @@ fn rank_of(findings: &[Placed], at: usize, below: &BTreeSet<usize>) -> impl Ord 
     let placed = &findings[at];
     let worst = below.iter().chain([&at]).map(|&at| findings[at].finding.severity).max();
     (
+        !is_cleanup_policy(placed.check, &placed.finding),
         below.iter().chain([&at]).map(|&at| loss(&findings[at])).min(),
         Reverse(worst),
         // That something cannot be seen, for no known reason or for lack of a permission, says less than a fault that was seen.

@@ -16,6 +16,13 @@ pub struct CephCluster {
     pub status: ClusterStatus,
 }
 
+impl CephCluster {
+    /// Whether its cleanup is confirmed before its deletion: Rook then creates and updates no mon, mgr or OSD.
+    pub fn awaits_deletion(&self) -> bool {
+        !self.spec.cleanup_policy.confirmation.is_empty() && self.metadata.deletion_timestamp.is_none()
+    }
+}
+
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct ClusterSpec {

@@ -129,6 +129,24 @@ const SETTINGS: &[(&str, &str)] = &[
     ("CSIADDONS_CEPHFS_PROVISIONER_PORT", "csi.csiAddonsCephFSProvisionerPort"),
 ];
 
+/// Whether this version of the operator chart puts the value into that key of [`SETTINGS`].
+fn renders(key: &str, value: &Value, chart: Version) -> bool {
+    let first = match key {
+        "CSIADDONS_PORT" => (1, 12, 9),
+        "ROOK_CSI_DISABLE_DRIVER" | "CSI_ENABLE_VOLUME_GROUP_SNAPSHOT" => (1, 14, 0),
+        "ROOK_ENFORCE_HOST_NETWORK" => (1, 15, 3),
+        "CSIADDONS_RBD_PROVISIONER_PORT" | "CSIADDONS_CEPHFS_PROVISIONER_PORT" => (1, 16, 5),
+        "ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS" => (1, 17, 0),
+        // Earlier templates do not quote it, so JSON or YAML would become a map, which no ConfigMap takes.
+        _ if key.ends_with("_NODE_AFFINITY") && value.as_str().is_some_and(|it| it.contains(':')) => (1, 18, 3),
+        _ => (0, 0, 0),
+    };
+    chart >= first && !(key.contains("CSI") && chart >= CSI_DRIVERS_CHART)
+}
+
+/// From here on the drivers have a chart of their own, and the subchart ceph-csi-operator has values for its placement.
+const CSI_DRIVERS_CHART: Version = (1, 20, 0);
+
 /// The place of a value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValuePath {
@@ -213,7 +231,7 @@ pub fn values_for(
             let typed = value.as_str().and_then(|it| it.parse::<bool>().ok()).map_or(value.clone(), Value::from);
             let list = value.as_str().filter(|_| key.ends_with("_TOLERATIONS"));
             let typed = list.and_then(|it| serde_saphyr::from_str(it).ok()).unwrap_or(typed);
-            let setting = SETTINGS.iter().find(|(of, _)| of == key);
+            let setting = SETTINGS.iter().find(|(of, _)| of == key && rook.is_none_or(|it| renders(key, value, it)));
             return Vec::from_iter(setting.map(|(_, start)| (at(Chart::Operator, None, start, &[]), typed)));
         }
         ("ConfigMap", "rook-csi-operator-image-set-configmap", ["data", key]) => {
@@ -237,7 +255,9 @@ pub fn values_for(
             "Deployment",
             MANAGER,
             ["spec", "template", "spec", key @ ("nodeSelector" | "tolerations" | "priorityClassName"), rest @ ..],
-        ) => Some(at(Chart::Operator, None, "ceph-csi-operator.controllerManager", &[&[*key], rest].concat())),
+        ) if rook.is_none_or(|it| it >= CSI_DRIVERS_CHART) => {
+            Some(at(Chart::Operator, None, "ceph-csi-operator.controllerManager", &[&[*key], rest].concat()))
+        }
         ("Deployment", _, ["spec", "template", "spec", "containers", _, rest @ ..]) => match (name, rest) {
             (MANAGER, ["image"]) => return image(Chart::Operator, "ceph-csi-operator.controllerManager.manager.image"),
             (MANAGER, ["resources", ..]) => {
@@ -281,6 +301,26 @@ mod tests {
         let image = |minor| values("CephCluster/a", "spec.cephVersion.image", "r:5000/ceph:v19", minor);
         assert_eq!(image(18), r#"cephClusterSpec.cephVersion.image="r:5000/ceph:v19""#);
         assert_eq!(image(19), r#"cephImage.repository="r:5000/ceph" cephImage.tag="v19""#);
+    }
+
+    #[test]
+    fn no_value_is_named_that_the_version_of_the_chart_ignores() {
+        for key in ["tolerations", "nodeSelector", "priorityClassName"] {
+            let has =
+                |minor| values(&format!("Deployment/{MANAGER}"), &format!("spec.template.spec.{key}"), "a", minor);
+            assert_eq!([18, 19, 20].map(|it| !has(it).is_empty()), [false, false, true], "{key}");
+        }
+        for (key, value, minors) in [
+            ("CSI_PLUGIN_NODE_AFFINITY", "role=storage", &[16, 17, 18, 19][..]),
+            ("CSI_PLUGIN_NODE_AFFINITY", r#"{"requiredDuringSchedulingIgnoredDuringExecution":{}}"#, &[19]),
+            ("CSIADDONS_RBD_PROVISIONER_PORT", "9071", &[17, 18, 19]),
+            ("ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS", "maxSize", &[17, 18, 19, 20]),
+        ] {
+            let has = |it: &u32| {
+                !values("ConfigMap/rook-ceph-operator-config", &format!("data.{key}"), value, *it).is_empty()
+            };
+            assert_eq!(Vec::from_iter((16..=20).filter(has)), minors, "{key}");
+        }
     }
 
     #[test]

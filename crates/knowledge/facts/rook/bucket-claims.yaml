@@ -101,7 +101,7 @@ messages:
   cure: Check whether the account is really meant to be deleted, and back up what is still needed from its buckets.
   risky:
     loses: deleted buckets and objects cannot be brought back, so copy what is needed first
-    advice: 'Then delete the users and buckets of the account. The annotation rook.io/force-deletion: "true" on the CephObjectStoreAccount deletes the account with all its buckets and objects.'
+    advice: 'Then delete the users and buckets of the account.'
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user list --account-id={account} --rgw-realm={store}'}
   seen: 'failed to delete account "RGW12345678901234567", manual cleanup may be required if the account contains S3 resources: BucketNotEmpty'

@@ -132,6 +132,9 @@ messages:
   source: https://github.com/rook/rook/issues/16292
 - id: rook-skipping-orchestration-cluster-object-namespace
   says: 'skipping orchestration for cluster object "{name}" in namespace "{namespace}" because its cleanup policy is set'
+  info_level: true
+  lasts: true
+  refuted_by: ['CephCluster no spec.cleanupPolicy.confirmation']
   means: spec.cleanupPolicy.confirmation is yes-really-destroy-data, so Rook no longer reconciles this cluster and waits for its deletion
   cure: 'To keep the cluster, clear that field at once: deleting the CephCluster would now wipe all its disks.'
   run:
@@ -143,9 +146,6 @@ messages:
   lasts: true
   means: spec.cleanupPolicy.confirmation of the CephCluster has a value other than the one Rook accepts
   cure: Leave spec.cleanupPolicy.confirmation empty for a cluster you want to keep.
-  risky:
-    loses: with the confirmation Rook wipes all disks when the CephCluster is deleted, so back up what is needed first
-    advice: Set yes-really-destroy-data only for a cluster that you are about to destroy.
   seen: 'CephCluster.ceph.rook.io "rook-ceph" is invalid: spec.cleanupPolicy.confirmation: Invalid value: "yes": spec.cleanupPolicy.confirmation in body should match ''^$|^yes-really-destroy-data$'''
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/types.go
 - id: rook-will-not-deleted-until-all-dependents-removed

@@ -429,6 +429,7 @@ messages:
   source: https://github.com/rook/rook/issues/13843
 - id: rook-skipping-reconcile-cephcluster-label
   says: 'skipping reconcile of CephCluster "{name}" since label'
+  info_level: true
   means: the CephCluster has the label ceph.rook.io/do-not-reconcile, so changes of its spec and upgrades have no effect
   cure: 'Remove the label once the maintenance is over. Check the spec first: all changes made meanwhile then take effect, and changes made by hand to the Deployments are reverted.'
   run:

@@ -286,9 +286,6 @@ messages:
   lasts: true
   means: the migration of the OSDs is confirmed with a different value than Rook expects
   cure: Remove spec.storage.migration.confirmation, unless you want Rook to recreate the OSDs. For that the cluster must be healthy, and able to do without one OSD.
-  risky:
-    loses: Rook wipes one OSD after another, so a pool with a single replica loses its data unless you raise its size first
-    advice: To begin, write exactly yes-really-migrate-osds there. Rook waits after each OSD until all PGs are active+clean.
   seen: 'The CephCluster "rook-ceph" is invalid: spec.storage.migration.confirmation: Invalid value: "yes": spec.storage.migration.confirmation in body should match ''^$|^yes-really-migrate-osds$'''
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Advanced/ceph-osd-mgmt.md
 - id: rook-update-storetype

@@ -5,6 +5,7 @@ use serde_json::Value;
 use self::{Class::*, Reach::*, Use::*};
 use super::role::OPERATOR;
 use super::{Kind, Kind::Common};
+use crate::hazard::destructive::{Destructive, may_destroy};
 use crate::hazard::{Hazard, Safeguard, of_field};
 use crate::operation::Resource::*;
 use crate::operation::allowlist::is_listed_option;
@@ -114,7 +115,7 @@ pub(super) const TABLE: &[Row] = &[
     (DEFAULTS, Always, Setting, NodePlugins, &["spec driverSpecDefaults nodePlugin affinity", "spec driverSpecDefaults nodePlugin priorityClassName"]),
     (DEFAULTS, Always, Setting, NodePlugins, &["spec driverSpecDefaults nodePlugin kubeletDirPath"]),
 
-    (CLUSTER, Always, Setting, Nothing, &["spec cleanupPolicy confirmation"]),
+    (CLUSTER, Always, Marker, Nothing, &["spec cleanupPolicy confirmation"]),
     (CLUSTER, Always, CephImage, CephDaemons, &["spec cephVersion image"]),
     (CLUSTER, Always, Rollout, CephDaemons, &["spec resources *", "spec priorityClassNames *"]),
     (CLUSTER, Always, Setting, CephDaemons, &["spec storage nodes * resources", "spec storage storageClassDeviceSets * resources", "spec storage storageClassDeviceSets * placement"]),
@@ -164,8 +165,9 @@ fn row(kind: &Kind, path: &[String]) -> Option<&'static Row> {
 pub fn class(kind: &Kind, path: &[String], after: &Value, is_rollback: bool) -> Option<Class> {
     let (_, used, class, ..) = row(kind, path)?;
     let is_allowed = match (class, used) {
+        _ if may_destroy(path, after) => false,
         (Count, _) => count(after) >= Some(2),
-        (Marker, _) => after.is_null(),
+        (Marker, _) => after.is_null() || Destructive::at(path).is_some(),
         (_, Rollback) => {
             is_rollback || matches!(path, [_, config, _, it] if config == "cephConfig" && is_listed_option(it))
         }

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use self::Safe::*;
 use super::Hazard::{self, *};
+use super::destructive::may_destroy;
 
 /// A setting that protects data.
 #[derive(Debug)]
@@ -48,8 +49,7 @@ const fn of(hazard: Hazard, safe: Safe, paths: &'static [&'static str]) -> Safeg
 /// The first match counts.
 const ALL: &[Safeguard] = &[
     of(Downgrade, NONE, &[".cephversion.image."]),
-    of(LoseData, OFF, &[".cleanuppolicy.", "allow_pool_delete.", ".migration.confirmation.", ".updatestore."]),
-    of(LoseData, OFF, &[".removeosdsifoutandsafetoremove.", ".allowunsupported."]),
+    of(LoseData, OFF, &["allow_pool_delete.", ".removeosdsifoutandsafetoremove.", ".allowunsupported."]),
     of(LoseData, Enabled, &[".preservepools", ".preservefilesystem", ".pool.nodelete."]),
     of(LoseData, OneOf(&["Retain"]), &["reclaimpolicy.", ".deletionpolicy."]),
     of(LowerRedundancy, NotLower, &[".mon.count.", ".mgr.count.", ".replicated.size.", ".pool.size.", ".min_size."]),
@@ -154,7 +154,8 @@ pub fn of_field(path: &[String], old: Option<&Value>, new: &Value) -> Option<Haz
         of_field(&[path, std::slice::from_ref(&key)].concat(), old.map(|it| child(it, &key)), child(new, &key))
     });
     let own = Safeguard::at(path).filter(|it| !new.is_object() && !it.is_kept(old.map(text).as_deref(), &text(new)));
-    below.chain(own.map(|it| it.hazard)).chain(raises_min_size(path, old, new).then_some(Hazard::StopIo)).min()
+    let destroys = (may_destroy(path, new) && old != Some(new)).then_some(LoseData);
+    below.chain(own.map(|it| it.hazard)).chain(destroys).chain(raises_min_size(path, old, new).then_some(StopIo)).min()
 }
 
 /// Ceph raises `min_size` to 2 with a `size` of 3 or more, and I/O waits until the second replica exists.

@@ -15,7 +15,7 @@ struct Fix(Fixture, &'static str);
 
 impl Fix {
     fn of_limit() -> Self {
-        Self(Fixture::serve(capture("helm-mgr-memory")), "NODE009")
+        Self(Fixture::serve(capture("helm-mgr-memory")), "NODE009 --set accept=unattended")
     }
 
     /// Expects that only the first file changes, or else this refusal.

@@ -1,14 +1,18 @@
 use std::collections::BTreeSet;
 
+use serde_json::json;
+
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::common::ceph_commands::min_size_advice;
 use crate::checks::common::commands::ceph_call;
 use crate::checks::common::host_loss::{HostLoss, host_loss};
 use crate::facts::query::OsdMapSettings;
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::hazard::Hazard;
+use crate::hazard::destructive::{CLEANUP, Destructive};
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Pool};
+use crate::objects::rook::{BlockPool, CephCluster};
 use crate::say;
 use crate::shell::{Effect, quoted};
 
@@ -18,7 +22,8 @@ check! {
     ///
     /// # What it looks at
     /// Erasure-coded pools whose `min_size` is k; a `require_osd_release` older than all OSDs; over 10,000 osdmaps on the mons while all PGs
-    /// are clean; a host whose data would fill the others beyond `backfillfull_ratio`. These are notes: neither they nor their missing data
+    /// are clean; a host whose data would fill the others beyond `backfillfull_ratio`; a value in the CephCluster or a
+    /// CephBlockPool at which Rook destroys data, such as `wipeDevicesFromOtherClusters`. These are notes: neither they nor their missing data
     /// change the exit status.
     ///
     /// # Why it matters
@@ -34,7 +39,7 @@ check! {
     /// # References
     /// Ceph: "Erasure code", "Storage capacity", and the upgrade steps in its release notes.
     "CEPH025" "latent-risk" Ceph,
-    needs: [CephStatus, CephVersions, OsdDump, OsdTree, OsdDf, Pools, CrushRules, MonPods],
+    needs: [Discovery, CephClusters, Objects, CephStatus, CephVersions, OsdDump, OsdTree, OsdDf, Pools, CrushRules, MonPods],
     breaks: Advised,
     is_risk: true,
 }
@@ -42,13 +47,45 @@ check! {
 /// Mons normally keep 500 to 750.
 const OSDMAPS: u64 = 10_000;
 
+const DESTRUCTIVE: &str = "destructive-";
+
+/// Whether the finding with this id is about a value that destroys data.
+pub fn is_destructive(id: &str) -> bool {
+    id.starts_with(CHECK.code) && id.split_once('#').is_some_and(|(_, detail)| detail.starts_with(DESTRUCTIVE))
+}
+
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let read = facts.each([min_size, osd_release, osdmaps, capacity], |facts, find| match find(facts) {
-        // The user of an external cluster may not read everything.
-        Err(Gap::NotOffered(_)) => Ok(Vec::new()),
-        found => found,
+    let read = facts.each([min_size, osd_release, osdmaps, capacity, destructive_values], |facts, find| {
+        match find(facts) {
+            // The user of an external cluster may not read everything, and Ceph may run without Rook.
+            Err(Gap::NotOffered(_) | Gap::NotInstalled(_)) => Ok(Vec::new()),
+            found => found,
+        }
     })?;
     Ok(Answered::judged(read.seen.into_iter().flat_map(|(_, found)| found).collect()).blind(read.blind))
+}
+
+/// OPR006 reports the confirmation of the cleanup policy, and OPR008 a deletion that has begun.
+fn destructive_values(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
+    let Some(cluster) = optional(facts.ceph_cluster())? else { return Ok(Vec::new()) };
+    let pools = optional(facts.list::<BlockPool>(Some(&cluster.metadata.namespace), Select::all()))?;
+    let pools = pools.into_iter().flatten().map(|it| {
+        (ObjectRef::of::<BlockPool>(&it.metadata), json!({"metadata": {"annotations": it.metadata.annotations}}))
+    });
+    let own = (ObjectRef::of::<CephCluster>(&cluster.metadata), json!({"spec": cluster.spec.all}));
+    let mut findings = Vec::new();
+    for (object, whole) in pools.chain([own]) {
+        for field in Destructive::of_kind(&object.kind).filter(|it| it.is_set_in(&whole) && it.path != CLEANUP.path) {
+            let remedy = Remedy::advice(say!(
+                "remove {} as soon as it has done its work, also from the values or manifest that set it",
+                field.field()
+            ));
+            let finding = Finding::info(object.clone(), field.summary(), remedy)
+                .detail(format!("{DESTRUCTIVE}{}", field.path[2..].join("-").replace("rook.io/", "")));
+            findings.push(finding.evidence([Evidence::field(&object, field.field(), field.value)]));
+        }
+    }
+    Ok(findings)
 }
 
 fn min_size(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {

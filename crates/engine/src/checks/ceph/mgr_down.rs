@@ -5,7 +5,9 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
 use crate::objects::ceph::Status;
+use crate::objects::rook::CephCluster;
 use crate::shell::Command;
+use crate::state::State;
 use crate::{plural, say};
 
 check! {
@@ -65,7 +67,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     });
     let object = ObjectRef::cluster(cluster);
     let count = Evidence::field(&object, "pods app=rook-ceph-mgr", format!("{} pods", rows.len()));
+    let is_withheld = rows.is_empty() && facts.ceph_cluster().is_ok_and(CephCluster::awaits_deletion);
     let finding = Finding::new(severity, object, summary(status, rows, none_healthy), remedy(cluster, rows))
+        .lacks(is_withheld.then_some(&[State::OperatorMay]))
         .also(lost.iter().map(|row| ObjectRef::new(kinds::POD, &cluster.ns, &row.name)))
         .at(lost.iter().filter_map(|row| Some(Place::daemon("mgr", row.daemon_id("rook-ceph-mgr-")?))))
         .at(lost.iter().map(|row| Place::node(&row.node)))

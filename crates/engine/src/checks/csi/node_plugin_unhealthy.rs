@@ -1,7 +1,7 @@
 use super::support::refused_pods;
 use super::{is_auxiliary, not_ready, not_ready_since};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::common::csi_plugins::{Plugin, plugins};
 use crate::checks::common::findings::grouped;
 use crate::checks::common::pods::{is_lost, meant_for};
@@ -9,7 +9,7 @@ use crate::checks::common::standalone_csi::beside_rook;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;
-use crate::objects::kube::Pod;
+use crate::objects::kube::{DaemonSet, Pod};
 use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
@@ -22,7 +22,8 @@ check! {
     /// Pods of the node plugin DaemonSets (`csi-rbdplugin`, `csi-cephfsplugin`, or the ceph-csi-operator's
     /// `<driver>-nodeplugin`) that are not ready on a Ready node; this includes drivers installed alongside Rook from
     /// the ceph-csi charts or manifests. A restart is allowed two minutes. A node that is itself lost is not counted
-    /// here. If a container exits, its log: whether the API server denies its service account something.
+    /// here. If a container exits, its log: whether the API server denies its service account something. A note
+    /// names a DaemonSet whose update strategy `OnDelete` keeps outdated pods.
     ///
     /// # Why it matters
     /// The node plugin mounts volumes. Without it, no pod with a volume of this driver starts or terminates on that
@@ -61,7 +62,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let failing =
         status::select(facts, Phase::Failed, failing, |((_, row), _)| Subject::pod(row), &mut pods.blind)?.into_iter();
     let failing = failing.map(|((it, row), pod)| ((&it.metadata.namespace, &it.metadata.name), (it, (row, pod))));
-    let mut findings = Vec::new();
+    let is_node_plugin = |set: &&DaemonSet| node_plugins.iter().any(|it| std::ptr::eq(it.metadata, &set.metadata));
+    let mut findings = Vec::from_iter(facts.daemon_sets()?.iter().filter(is_node_plugin).filter_map(outdated));
     for group in grouped(failing).into_values() {
         let (plugin, of_it): (Vec<Plugin<'_>>, Vec<_>) = group.into_iter().unzip();
         let Some(plugin) = plugin.first() else { continue };
@@ -71,6 +73,22 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     Ok(Answered::judged(findings).blind(pods.blind).blind(others.blind))
+}
+
+/// `fix` sets OnDelete to keep ceph-fuse and rbd-nbd mounts.
+fn outdated(set: &DaemonSet) -> Option<Finding> {
+    let (name, all) = (&set.metadata.name, set.status.current_number_scheduled);
+    let old = all - set.status.updated_number_scheduled;
+    (set.spec.update_strategy.kind == "OnDelete" && old > 0).then(|| {
+        let object = ObjectRef::of::<DaemonSet>(&set.metadata);
+        let summary =
+            say!("DaemonSet {} updates pods only when they are deleted (OnDelete), and {} of {} are not updated yet", name, old, all);
+        let remedy = Remedy::advice(say!(
+            "at the next drain of each node, delete its plugin pod: ceph-fuse and rbd-nbd mounts die with it. Without such mounts, set the updateStrategy back to RollingUpdate"
+        ));
+        let evidence = Evidence::field(&object, "spec.updateStrategy.type", "OnDelete");
+        Finding::info(object, summary, remedy).detail("on-delete").evidence([evidence])
+    })
 }
 
 /// The node that a pod serves, or should.

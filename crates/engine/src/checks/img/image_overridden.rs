@@ -121,7 +121,7 @@ fn remedy(cluster: &Cluster, other: &Other<'_>, wanted: &str, is_skipped: bool) 
     .step(restart)
 }
 
-pub(crate) fn is_downgrade(from: &str, to: &str) -> bool {
+pub fn is_downgrade(from: &str, to: &str) -> bool {
     image_version(from).zip(image_version(to)).is_some_and(|(from, to)| from > to)
 }
 

@@ -31,6 +31,7 @@ check! {
     /// been blocking a drain for an hour or more: in that case the only Rook pods left on the node are those that the
     /// budget covers. A budget that keeps OSDs on a node whose other OSDs were already evicted deadlocks the drain.
     /// Also the taint `node.kubernetes.io/out-of-service` on a node that is Ready again and that rejects a Pending pod.
+    /// A cordon that `fix` has set and not ended is always a warning.
     ///
     /// # Why it matters
     /// A cordon alone is harmless, and for half an hour it is assumed to be ongoing maintenance. It does harm when a
@@ -108,7 +109,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             // A drain that waits for nothing does not finish by itself.
             let goes_on = patience > time::RECOVERY || budgets.is_empty() || left.is_empty();
             let is_planned = planned.contains(row.name.as_str()) && goes_on;
-            let severity = if is_planned { Severity::Info } else { found.severity };
+            let severity = match object(row).is_some_and(is_cordoned_by_fix) {
+                true => Severity::Warning,
+                false if is_planned => Severity::Info,
+                false => found.severity,
+            };
             findings.push(Finding { severity, ..found });
         } else if let Some(node) = object(row).filter(|node| row.is_ready() && is_out_of_service(node)) {
             findings.push(out_of_service(node, &held(facts, row, &by_taint)?));
@@ -218,6 +223,11 @@ pub(crate) fn is_out_of_service(node: &Node) -> bool {
     node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE)
 }
 
+/// A fix ends its own cordon, so this one is still running, or was killed.
+fn is_cordoned_by_fix(node: &Node) -> bool {
+    node.metadata.written_by(&["f:spec", "f:unschedulable"]).is_some_and(|it| it.manager == "kubectl-rookdoctor")
+}
+
 fn cordoned(
     row: &NodeRow,
     node: Option<&Node>,
@@ -250,6 +260,14 @@ fn cordoned(
                     .when("if Ceph needs this node to get healthy, stop the drain, then"),
             );
         return Finding::new(severity, object, summary, remedy).at(at).since(since).evidence(said);
+    }
+    if held.is_empty() && node.is_some_and(is_cordoned_by_fix) {
+        let summary = say!("node {} is still cordoned by a fix that has not finished", row.name);
+        let remedy = Remedy::proved(say!(
+            "unless that fix is still running, finish or undo it where it was started, or uncordon the node"
+        ))
+        .step(Mutation::uncordon(&row.name).into());
+        return Finding::warning(object, summary, remedy).at(at).since(since).evidence(said);
     }
     if held.is_empty() {
         let summary = say!("node {} is cordoned; this does not block any Rook pod", row.name);

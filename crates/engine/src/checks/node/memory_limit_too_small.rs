@@ -293,6 +293,11 @@ fn or_less_cache(mut remedy: Remedy, pod: &Pod, container: &str) -> Remedy {
     remedy.step(Command::from(patch).when("or, for a smaller cache"))
 }
 
+/// Whether a field sets the resources of daemons that the cluster can do without for a moment.
+pub fn is_mild(kind: &str, path: &[String]) -> bool {
+    Component::with_resources_at(kind, path).is_some_and(|it| it.is_safe_to_restart)
+}
+
 /// Location of a daemon's resource settings: the resource that Rook creates its pods from.
 pub struct Setting {
     pub kind: Kind,

@@ -51,8 +51,8 @@ pub(crate) fn errors(said: &[Said]) -> Vec<Vec<Evidence>> {
         let source = Source::parse(from);
         let meanings = knowledge::all().meanings_in_any_component(words, &Versions::new());
         let is_known = meanings.iter().any(|meaning| !meaning.message.weak);
-        let is_error =
-            !is_log(source) || is_fault(words) || (!is_routine(words) && (is_known || has_error_word(words)));
+        let is_marked = is_fault(words) || meanings.iter().any(|it| it.message.info_level);
+        let is_error = !is_log(source) || is_marked || (!is_routine(words) && (is_known || has_error_word(words)));
         let shape: String = words.chars().filter(|c| !c.is_ascii_hexdigit()).collect();
         if is_error && !knowledge::all().is_normal(words) && seen.insert((from, shape)) {
             sources.entry(from).or_default().push((is_known, Evidence::new(source, "", words.trim())));

@@ -2,7 +2,7 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Answered, Check, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::common::age::{ago, older};
 use crate::checks::common::operator::{DO_NOT_RECONCILE, restart};
 use crate::checks::img::image_overridden::is_downgrade;
@@ -41,7 +41,8 @@ check! {
     /// Ask why it was set. Then remove it, one daemon at a time with clean PGs in between; the operator brings the
     /// Deployment up to date. That also reverts a hand-edited image to the CephCluster's. `kubectl rookdoctor fix
     /// OPR006` removes it if the image is the CephCluster's and nothing newer is running; for the CephCluster itself,
-    /// only if no change to its spec is pending. Undo: restore the label with its old value.
+    /// only if no change to its spec is pending. Undo: restore the label with its old value. `fix` removes the
+    /// confirmation of a cleanup policy before any other fix, and `fix undo` does not set it again.
     ///
     /// # References
     /// Rook: Troubleshooting/ceph-common-issues and the kubectl plugin's `maintenance`; rook pull request 16874. Pages
@@ -49,6 +50,13 @@ check! {
     "OPR006" "do-not-reconcile-left" Opr,
     needs: [Discovery, CephClusters, MarkedDeployments],
     breaks: Release,
+}
+
+const CLEANUP_POLICY: &str = "cleanup-policy";
+
+/// Whether it is the finding of a confirmed cleanup policy. That comes first, as it blocks every other fix.
+pub fn is_cleanup_policy(check: &Check, finding: &Finding) -> bool {
+    check == &CHECK && finding.detail.as_deref() == Some(CLEANUP_POLICY)
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -185,25 +193,30 @@ fn on_cluster(facts: &Facts<'_>, cluster: &CephCluster) -> Option<Finding> {
 /// The operator does nothing more for it than to wait for its end.
 fn to_be_wiped(cluster: &CephCluster) -> Option<Finding> {
     let meta = &cluster.metadata;
-    let confirmation = cluster.spec.all["cleanupPolicy"]["confirmation"].as_str().unwrap_or_default();
-    if confirmation.is_empty() || meta.deletion_timestamp.is_some() {
+    if !cluster.awaits_deletion() {
         return None;
     }
     let object = ObjectRef::of::<CephCluster>(meta);
     let summary = say!(
         "the operator is not managing CephCluster {}: its cleanupPolicy is confirmed, so Rook is only waiting for it to be deleted, and would then wipe its disks",
         meta.name
-    );
+    )
+    .with_headline(say!("cleanupPolicy stops Rook, and deleting the CephCluster would wipe its disks"));
     let patch = json!({"spec": {"cleanupPolicy": {"confirmation": ""}}});
     let remedy = Remedy::proved(say!(
         "Remove spec.cleanupPolicy.confirmation, including from the values or manifest that the CephCluster comes from; the operator then resumes. Do not delete the CephCluster while it is set: that destroys all data"
-    ))
-    .step(Mutation::patch(Object::new("cephcluster", &meta.namespace, &meta.name), patch).into());
+    ));
+    let step = Command::from(Mutation::patch(Object::new("cephcluster", &meta.namespace, &meta.name), patch));
+    let remedy = match is_downgrade(&cluster.status.version.image, &cluster.spec.ceph_version.image) {
+        true => remedy.step(step.with_hazard(Hazard::Downgrade)),
+        false => remedy.step(step).auto(),
+    };
     let writer = meta.written_by(&["f:spec", "f:cleanupPolicy", "f:confirmation"]);
-    let evidence = Evidence::field(&object, "spec.cleanupPolicy.confirmation", confirmation);
+    let evidence =
+        Evidence::field(&object, "spec.cleanupPolicy.confirmation", &cluster.spec.cleanup_policy.confirmation);
     Some(
         Finding::critical(object, summary, remedy)
-            .detail("cleanup-policy")
+            .detail(CLEANUP_POLICY)
             .denies(State::OperatorMay)
             .since(writer.and_then(|writer| writer.time))
             .evidence([evidence]),

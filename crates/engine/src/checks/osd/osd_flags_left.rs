@@ -1,3 +1,4 @@
+use super::support::raised_ratio;
 use super::unset_flag;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
@@ -19,11 +20,13 @@ check! {
     /// Cluster-wide flags (OSDMAP_FLAGS), and in `ceph osd dump` those on hosts and other buckets, device classes and
     /// individual OSDs (OSD_FLAGS). Rook itself sets `noout` on a failure domain that is drained or down and records
     /// that in the ConfigMap `rook-ceph-pdbstatemap`; such a flag is not reported. While a node is cordoned, someone is
-    /// working on it, and maintenance flags are informational.
+    /// working on it, and maintenance flags are informational. Also a full ratio above both 0.95 and
+    /// `spec.storage.fullRatio`, as an interrupted `fix OSD008` leaves it.
     ///
     /// # Why it matters
     /// A forgotten `noout` or `norecover` leaves data with fewer replicas after the next failure; `nodown` hides dead
-    /// OSDs and makes clients hang; `pause` stops all I/O. `noscrub` and `nodeep-scrub` are informational.
+    /// OSDs and makes clients hang; `pause` stops all I/O. `noscrub` and `nodeep-scrub` are informational. With a raised
+    /// full ratio, no margin is left to delete data the next time that the OSDs are full.
     ///
     /// # Confirm by hand
     /// `ceph osd dump | grep flags`, `ceph health detail` (OSDMAP_FLAGS, OSD_FLAGS).
@@ -37,7 +40,7 @@ check! {
     /// Ceph: health codes OSDMAP_FLAGS and OSD_FLAGS. Rook: `disruptionManagement`, ConfigMap
     /// `rook-ceph-pdbstatemap`.
     "OSD011" "osd-flags-left" Osd,
-    needs: [CephStatus, OsdDump, OsdTree, Nodes, Objects],
+    needs: [Discovery, CephClusters, CephStatus, OsdDump, OsdTree, Nodes, Objects],
     breaks: OsdMap,
     is_risk: true,
 }
@@ -49,6 +52,17 @@ const HOLD: &[&str] = &["noout", "noin", NOUP, "nodown", "norecover", "nobackfil
 const SCRUB: &[&str] = &["noscrub", "nodeep-scrub", "notieragent", "nosnaptrim"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    // While OSDs are full, OSD008 has the steps for the ratio.
+    let is_full = facts.ceph_status().map(|it| it.health.checks.contains_key("OSD_FULL"));
+    let ratio = is_full.and_then(|is_full| if is_full { Ok(None) } else { raised_ratio::find(facts) });
+    let (mut answered, ratio) = both(flags(facts), ratio.settled())?;
+    if let (Answered::Judged { findings, .. }, Ok(Some(raised))) = (&mut answered, &ratio) {
+        findings.push(raised.clone());
+    }
+    Ok(answered.blind(ratio.err()))
+}
+
+fn flags(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (status, nodes) = both(facts.ceph_status(), facts.nodes().settled())?;
     let health = &status.health;
     if !health.checks.contains_key("OSDMAP_FLAGS") && !health.checks.contains_key("OSD_FLAGS") {

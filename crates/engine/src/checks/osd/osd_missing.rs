@@ -20,6 +20,7 @@ use crate::lang::listed;
 use crate::objects::ceph::TreeNode;
 use crate::objects::rook::{Device, Storage, StorageNode};
 use crate::say;
+use crate::state::State;
 
 check! {
     /// # What it finds
@@ -91,7 +92,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(found) if !is_being_added => Some(unused_ids::explain(facts, found)?),
         found => found.map(recovering),
     };
-    Ok(Answered::judged(few.into_iter().chain(undeployed).collect()).blind(tree.err()).blind(gaps))
+    let lacks = object.awaits_deletion().then_some(&[State::OperatorMay][..]);
+    Ok(Answered::judged(few.into_iter().chain(undeployed).map(|it| it.lacks(lacks)).collect())
+        .blind(tree.err())
+        .blind(gaps))
 }
 
 /// Number of OSDs expected from the devices listed for a node.

@@ -24,6 +24,7 @@ pub(crate) mod prepare_error;
 pub(crate) mod prepare_hangs;
 pub(crate) mod prepare_jobs;
 pub mod prepare_log;
+pub(crate) mod raised_ratio;
 pub(crate) mod replacement;
 pub(crate) mod reused_ids;
 pub(crate) mod skipped_node;

@@ -97,6 +97,19 @@ impl Component {
         TABLE.iter().find(|it| it.container == name && !name.is_empty())
     }
 
+    /// The component whose resources a field of a Rook resource sets.
+    pub fn with_resources_at(kind: &str, path: &[String]) -> Option<&'static Self> {
+        TABLE.iter().find(|it| match (it.set_in, path) {
+            (SetIn::Cluster { resources, .. }, [_, section, key, ..]) => {
+                kind == kinds::CEPH_CLUSTER.kind && section == "resources" && key == resources
+            }
+            (SetIn::Resource { kind: own, section, .. }, [_, key, field, ..]) => {
+                kind == own.kind && key == section && field == "resources"
+            }
+            _ => false,
+        })
+    }
+
     /// Whether it belongs to the pod network or Multus.
     pub fn is_of_network(&self) -> bool {
         self.set_in == SetIn::Workload && !self.names.iter().any(|it| it.contains("ceph"))
