@@ -14,6 +14,7 @@ mod keys;
 mod manifests;
 mod mcp;
 mod opening;
+mod output;
 mod preflight;
 mod probe;
 mod progress;
@@ -111,8 +112,8 @@ fn print<T: Serialize>(
 ) -> anyhow::Result<()> {
     match format {
         Format::Human => screen.show(&human(value))?,
-        Format::Json => screen.write(&json::json(value)?)?,
-        Format::Yaml => screen.write(&json::yaml(value)?)?,
+        Format::Json => screen.write(&json::json(&screen.aimed(value))?)?,
+        Format::Yaml => screen.write(&json::yaml(&screen.aimed(value))?)?,
         // The command line lets these through only for commands that print documents of their own.
         Format::Markdown | Format::Html | Format::Junit | Format::Prometheus | Format::Sarif => {
             anyhow::bail!("this is not printed in that format")

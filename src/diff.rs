@@ -39,6 +39,8 @@ pub struct Document {
 pub struct Difference {
     /// `namespace/name`; empty if neither side saw a CephCluster.
     pub cluster: String,
+    /// Why the two sides are not the same cluster; null if they are. A finding that went is then not resolved.
+    pub different_clusters: Option<String>,
     pub old: Side,
     pub new: Side,
     pub came: Vec<Came>,
@@ -157,6 +159,7 @@ impl Difference {
         match came.chain(rose).filter(|it| !it.suppressed).map(|it| it.severity).max() {
             Some(Severity::Critical) => Exit::Critical,
             Some(Severity::Warning) => Exit::Warning,
+            _ if self.different_clusters.is_some() => Exit::Unknown,
             _ if self.sight.iter().any(|sight| sight.now == CheckStatus::Unknown) => Exit::Unknown,
             _ => Exit::Healthy,
         }
@@ -167,13 +170,20 @@ impl Difference {
     }
 }
 
-/// The same cluster on both sides, by its name; what is left alone on each side is taken for the same.
-fn pairs(mut old: Vec<Look>, new: Vec<Look>) -> (Vec<(Look, Look)>, Vec<String>) {
-    let (mut pairs, mut left) = (Vec::new(), Vec::new());
-    for look in new {
-        match old.iter().position(|before| before.cluster_name() == look.cluster_name()) {
-            Some(at) => pairs.push((old.remove(at), look)),
-            None => left.push(look),
+/// The same cluster on both sides: by its fsid, which an external CephCluster shares with its provider, and then by its name.
+/// If one is left on each side, they are compared too.
+fn pairs(mut old: Vec<Look>, mut left: Vec<Look>) -> (Vec<(Look, Look)>, Vec<String>) {
+    let mut pairs = Vec::new();
+    for (by_fsid, by_name) in [(true, true), (true, false), (false, true)] {
+        for look in std::mem::take(&mut left) {
+            let is_same = |it: &Look| {
+                (!by_fsid || (it.fsid().is_some() && it.fsid() == look.fsid()))
+                    && (!by_name || it.cluster_name() == look.cluster_name())
+            };
+            match old.iter().position(is_same) {
+                Some(at) => pairs.push((old.remove(at), look)),
+                None => left.push(look),
+            }
         }
     }
     if old.len() == 1 && left.len() == 1 {
@@ -205,6 +215,7 @@ fn difference(old: &Look, new: &Look) -> Difference {
     let gaps = |look: &Look, code: &str| look.report.status_of(code) == Some(CheckStatus::Unknown);
     let mut difference = Difference {
         cluster: new.cluster_name(),
+        different_clusters: different_clusters(old, new),
         old: side(old),
         new: side(new),
         came: came
@@ -222,6 +233,17 @@ fn difference(old: &Look, new: &Look) -> Difference {
     };
     states(&mut difference, old, new);
     difference
+}
+
+/// Without both fsids, the names decide.
+fn different_clusters(old: &Look, new: &Look) -> Option<String> {
+    let names = [old, new].map(Look::cluster_name);
+    let differ = match old.fsid().zip(new.fsid()) {
+        Some((old, new)) => old != new,
+        None => names[0] != names[1] && names.iter().all(|it| !it.is_empty()),
+    };
+    let about = |it: &Look| format!("{} is {} (fsid {})", it.from, it.cluster_name(), it.fsid().unwrap_or("unknown"));
+    differ.then(|| format!("{}, and {}", about(old), about(new)))
 }
 
 fn side(look: &Look) -> Side {
@@ -374,6 +396,24 @@ mod tests {
         let document = compare(vec![old], vec![gaps], FailOn::Warning);
         assert!(document.items[0].went[0].unseen_now);
         assert_eq!(document.exit(), Exit::Unknown);
+    }
+
+    #[test]
+    fn clusters_are_paired_by_fsid() {
+        let cluster = |name: &str, fsid: &str| {
+            let mut look = look(&[], &[]);
+            let cluster = json!({"namespace": name, "name": name, "fsid": Some(fsid).filter(|it| !it.is_empty())});
+            look.report.cluster = serde_json::from_value(cluster).unwrap();
+            look
+        };
+        let exit = |old, new| compare(old, new, FailOn::Warning).exit();
+        assert_eq!(
+            exit(vec![cluster("a", "1"), cluster("b", "2")], vec![cluster("a", "2"), cluster("b", "1")]),
+            Exit::Healthy
+        );
+        assert_eq!(exit(vec![cluster("a", "1")], vec![cluster("a", "")]), Exit::Healthy);
+        assert_eq!(exit(vec![cluster("a", "1")], vec![cluster("a", "2")]), Exit::Unknown);
+        assert_eq!(exit(vec![cluster("a", "1")], vec![cluster("b", "")]), Exit::Unknown);
     }
 
     #[test]

@@ -35,7 +35,7 @@ fn main() -> ExitCode {
 }
 
 fn run(invocation: &Invocation) -> Exit {
-    let screen = Screen::new(invocation.cli.output.color);
+    let screen = Screen::new(invocation.cli.output.color).with_aim(invocation.cli.source.connection.aim());
     if let Err(error) = start_log() {
         screen.complain(&format!("error: {error}"));
         return Exit::Usage;

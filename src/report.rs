@@ -165,6 +165,9 @@ pub struct Report {
     /// The flags that name this cluster again, each after a space; for commands to be pasted.
     #[serde(skip)]
     pub(crate) again: String,
+    /// The connection flags. With `--contexts`, each report has its own.
+    #[serde(skip)]
+    pub(crate) aim: crate::shell::Aim,
     /// The input is of a Ceph cluster on plain hosts.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) without_kubernetes: bool,

@@ -1,13 +1,17 @@
 //! Where a command writes, and what that place can show.
 
+mod aimed;
+
 use std::env;
 use std::io::{self, ErrorKind, IsTerminal, Write};
 
 use anstream::adapter::strip_str;
 use anstream::{AutoStream, ColorChoice};
 
+pub(crate) use self::aimed::Aimed;
 use crate::clean::clean;
 use crate::page::ascii;
+use crate::shell::Aim;
 
 /// Longest complaint.
 const COMPLAINT: usize = 2000;
@@ -20,6 +24,8 @@ pub struct Screen {
     pub width: usize,
     /// Whether more than ASCII can be shown.
     unicode: bool,
+    /// The connection flags, which every command in a text for a person gets.
+    aim: &'static Aim,
 }
 
 /// When to paint.
@@ -38,12 +44,31 @@ impl Screen {
             Color::Always => ColorChoice::AlwaysAnsi,
             Color::Never => ColorChoice::Never,
         };
-        Self { color, width: width(), unicode: unicode() }
+        Self { color, width: width(), unicode: unicode(), aim: const { &Aim::NONE } }
+    }
+
+    /// The screen of a run with these connection flags. They are kept until the process exits.
+    pub fn with_aim(self, aim: Aim) -> Self {
+        Self { aim: Box::leak(Box::new(aim)), ..self }
+    }
+
+    pub(crate) fn aim(&self) -> &'static Aim {
+        self.aim
+    }
+
+    /// A document for a program, with the connection flags in its commands.
+    pub(crate) fn aimed<'d, T>(&self, document: &'d T) -> Aimed<'d, T> {
+        Aimed(self.aim, document)
+    }
+
+    /// A text with the connection flags in its commands, in the characters that the terminal has.
+    fn for_person(&self, text: &str) -> String {
+        self.aim.aimed(&if self.unicode { text.to_owned() } else { ascii(text) })
     }
 
     /// Writes text for a person: painted and drawn as far as the terminal can.
     pub fn show(&self, text: &str) -> io::Result<()> {
-        if self.unicode { self.write(text) } else { self.write(&ascii(text)) }
+        self.write(&self.for_person(text))
     }
 
     /// Writes text for a program, as it is.
@@ -58,7 +83,7 @@ impl Screen {
 
     /// Shows a person something that is not the result: on standard error.
     pub fn tell(&self, text: &str) {
-        let text = if self.unicode { text.to_owned() } else { ascii(text) };
+        let text = self.for_person(text);
         let mut err = AutoStream::new(io::stderr().lock(), self.color);
         let _ = err.write_all(text.as_bytes());
     }
@@ -66,15 +91,14 @@ impl Screen {
     /// Prints a one-line error for the user. If that also fails, there is nowhere left to report it.
     pub fn complain(&self, text: &str) {
         // An error may quote the cluster, an archive or a credentials plugin.
-        let text = clean(text, COMPLAINT);
-        let text = if self.unicode { text } else { ascii(&text) };
+        let text = self.for_person(&clean(text, COMPLAINT));
         let mut err = AutoStream::new(io::stderr().lock(), self.color);
         let _ = writeln!(err, "{text}");
     }
 
     /// The text as this terminal can show it, for callers that write it another way.
     pub fn fit(&self, text: &str) -> String {
-        let text = if self.unicode { text.to_owned() } else { ascii(text) };
+        let text = self.for_person(text);
         let color = match self.color {
             ColorChoice::Auto => AutoStream::choice(&io::stdout()),
             color => color,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use rookdoctor_facts::withhold::{Owner, owner};
+use rookdoctor_facts::withhold::{Owner, is_application, owner};
 use serde_json::Value;
 
 use crate::diagnosis::Scope;
@@ -102,12 +102,7 @@ pub fn logs(tree: &Tree, namespaces: &[String]) -> Vec<Fact> {
             let statuses = ["initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses"];
             let statuses = statuses.iter().filter_map(|field| pod["status"][field].as_array()).flatten();
             for status in statuses {
-                let log = |previous| Fact::Log {
-                    ns: ns.clone(),
-                    pod: text(&pod, "/metadata/name").to_owned(),
-                    container: text(status, "/name").to_owned(),
-                    previous,
-                };
+                let log = |previous| log_of(&pod, ns, text(status, "/name"), previous);
                 if !text(status, "/containerID").is_empty() {
                     current.push(log(false));
                 }
@@ -118,6 +113,15 @@ pub fn logs(tree: &Tree, namespaces: &[String]) -> Vec<Fact> {
         }
     }
     current.into_iter().chain(previous).collect()
+}
+
+/// The part of a container's log that may leave. An application can run in any namespace.
+pub(super) fn log_of(object: &Value, ns: &str, container: &str, previous: bool) -> Fact {
+    let (ns, pod, container) = (ns.to_owned(), text(object, "/metadata/name").to_owned(), container.to_owned());
+    match is_application(object) {
+        true => Fact::FileErrors { ns, pod, container, previous },
+        false => Fact::Log { ns, pod, container, previous },
+    }
 }
 
 fn pods(tree: &Tree, ns: &str) -> impl Iterator<Item = Value> {

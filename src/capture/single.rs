@@ -140,12 +140,19 @@ impl Reader<'_> {
     pub async fn log(&self, ns: &str, pod: &str, container: &str, previous: bool) -> anyhow::Result<String> {
         [ns, pod, container].into_iter().try_for_each(check_name)?;
         self.check_namespace(ns).await?;
-        let path = format!("{}/{}.log", log_path(ns, pod, container), if previous { "previous" } else { "current" });
-        self.text(
-            &Read::Fact(Fact::Log { ns: ns.into(), pod: pod.into(), container: container.into(), previous }),
-            &path,
-        )
-        .await
+        // A pod that cannot be read is judged by its name.
+        let object = self.read(kinds::POD, Some(ns), Some(pod)).await.ok().and_then(|(mut all, _)| all.pop());
+        let object = object.unwrap_or_else(|| serde_json::json!({"metadata": {"namespace": ns, "name": pod}}));
+        match scope::log_of(&object, ns, container, previous) {
+            fact @ Fact::Log { .. } => {
+                let name = if previous { "previous" } else { "current" };
+                self.text(&Read::Fact(fact), &format!("{}/{name}.log", log_path(ns, pod, container))).await
+            }
+            fact => match self.source.fetch(&fact).await.map_err(|why| anyhow!("{fact}: {why}"))?.answer {
+                Answer::Text(text) => Ok(String::from_utf8_lossy(&text).into_owned()),
+                _ => bail!("{fact}: the answer is not text"),
+            },
+        }
     }
 
     /// The answer to one of [`ceph_commands`].

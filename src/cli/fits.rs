@@ -121,20 +121,7 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
 fn repeated_or_several(cli: &Cli, recorded: Option<&str>) -> Option<String> {
     let Cli { source: Source { connection, .. }, choice, command, .. } = cli;
     let several = !connection.contexts.is_empty();
-    let of_one = [
-        (connection.context.is_some(), "--context"),
-        (connection.cluster.is_some(), "--cluster"),
-        (connection.user.is_some(), "--user"),
-        (connection.server.is_some(), "--server"),
-        (connection.certificate_authority.is_some(), "--certificate-authority"),
-        (connection.tls_server_name.is_some(), "--tls-server-name"),
-        (connection.client_certificate.is_some(), "--client-certificate"),
-        (connection.client_key.is_some(), "--client-key"),
-        (connection.token.is_some(), "--token"),
-        (connection.username.is_some(), "--username"),
-        (connection.password.is_some(), "--password"),
-    ];
-    let of_one = of_one.into_iter().find_map(|(given, flag)| given.then_some(flag));
+    let of_one = connection.context.as_ref().map(|_| "--context").or(connection.flag_of_one_cluster());
     match (recorded, of_one) {
         _ if several && !matches!(command, None | Some(Command::Diagnose)) => {
             Some("--contexts belongs to `diagnose`; this command has no use for it".into())

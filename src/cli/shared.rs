@@ -11,6 +11,7 @@ use crate::facts::live::Options;
 use crate::lang::Lang;
 use crate::report::FailOn;
 use crate::screen::{Color, Screen};
+use crate::shell::Aim;
 
 /// Which cluster, and how to reach it.
 #[derive(Clone, Args)]
@@ -127,6 +128,87 @@ pub struct Connection {
     /// Timeout for a single request (10s; 0 for the default)
     #[arg(long, global = true, value_name = "TIME", value_parser = duration)]
     pub request_timeout: Option<Duration>,
+}
+
+impl Connection {
+    /// The flags that make a printed command reach the same cluster as the same user. It holds no secret.
+    pub fn aim(&self) -> Aim {
+        let Self {
+            kubeconfig,
+            context,
+            cluster,
+            user,
+            server,
+            certificate_authority,
+            tls_server_name,
+            insecure_skip_tls_verify,
+            client_certificate,
+            client_key,
+            token,
+            username,
+            password,
+            as_user,
+            as_uid,
+            as_group,
+            contexts: _,
+            request_timeout: _,
+        } = self.clone();
+        let path = |path: Option<PathBuf>| path.map(|it| it.display().to_string());
+        let flags = [
+            ("--kubeconfig", path(kubeconfig)),
+            ("--context", context),
+            ("--cluster", cluster),
+            ("--user", user),
+            ("--server", server.as_deref().map(without_user)),
+            ("--certificate-authority", path(certificate_authority)),
+            ("--tls-server-name", tls_server_name),
+            ("--client-certificate", path(client_certificate)),
+            ("--client-key", path(client_key)),
+            ("--username", username),
+            ("--as", as_user),
+            ("--as-uid", as_uid),
+        ];
+        let flags = flags.into_iter().filter_map(|(flag, value)| Some((flag, value?)));
+        let mut aim = Aim::new(flags.chain(as_group.into_iter().map(|it| ("--as-group", it))));
+        if insecure_skip_tls_verify {
+            aim.add_switch("--insecure-skip-tls-verify");
+        }
+        for (flag, variable, value) in [("--token", "KUBE_TOKEN", token), ("--password", "KUBE_PASSWORD", password)] {
+            if value.is_some() {
+                aim.add_secret(flag, variable);
+            }
+        }
+        aim
+    }
+
+    /// The same connection to this context.
+    pub(crate) fn in_context(&self, context: Option<String>) -> Self {
+        Self { context, ..self.clone() }
+    }
+
+    /// The first flag that would be wrong for another context: an address, a user or credentials.
+    pub(crate) fn flag_of_one_cluster(&self) -> Option<&'static str> {
+        let flags = [
+            (self.cluster.is_some(), "--cluster"),
+            (self.user.is_some(), "--user"),
+            (self.server.is_some(), "--server"),
+            (self.certificate_authority.is_some(), "--certificate-authority"),
+            (self.tls_server_name.is_some(), "--tls-server-name"),
+            (self.client_certificate.is_some(), "--client-certificate"),
+            (self.client_key.is_some(), "--client-key"),
+            (self.token.is_some(), "--token"),
+            (self.username.is_some(), "--username"),
+            (self.password.is_some(), "--password"),
+        ];
+        flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
+    }
+}
+
+/// A URL without its `user:password@`.
+fn without_user(url: &str) -> String {
+    let (scheme, rest) = url.split_at(url.find("://").map_or(0, |at| at + "://".len()));
+    let authority = rest.split('/').next().unwrap_or(rest);
+    format!("{scheme}{}", &rest[authority.rfind('@').map_or(0, |at| at + 1)..])
 }
 
 /// What to ask, and what counts as failure. Only for `diagnose`.

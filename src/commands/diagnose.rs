@@ -7,7 +7,6 @@ use std::io::Write;
 use std::path::Path;
 use std::time::Instant;
 
-use anstream::adapter::strip_str;
 use anyhow::Context;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -15,9 +14,10 @@ use futures::future::BoxFuture;
 use self::wait::Waiting;
 use super::baseline::Baseline;
 use super::opening::{Target, interruptible, open_all, target, to_diagnose};
+use super::output;
 use super::progress::Progress;
 use super::question::Question;
-use crate::cli::{Cli, Format, Output};
+use crate::cli::{Cli, Format};
 use crate::exit::{Exit, Failed};
 use crate::overview;
 use crate::report::html::html;
@@ -61,28 +61,22 @@ pub(super) fn run(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Res
 
 /// Prints the reports, or writes them to the file that was named.
 fn deliver(cli: &Cli, screen: &Screen, document: &Document) -> Result<(), Failed> {
-    let Output { output, output_file, .. } = &cli.output;
-    let text = match output {
+    let text = match cli.output.output {
         Format::Human => human(cli, screen, document),
-        Format::Json => json::json(document)?,
-        Format::Yaml => json::yaml(document)?,
+        Format::Json => json::json(&screen.aimed(document))?,
+        Format::Yaml => json::yaml(&screen.aimed(document))?,
         Format::Markdown => markdown(document),
         Format::Html => html(document),
         Format::Junit => junit(document)?,
         Format::Prometheus => prometheus(document)?,
-        Format::Sarif => json::json(&sarif(document))?,
+        Format::Sarif => output::sarif_text(screen, &sarif(document))?,
     };
-    match (output_file, output) {
-        // A file has no colours.
-        (Some(path), _) => replace(path, &strip_str(&text).to_string()).map_err(Failed::usage),
-        (None, Format::Human) => Ok(screen.show(&text)?),
-        (None, _) => Ok(screen.write(&text)?),
-    }
+    output::deliver(cli, screen, &text)
 }
 
 pub(super) fn human(cli: &Cli, screen: &Screen, document: &Document) -> String {
     let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
-    let mut pages: Vec<String> = document.reports().iter().map(|report| render(report, look)).collect();
+    let mut pages: Vec<String> = document.reports().iter().map(|it| it.aim.aimed(&render(it, look))).collect();
     if look.quiet {
         return pages.concat();
     }

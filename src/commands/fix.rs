@@ -28,7 +28,7 @@ pub(super) use self::ask::answer;
 use self::guided::{Guided, guide};
 use self::offer::{Extent, offer};
 use super::baseline::Baseline;
-use super::opening::{Opened, Reach, is_there, open, or_interrupt, scope, target};
+use super::opening::{Opened, is_there, open, or_interrupt, scope, target};
 use super::progress::Progress;
 use crate::check::{Check, FixKind};
 use crate::checks;
@@ -55,7 +55,6 @@ use crate::report::next::names;
 use crate::report::title::Title;
 use crate::say;
 use crate::screen::Screen;
-use crate::shell::Aim;
 
 pub(super) fn run(cli: &Cli, flags: &Fix, baseline: Option<Baseline>, screen: &Screen) -> Result<Exit, Failed> {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
@@ -80,8 +79,6 @@ pub(super) struct Session<'s> {
     pub journal: Journal,
     /// Output language.
     pub lang: Lang,
-    /// For printed commands, to reach this cluster.
-    aim: Aim,
     /// Documents printed as one list at the end; `None` if each is printed separately.
     collected: Mutex<Option<Vec<Value>>>,
     /// Observations may be saved for the next run.
@@ -117,7 +114,6 @@ impl<'s> Session<'s> {
                 baseline.check(opened.source(), &diagnoses).await?;
             }
             let (journal, lang) = (Journal::of_user()?, cli.output.language(screen));
-            let aim = Reach::of(&cli.source.connection).aim(opened.context.as_deref());
             Ok(Self {
                 cli,
                 screen,
@@ -125,7 +121,6 @@ impl<'s> Session<'s> {
                 diagnoses,
                 journal,
                 lang,
-                aim,
                 collected: Mutex::default(),
                 remembers: true,
                 started,
@@ -520,7 +515,6 @@ async fn one(
         let mut runbook = runbook(&placed.id, &placed.finding, diagnosis.cluster.as_ref(), why);
         runbook.needs = needs;
         runbook.before.splice(..0, first.map(comes_first));
-        runbook.steps.iter_mut().for_each(|step| step.aim(&session.aim));
         let context = session.context(diagnosis, placed);
         session.print(&runbook, |it| match flags.dry_run {
             Some(_) if is_preview(session, flags) && !session.cli.output.verbose => {

@@ -107,6 +107,7 @@ async fn interrupted() -> bool {
 fn tell(cli: &Cli, screen: &Screen, told: &Told) {
     let text = clean(&told.text, SENTENCE);
     let line = Line { api_version: ApiVersion::V1, kind: "Guard", told: &Told { text: text.clone(), ..told.clone() } };
+    let line = screen.aimed(&line);
     let written = match cli.output.output {
         Format::Json => serde_json::to_string(&line).map(|line| screen.write(&(line + "\n"))).map_err(Into::into),
         Format::Yaml => json::yaml(&line).map(|line| screen.write(&format!("---\n{line}"))),

@@ -30,7 +30,7 @@ use crate::mcp::relay::relay;
 use crate::mcp::seal::sealed;
 use crate::mcp::tools::{Arguments, Tool};
 use crate::mcp::{answer, evidence, logs, patch};
-use crate::screen::Screen;
+use crate::screen::{Aimed, Screen};
 use crate::top::Request;
 
 const INSTRUCTIONS: &str = "Finds the root cause when a Rook-Ceph cluster breaks. Start with `diagnose`; use `why` for one \
@@ -221,7 +221,14 @@ impl Server {
             answer::compact(&mut answer);
         }
         answer["readFrom"] = read_from(&cli);
+        if !matches!(tool, Tool::Objects | Tool::Events | Tool::Logs | Tool::Ceph | Tool::Inspect) {
+            answer = serde_json::to_value(Aimed(&cli.source.connection.aim(), &answer))?;
+        }
         Ok(sealed(answer, full))
+    }
+
+    fn is_offline(&self) -> bool {
+        self.cli.source.bundle.is_some() || self.cli.choice.example.is_some()
     }
 
     /// The command line with the cluster that the call names.
@@ -240,10 +247,17 @@ impl Server {
                 cli.source.bundle = Some(path.clone());
                 cli.choice.example = None;
             }
+            (None, Some(_)) if self.is_offline() => {
+                return Err(wrong("this server was started with a bundle, and reads no live cluster: omit context"));
+            }
             (None, Some(context)) => {
+                let is_other = cli.source.connection.context.as_ref() != Some(context);
+                if let Some(flag) = cli.source.connection.flag_of_one_cluster().filter(|_| is_other) {
+                    return Err(wrong(&format!(
+                        "this server was started with {flag}, which is for one cluster: omit context"
+                    )));
+                }
                 cli.source.connection.context = Some(context.clone());
-                cli.source.bundle = None;
-                cli.choice.example = None;
             }
             (None, None) => {}
         }

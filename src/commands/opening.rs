@@ -11,7 +11,7 @@ use futures::future::{BoxFuture, join_all};
 use jiff::Timestamp;
 
 use super::progress::Progress;
-use crate::cli::{Cli, Command, Connection, Source as SourceFlags};
+use crate::cli::{Cli, Command, Source as SourceFlags};
 use crate::diagnosis::{Diagnosis, Scope};
 use crate::examples;
 use crate::exit::Failed;
@@ -26,7 +26,6 @@ use crate::lookup;
 use crate::mcp::withheld::{self, Redaction, Subject};
 use crate::report::SourceKind;
 use crate::screen::Screen;
-use crate::shell::Aim;
 
 /// The target to diagnose.
 pub(super) enum Target {
@@ -49,35 +48,6 @@ impl Recording {
     /// The one cluster in it.
     pub fn one(self) -> Result<Recorded, Failed> {
         recordings::one(&self.name, (self.open)(None)?).map_err(Failed::unseen)
-    }
-}
-
-/// How the user named the cluster to connect to. A command without these flags would meet that of the current context,
-/// which may be another one.
-#[derive(Clone)]
-pub(super) struct Reach {
-    flags: Vec<(&'static str, String)>,
-    by_context: bool,
-}
-
-impl Reach {
-    pub fn of(connection: &Connection) -> Self {
-        let kubeconfig = connection.kubeconfig.as_ref().map(|path| path.display().to_string());
-        let flags = [
-            ("--kubeconfig", kubeconfig),
-            ("--cluster", connection.cluster.clone()),
-            ("--user", connection.user.clone()),
-        ];
-        Self {
-            flags: flags.into_iter().filter_map(|(flag, value)| Some((flag, value?))).collect(),
-            by_context: connection.context.is_some() || !connection.contexts.is_empty(),
-        }
-    }
-
-    /// The flags for printed commands that are to reach the cluster of this context.
-    pub fn aim(&self, context: Option<&str>) -> Aim {
-        let context = context.filter(|_| self.by_context).map(|context| ("--context", context.to_owned()));
-        Aim::new(self.flags.iter().cloned().chain(context))
     }
 }
 

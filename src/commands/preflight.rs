@@ -1,12 +1,10 @@
 //! `preflight`: answers "may I?".
 
-use std::path::Path;
 use std::time::Instant;
 
-use anstream::adapter::strip_str;
-
-use super::diagnose::{has_directory, replace};
+use super::diagnose::has_directory;
 use super::opening::{interruptible, open, scope, target};
+use super::output::{deliver, sarif_text};
 use crate::cli::{Cli, Format, Preflight};
 use crate::diagnosis::Scope;
 use crate::exit::{Exit, Failed};
@@ -57,7 +55,7 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
     let answer = answer?;
     let fail_on = cli.choice.fail_on.unwrap_or(FailOn::Warning);
     let exit = answer.exit(fail_on);
-    deliver(cli, screen, &text(cli, screen, &answer, fail_on)?, cli.output.output_file.as_deref())?;
+    deliver(cli, screen, &text(cli, screen, &answer, fail_on)?)?;
     Ok(exit)
 }
 
@@ -65,22 +63,13 @@ fn text(cli: &Cli, screen: &Screen, answer: &Answer, fail_on: FailOn) -> anyhow:
     let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
     let document = || Document::new(answer, answer.exit(fail_on));
     match cli.output.output {
-        Format::Json => json::json(&document()),
-        Format::Yaml => json::yaml(&document()),
-        Format::Sarif => json::json(&sarif(answer)),
+        Format::Json => json::json(&screen.aimed(&document())),
+        Format::Yaml => json::yaml(&screen.aimed(&document())),
+        Format::Sarif => sarif_text(screen, &sarif(answer)),
         Format::Junit => junit(answer, fail_on),
         // The command line lets no other through.
         Format::Human | Format::Markdown | Format::Html | Format::Prometheus => {
             Ok(page(answer, cli.output.language(screen), look))
         }
-    }
-}
-
-fn deliver(cli: &Cli, screen: &Screen, text: &str, file: Option<&Path>) -> Result<(), Failed> {
-    match (file, cli.output.output) {
-        // A file has no colours.
-        (Some(path), _) => replace(path, &strip_str(text).to_string()).map_err(Failed::usage),
-        (None, Format::Human) => Ok(screen.show(text)?),
-        (None, _) => Ok(screen.write(text)?),
     }
 }

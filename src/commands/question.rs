@@ -11,10 +11,10 @@ use rookdoctor_knowledge::hazard::Hazard;
 
 use super::baseline::Baseline;
 use super::illustrate::illustrate;
-use super::opening::{Opened, Reach, is_there, scope};
+use super::opening::{Opened, is_there, scope};
 use super::progress::Progress;
 use crate::check::Check;
-use crate::cli::{Cli, Source};
+use crate::cli::{Cli, Connection, Source};
 use crate::decode::decoded;
 use crate::diagnosis::{Diagnosis, Placed, Scope, diagnose_since};
 use crate::exit::Failed;
@@ -44,7 +44,7 @@ pub(super) struct Question {
     pub lang: Lang,
     /// Flags that repeat the request, excluding the connection flags.
     again: String,
-    reach: Reach,
+    connection: Connection,
     pub baseline: Option<Baseline>,
     /// Whether advice that can do harm is left to the runbook.
     pub is_brief: bool,
@@ -69,7 +69,7 @@ impl Question {
             suppressions: cli.choice.suppressions.as_deref().map_or_else(|| Ok(Vec::new()), suppressions)?,
             lang: Lang::English,
             again: again(cli),
-            reach: Reach::of(&cli.source.connection),
+            connection: cli.source.connection.clone(),
             baseline: None,
             is_brief: false,
             is_illustrated: false,
@@ -123,9 +123,12 @@ impl Question {
             cost: source.cost(),
             duration: started.elapsed(),
         };
-        let aim = self.reach.aim(opened.context.as_deref());
+        let aim = match self.connection.contexts.is_empty() {
+            true => self.connection.aim(),
+            false => self.connection.in_context(opened.context.clone()).aim(),
+        };
         let baseline = self.baseline.as_ref().map(Baseline::flag).unwrap_or_default();
-        let again = |it: &Diagnosis| format!("{}{}{baseline}{aim}", self.again, choosing(it, &diagnoses));
+        let again = |it: &Diagnosis| format!("{}{}{baseline}", self.again, choosing(it, &diagnoses));
         let mut notes = opened.notes.clone();
         if let Some(baseline) = &self.baseline {
             notes.extend(baseline.gaps(&diagnoses, self.scope.timeout).await);

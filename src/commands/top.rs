@@ -73,7 +73,7 @@ async fn show(
             _ => {}
         }
         match format {
-            Format::Json if watch => screen.write(&serde_json::to_string(&document)?)?,
+            Format::Json if watch => screen.write(&serde_json::to_string(&screen.aimed(&document))?)?,
             _ => super::print(&screen, format, &document, |it| render(&it.items, style))?,
         }
         // The separator also shows that the reader of a pipe has gone.

@@ -33,6 +33,10 @@ pub fn render(document: &Document, width: usize, verbose: bool) -> String {
 
 fn cluster(page: &mut Page, it: &Difference, verbose: bool) {
     let name = if it.cluster.is_empty() { "no CephCluster was seen" } else { &it.cluster };
+    if let Some(which) = &it.different_clusters {
+        let text = format!("these are different clusters, so nothing below is new or resolved: {which}");
+        page.hang(&[(Ink::Warning, "▲ ")], Ink::Bold, &text);
+    }
     page.hang(&[], Ink::Bold, &format!("{name}: {}", verdict(it)));
     let (old, new) = (minute(it.old.observed_at), minute(it.new.observed_at));
     let span = format!("{} {old} ({}) → {} {new} ({})", it.old.from, it.old.verdict, it.new.from, it.new.verdict);

@@ -24,6 +24,10 @@ pub struct Look {
 }
 
 impl Look {
+    pub(super) fn fsid(&self) -> Option<&str> {
+        self.report.cluster.as_ref()?.fsid.as_deref()
+    }
+
     /// `namespace/name`, or nothing if no CephCluster was seen.
     pub fn cluster_name(&self) -> String {
         let cluster = self.report.cluster.as_ref();
@@ -50,6 +54,7 @@ pub struct SeenReport {
 pub struct SeenCluster {
     pub namespace: String,
     pub name: String,
+    pub fsid: Option<String>,
     pub rook_version: Option<String>,
     pub ceph_version: Option<String>,
     pub kubernetes_version: Option<String>,
@@ -117,9 +122,9 @@ impl SeenReport {
             [&mut check.code, &mut check.name].into_iter().chain(&mut check.reason).for_each(sentence);
         }
         if let Some(cluster) = &mut self.cluster {
-            let SeenCluster { namespace, name, rook_version, ceph_version, kubernetes_version } = cluster;
+            let SeenCluster { namespace, name, fsid, rook_version, ceph_version, kubernetes_version } = cluster;
             [namespace, name].into_iter().for_each(sentence);
-            [rook_version, ceph_version, kubernetes_version].into_iter().flatten().for_each(sentence);
+            [fsid, rook_version, ceph_version, kubernetes_version].into_iter().flatten().for_each(sentence);
         }
     }
 

@@ -12,7 +12,7 @@ use crate::lang::Lang;
 use crate::operation::Resource;
 use crate::report::{ApiVersion, Declaration, Step};
 use crate::say;
-use crate::shell::{Aim, Command, Effect, as_pasted};
+use crate::shell::{Command, Effect, as_pasted};
 
 /// A remedy as steps for a person.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -68,13 +68,6 @@ impl Instruction {
 
     pub(super) fn has_placeholder(&self) -> bool {
         !Command::reads(&self.bare_command).placeholders().is_empty()
-    }
-
-    /// Makes it reach its cluster wherever it is pasted.
-    pub(crate) fn aim(&mut self, aim: &Aim) {
-        self.command = aim.aimed(&self.command);
-        self.bare_command = aim.aimed(&self.bare_command);
-        self.declaration.aim(aim);
     }
 }
 

@@ -87,6 +87,7 @@ impl Report {
             stats: stats(diagnosis, run),
             lang,
             again: String::new(),
+            aim: Aim::NONE,
             without_kubernetes: diagnosis.is_without_kubernetes(),
             purposes: (0..diagnosis.findings.len())
                 .map(|at| (ids[at].clone(), steps(diagnosis, at, lang).map(|(_, step)| step.purpose()).collect()))
@@ -123,10 +124,12 @@ impl Report {
     /// The same, with commands that reach its cluster wherever they are pasted.
     pub fn aimed(mut self, aim: &Aim) -> Self {
         for Finding { remedy, .. } in &mut self.findings {
-            remedy.commands.iter_mut().for_each(|command| *command = aim.aimed(command));
+            remedy.commands.iter_mut().chain([&mut remedy.summary]).for_each(|text| *text = aim.aimed(text));
             remedy.steps.iter_mut().for_each(|step| step.aim(aim));
         }
-        self
+        let unknowns = self.unknowns.iter_mut().flat_map(|it| [&mut it.message, &mut it.need]);
+        unknowns.chain(self.checks.iter_mut().flat_map(|it| &mut it.reason)).for_each(|text| *text = aim.aimed(text));
+        Self { aim: aim.clone(), ..self }
     }
 
     /// The same for a bundle: the other tool that created it, and any notes on it.

@@ -38,7 +38,7 @@ fn case(report: &Report, check: &Check) -> TestCase {
             let summaries: Vec<&str> = failing.iter().map(|finding| finding.summary.as_str()).collect();
             let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
             status.set_message(summaries.join("; ")).set_type(kind(report, &failing));
-            status.set_description(failing.iter().map(|finding| told(finding)).collect::<Vec<_>>().join("\n"));
+            status.set_description(failing.iter().map(|finding| told(report, finding)).collect::<Vec<_>>().join("\n"));
             status
         }
         _ if degraded.is_some() && report.fail_on.counts(Severity::Warning) => {
@@ -73,7 +73,7 @@ fn case(report: &Report, check: &Check) -> TestCase {
     let mut case = TestCase::new(format!("{} {}", check.code, check.name), status);
     case.set_classname(format!("rookdoctor.{}", check.code));
     if failing.is_empty() && !found.is_empty() {
-        case.set_system_out(found.iter().map(|finding| told(finding)).collect::<Vec<_>>().join("\n"));
+        case.set_system_out(found.iter().map(|finding| told(report, finding)).collect::<Vec<_>>().join("\n"));
     }
     case
 }
@@ -103,7 +103,7 @@ fn kind(report: &Report, failing: &[&Finding]) -> &'static str {
 }
 
 /// The finding with its evidence, its causes and its remedy, as plain lines.
-fn told(finding: &Finding) -> String {
+fn told(report: &Report, finding: &Finding) -> String {
     let mut lines = vec![format!("{} {}: {}", finding.code, finding.severity.word(), finding.summary)];
     lines.extend(finding.explanation().iter().map(|line| format!("  {}", line.english())));
     lines.extend(finding.expired_note().map(|note| format!("  {}", note.english())));
@@ -117,7 +117,7 @@ fn told(finding: &Finding) -> String {
         lines.push(format!("  remedy: {}", finding.remedy.summary));
     }
     if finding.remedy.fix == FixKind::Auto {
-        lines.push(format!("    kubectl rookdoctor fix {}", finding.code));
+        lines.push(format!("    {}", super::next::fix(report, finding)));
     }
     lines.extend(finding.remedy.commands.iter().map(|command| format!("    {command}")));
     lines.push(format!("  page: {}", finding.page));

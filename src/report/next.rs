@@ -22,7 +22,7 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
     let change = remedy.steps.iter().map(|it| &it.declaration).find(|it| it.effect != Effect::Reads);
     let is_in_progress = report.degraded.as_ref().is_some_and(|it| it.in_progress.is_some());
     let fix = || obstacle(report, finding).is_none().then(|| fix(report, finding));
-    match confidence {
+    let command = match confidence {
         _ if finding.code == "ACC002" => Some("kubectl rookdoctor rbac --check".to_owned()),
         _ if !has_runbook(report, finding) => None,
         Confidence::Low | Confidence::Medium if probes => ours("probe"),
@@ -33,7 +33,8 @@ pub(crate) fn command(report: &Report, finding: &Finding) -> Option<String> {
         _ if change.is_some() => test(report, finding).or_else(fix),
         _ if is_live && is_in_progress && remedy.commands.is_empty() => ours("--wait --timeout 10m"),
         _ => test(report, finding).or_else(elsewhere),
-    }
+    };
+    command.map(|it| report.aim.aimed(&it))
 }
 
 /// The reason why `fix` would refuse now.
@@ -49,7 +50,7 @@ pub(super) fn has_runbook(report: &Report, finding: &Finding) -> bool {
 /// The command that shows what to do, and asks before it changes anything.
 pub(super) fn fix(report: &Report, finding: &Finding) -> String {
     let name = shortest_name(&finding.id, report.findings.iter().map(|it| it.id.as_str()));
-    format!("kubectl rookdoctor fix {}{}", quoted(&name), report.again)
+    report.aim.aimed(&format!("kubectl rookdoctor fix {}{}", quoted(&name), report.again))
 }
 
 /// What `fix` takes for the finding of this id, the shortest first: `OSD006`, `OSD006/rook-ceph-osd-1`, the same with its detail,

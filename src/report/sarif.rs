@@ -13,8 +13,27 @@ pub fn sarif(document: &Document) -> Value {
 }
 
 /// A document of these runs.
-pub(crate) fn document(runs: Vec<Value>) -> Value {
+pub(crate) fn document(mut runs: Vec<Value>) -> Value {
+    runs.iter_mut().for_each(escape_messages);
     json!({"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": runs})
+}
+
+fn escape_messages(value: &mut Value) {
+    if let Some(Value::String(text)) = value.pointer_mut("/message/text") {
+        *text = literal(text);
+    }
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(escape_messages),
+        Value::Object(fields) => fields.values_mut().for_each(escape_messages),
+        _ => {}
+    }
+}
+
+/// The text of a message without placeholders (section 3.11.5) and links (3.11.6). Brackets that cannot be a link stay as they
+/// are, because viewers remove the backslashes only in links.
+pub(crate) fn literal(text: &str) -> String {
+    let text = text.replace('{', "{{").replace('}', "}}");
+    if text.contains("](") { text.replace('\\', r"\\").replace('[', r"\[").replace(']', r"\]") } else { text }
 }
 
 pub(crate) fn level(severity: Severity) -> &'static str {
@@ -139,4 +158,20 @@ pub(crate) fn escaped(part: &str) -> String {
         }
     }
     safe
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn message_has_no_link_and_no_placeholder() {
+        for (text, expected) in [
+            (r"[a](https://b) \[c](1) {0}", r"\[a\](https://b) \\\[c\](1) {{0}}"),
+            ("-o jsonpath='{.items[*]}'", "-o jsonpath='{{.items[*]}}'"),
+        ] {
+            let document = document(vec![json!({"results": [{"message": {"text": text}}]})]);
+            assert_eq!(document["runs"][0]["results"][0]["message"]["text"], expected);
+        }
+    }
 }

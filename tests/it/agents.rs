@@ -56,7 +56,7 @@ impl Agent {
     }
 
     /// Every line on standard output is a message of the protocol.
-    fn ask(&mut self, method: &str, params: &Value) -> Value {
+    pub fn ask(&mut self, method: &str, params: &Value) -> Value {
         self.asked += 1;
         self.say(&json!({"jsonrpc": "2.0", "id": self.asked, "method": method, "params": params}));
         let mut line = String::new();
@@ -66,7 +66,7 @@ impl Agent {
         answer
     }
 
-    fn call(&mut self, tool: &str, arguments: Value) -> Result<String, String> {
+    pub fn call(&mut self, tool: &str, arguments: Value) -> Result<String, String> {
         let answer = self.ask("tools/call", &json!({"name": tool, "arguments": arguments}));
         let result = &answer["result"];
         let text = result["content"][0]["text"].as_str().unwrap_or_else(|| panic!("{answer}")).to_owned();

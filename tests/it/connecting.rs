@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use crate::cli::program;
 use crate::double::{Act, Double, Fault, Faults};
 use crate::support::base;
+use crate::tls::TlsProxy;
 
 /// The namespace and exit status that a diagnosis has with these arguments and files.
 fn look(kubeconfig: &str, args: &[&str]) -> (Value, Option<i32>) {
@@ -56,6 +57,7 @@ fn a_server_or_a_cluster_needs_no_context() {
 /// The user identity sent to the server.
 #[tokio::test]
 async fn users_are_named_as_for_kubectl() {
+    needs!("python3");
     let told = Arc::new(Mutex::new(Vec::new()));
     let log = Arc::clone(&told);
     let app = Router::new().fallback(async move |request: Request| {
@@ -64,23 +66,33 @@ async fn users_are_named_as_for_kubectl() {
         (StatusCode::OK, r#"{"gitVersion":"v1.32.3"}"#)
     });
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let server = Some(format!("http://{}", listener.local_addr().unwrap()));
+    let address = listener.local_addr().unwrap();
+    let proxy = TlsProxy::start(address);
     tokio::spawn(async move { axum::serve(listener, app).await.unwrap() });
     let directory = tempfile::tempdir().unwrap();
     let users = json!([{"name": "ann", "user": {"token": "a"}}]);
     let config = json!({"current-context": "c", "users": users,
-        "clusters": [{"name": "c", "cluster": {"server": server}}],
+        "clusters": [{"name": "c", "cluster": {"server": proxy.url, "certificate-authority": proxy.authority()}}],
         "contexts": [{"name": "c", "context": {"cluster": "c", "user": "ann"}}]});
     let kubeconfig = Some(write(directory.path(), "config", &config).into());
     let plain = || Options { kubeconfig: kubeconfig.clone(), ..Options::default() };
     let basic =
         Options { username: Some("bob".into()), password: Some("secret".into()), as_uid: Some("7".into()), ..plain() };
-    for options in [plain(), Options { as_: Some("eve".into()), ..basic }] {
+    let without_tls = |server| Options { server: Some(server), as_: Some("eve".into()), ..plain() };
+    let with_token = Options { token: Some("b".into()), ..without_tls(address.to_string()) };
+    for options in
+        [plain(), Options { as_: Some("eve".into()), ..basic }, without_tls(format!("http://{address}")), with_token]
+    {
         connect(&options).await.unwrap();
     }
     let some = |text: &str| Some(text.to_owned());
     // bob:secret
-    let expected = [[some("Bearer a"), None, None], [some("Basic Ym9iOnNlY3JldA=="), some("eve"), some("7")]];
+    let expected = [
+        [some("Bearer a"), None, None],
+        [some("Basic Ym9iOnNlY3JldA=="), some("eve"), some("7")],
+        [None, some("eve"), None],
+        [None, some("eve"), None],
+    ];
     assert_eq!(*told.lock().unwrap(), expected);
 }
 

@@ -30,7 +30,7 @@ impl Fleet {
             ("well", healthy.url().to_owned()),
             ("ill", unhealthy.url().to_owned()),
             ("gone", format!("http://{dead}")),
-            ("locked", healthy.url().to_owned()),
+            ("locked", format!("https://{dead}")),
         ];
         let config = json!({"apiVersion": "v1", "kind": "Config", "current-context": "ill",
             "clusters": clusters.iter().map(|(name, url)| json!({"name": name, "cluster": {"server": url}})).collect::<Vec<_>>(),

@@ -16,9 +16,11 @@ use rookdoctor::facts::{Fact, Select, Source, kinds};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+use crate::tls::TlsProxy;
+
 /// It accepts one token at a time.
 struct Server {
-    address: String,
+    proxy: TlsProxy,
     token: Arc<Mutex<&'static str>>,
     directory: TempDir,
 }
@@ -36,13 +38,14 @@ impl Server {
             )
         });
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let address = format!("http://{}", listener.local_addr().unwrap());
+        let proxy = TlsProxy::start(listener.local_addr().unwrap());
         tokio::spawn(async move { axum::serve(listener, app).await.unwrap() });
-        Self { address, token, directory: tempfile::tempdir().unwrap() }
+        Self { proxy, token, directory: tempfile::tempdir().unwrap() }
     }
 
     async fn connect(&self, user: Value) -> Result<Live, ConnectError> {
-        connect(&options(self.directory.path(), json!({"server": self.address}), user)).await
+        let cluster = json!({"server": self.proxy.url, "certificate-authority": self.proxy.authority()});
+        connect(&options(self.directory.path(), cluster, user)).await
     }
 
     fn write(&self, name: &str, text: &str) -> String {
@@ -80,6 +83,7 @@ async fn reads(live: &Live) -> usize {
 
 #[tokio::test]
 async fn token_file_may_end_in_a_line_break_and_be_replaced() {
+    needs!("python3");
     let server = Server::start().await;
     let live = server.connect(json!({"tokenFile": server.write("token", "first\n")})).await.unwrap();
     *server.token.lock().unwrap() = "second";
@@ -91,6 +95,7 @@ async fn token_file_may_end_in_a_line_break_and_be_replaced() {
 
 #[tokio::test]
 async fn plugin_runs_once_even_in_the_last_minute_of_its_token() {
+    needs!("python3");
     let server = Server::start().await;
     let live = server.connect(server.plugin("first", 55)).await.unwrap();
     assert_eq!((reads(&live).await, server.runs()), (20, 1));
@@ -98,6 +103,7 @@ async fn plugin_runs_once_even_in_the_last_minute_of_its_token() {
 
 #[tokio::test]
 async fn expired_token_is_renewed_before_it_is_rejected() {
+    needs!("python3");
     let server = Server::start().await;
     let live = server.connect(server.plugin("first", 2)).await.unwrap();
     server.plugin("first", 600);
@@ -107,12 +113,32 @@ async fn expired_token_is_renewed_before_it_is_rejected() {
 
 #[tokio::test]
 async fn rejected_token_is_renewed_once() {
+    needs!("python3");
     for (renewed, expected) in [("second", 20), ("wrong", 0)] {
         let server = Server::start().await;
         let live = server.connect(server.plugin("first", 600)).await.unwrap();
         *server.token.lock().unwrap() = "second";
         server.plugin(renewed, 600);
         assert_eq!((reads(&live).await, server.runs()), (expected, 2));
+    }
+}
+
+#[tokio::test]
+async fn authority_and_skipped_verification_are_overridden_as_by_kubectl() {
+    needs!("python3");
+    let (server, other) = (Server::start().await, Server::start().await);
+    let (own, wrong) = (Some(server.proxy.authority()), Some(other.proxy.authority()));
+    for (mut cluster, certificate_authority, insecure_skip_tls_verify, expected) in [
+        (json!({"insecure-skip-tls-verify": true}), wrong.clone(), false, Some("TLS")),
+        (json!({"insecure-skip-tls-verify": true}), own.clone(), false, None),
+        (json!({"certificate-authority": wrong}), None, true, None),
+        (json!({"certificate-authority": own, "tls-server-name": "other"}), None, false, Some("TLS")),
+        (json!({}), wrong.clone(), true, Some("kubeconfig")),
+    ] {
+        cluster["server"] = server.proxy.url.clone().into();
+        let of_file = options(server.directory.path(), cluster.clone(), json!({"token": "first"}));
+        let connected = connect(&Options { certificate_authority, insecure_skip_tls_verify, ..of_file }).await;
+        assert_eq!(connected.err().map(|it| it.stage()), expected, "{cluster}");
     }
 }
 

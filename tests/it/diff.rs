@@ -82,7 +82,7 @@ fn faults_come_and_go() {
     let (went, exit) = diff(&unhealthy, &healthy);
     assert!(codes(&went["items"][0]["went"]).contains(&"MON001"));
     assert!(went["items"][0]["sight"].as_array().unwrap().iter().all(|sight| sight["before"] == "unknown"));
-    assert_eq!(exit, 0);
+    assert!(went["items"][0]["differentClusters"].is_string() && exit == 3, "the two examples have different fsids");
     // A report instead of a bundle gives the same findings.
     let (report, exit) = diff(&healthy, &unhealthy_report);
     assert_eq!((&report["items"][0]["came"], exit), (&came["items"][0]["came"], 2));
@@ -102,6 +102,18 @@ fn a_recording_is_compared_with_the_live_cluster() {
     let item = &document["items"][0];
     assert_eq!((&item["came"], &item["went"]), (&json!([]), &json!([])), "{item:#}");
     assert!(codes(&item["stayed"]).contains(&"NODE011"));
+}
+
+#[test]
+fn different_clusters_are_named_first_and_never_pass() {
+    let directory = tempfile::tempdir().unwrap();
+    let (old, new) = (directory.path().join("old"), directory.path().join("new"));
+    unpack(&base("story7-mon-down-one"), &old);
+    unpack(&base("healthy-classic-podnet"), &new);
+    let output = run(&["diff", old.to_str().unwrap(), new.to_str().unwrap()]);
+    let screen = String::from_utf8_lossy(&output.stdout);
+    assert!(screen.starts_with("▲ these are different clusters") && screen.contains("ceb5ecd1-bede"), "{screen}");
+    assert_eq!(output.status.code(), Some(3));
 }
 
 #[test]

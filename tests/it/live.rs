@@ -652,7 +652,7 @@ async fn each_stage_of_connecting_fails_under_its_own_name() {
 
     let login = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": "sh", "interactiveMode": "Never",
         "args": ["-c", "echo SSO session has expired >&2; echo secret; exit 3"]});
-    let plugin = fails(&kubeconfig(directory.path(), &server.address, json!({"exec": login}))).await;
+    let plugin = fails(&kubeconfig(directory.path(), &format!("https://{closed}"), json!({"exec": login}))).await;
     assert_eq!(plugin.stage(), "credentials plugin");
     let said = plugin.to_string();
     assert!(said.contains("SSO session has expired") && said.contains('3') && !said.contains("secret"), "{said}");

@@ -256,6 +256,15 @@ mod tests {
     }
 
     #[test]
+    fn domains_in_the_keys_of_labels_and_taints_go() {
+        let node = r#"{"kind": "Node", "spec": {"taints": [{"key": "ops.two.net/storage"}]},
+            "metadata": {"labels": {"one.com/rack": "a", "topology.rook.io/rack": "a", "node-role.kubernetes.io/a": ""}}}"#;
+        let (text, _) = replaced_in(&[("cluster-scoped-resources/core/nodes/a.yaml", node)]);
+        assert!(!text.contains("one.com") && !text.contains("two.net"), "{text}");
+        assert!(text.contains("topology.rook.io/rack") && text.contains("node-role.kubernetes.io/a"), "{text}");
+    }
+
+    #[test]
     fn names_go_wherever_they_stand() {
         let (text, replaced) = replaced_in(&[
             ("cluster-scoped-resources/core/nodes/elm-1.lab.acme.com.yaml", NODE),

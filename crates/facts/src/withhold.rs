@@ -2,6 +2,8 @@
 //! ConfigMap key is replaced by [`REDACTED`], and a [`Scrubber`] then removes it from logs and Events. The patterns of
 //! [`crate::redact`] apply to all that stays.
 
+mod application;
+mod excerpt;
 mod harmless;
 mod owner;
 mod read_fields;
@@ -13,10 +15,13 @@ use std::sync::LazyLock;
 use regex::Regex;
 use serde_json::{Map, Value};
 
+pub use self::application::is_application;
+pub(crate) use self::application::trim_output;
+pub use self::excerpt::excerpt;
 use self::harmless::{List, is_harmless, is_listed, is_plain};
-pub use self::owner::{Owner, owner};
+pub use self::owner::{Owner, is_system_pod, owner};
 pub use self::scrubber::Scrubber;
-use crate::redact::REDACTED;
+use crate::redact::{REDACTED, suggests_secret};
 
 const CRDS: &str = "customresourcedefinitions.apiextensions.k8s.io";
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -28,6 +33,8 @@ static ENTRY: LazyLock<Option<Regex>> =
 #[derive(Default)]
 pub struct Withheld {
     values: BTreeSet<String>,
+    /// Those of them whose name is that of a key or a password.
+    secrets: BTreeSet<String>,
     /// The words of the names and other fields that leave. Removing these from a log would hide nothing.
     public: HashSet<String>,
 }
@@ -35,6 +42,7 @@ pub struct Withheld {
 impl Withheld {
     /// `resource` is like `pods` or `deployments.apps`.
     pub fn object(&mut self, resource: &str, object: &mut Value) {
+        trim_output(resource, object);
         self.root(resource, owner(resource, object), object);
         self.publish(object);
     }
@@ -71,7 +79,7 @@ impl Withheld {
 
     /// Removes all values that were withheld so far from free text.
     pub fn scrubber(&self) -> Scrubber {
-        Scrubber::new(&self.values, &self.public)
+        Scrubber::new(&self.values, &self.secrets, &self.public)
     }
 
     fn root(&mut self, resource: &str, owner: Owner, object: &mut Value) {
@@ -261,6 +269,9 @@ impl Withheld {
     fn remember(&mut self, name: &str, value: &str) {
         if !is_plain(name, value) {
             self.values.insert(value.to_owned());
+            if suggests_secret(name) {
+                self.secrets.insert(value.to_owned());
+            }
         }
     }
 

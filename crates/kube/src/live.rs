@@ -25,6 +25,7 @@ mod select_target;
 mod service;
 pub mod several;
 mod transport;
+mod verifier;
 mod write;
 
 use std::collections::BTreeMap;

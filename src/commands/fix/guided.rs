@@ -184,9 +184,8 @@ async fn take(
         // After a person's step, such as a purge, the other options may name what no longer exists.
         Proposal::Plan(plan) if manual.is_empty() => {
             let others = procedure.steps().filter(|other| steps.iter().all(|it| it.number != other.number));
-            plan.next.extend(others.map(|it| {
-                say!("step {} is not part of this plan: {}", it.number, session.aim.aimed(&it.command.line()))
-            }));
+            plan.next
+                .extend(others.map(|it| say!("step {} is not part of this plan: {}", it.number, it.command.line())));
         }
         Proposal::Guided(why) if asks && *why == trust::refusal() => {
             tell(session, why);

@@ -15,6 +15,7 @@ use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::{Exit, Failed};
 use crate::facts::Cluster;
 use crate::facts::live::Permission;
+use crate::facts::live::chosen;
 use crate::fix::apply::{LATER_STEPS, dry_run, obstacles, permissions, refusals, rejection};
 use crate::fix::dialog::plan::{Extras, details, short};
 use crate::fix::gate::{self, Consent};
@@ -150,11 +151,14 @@ async fn write_script(
         refusals.push(say!("a script of this plan needs --set accept={}", gate::names(unaccepted)));
     }
     if refusals.is_empty() {
+        // A script may run after the current context has changed.
+        let context = session.opened.live().and_then(|_| chosen(&session.cli.source.options()).1);
+        let aim = session.cli.source.connection.in_context(context).aim();
         session.screen.write(&match extent {
             Extent::Whole(Some(goal)) => {
-                script_with_goal(&placed.id, plan, cluster, &goal.clone().with_plan(plan), &session.aim)?
+                script_with_goal(&placed.id, plan, cluster, &goal.clone().with_plan(plan), &aim)?
             }
-            _ => session.aim.aimed(&script(&placed.id, plan, cluster)),
+            _ => aim.aimed(&script(&placed.id, plan, cluster)),
         })?;
         return Ok(Went::Fixed);
     }
@@ -175,10 +179,7 @@ async fn shown(
     placed: &Placed,
     plan: &Plan,
 ) -> Result<Shown, Failed> {
-    let mut steps: Vec<ShownStep> = plan.steps.iter().map(|step| ShownStep::new(step, cluster)).collect();
-    for command in steps.iter_mut().flat_map(|step| &mut step.commands) {
-        *command = session.aim.aimed(command);
-    }
+    let steps: Vec<ShownStep> = plan.steps.iter().map(|step| ShownStep::new(step, cluster)).collect();
     let fresh = session.fresh();
     let mut refusals = refusals(fresh.as_ref(), cluster, &plan.first_guards()).await;
     let needed = permissions(plan, cluster, fresh.server_version().as_deref());

@@ -157,7 +157,7 @@ fn refuse(session: &Session<'_>, document: Document<'_>, Refusal { why, candidat
 }
 
 fn finish(session: &Session<'_>, document: &Document<'_>) -> Result<Exit, Failed> {
-    let wait = session.aim.aimed("kubectl rookdoctor --wait");
+    let wait = "kubectl rookdoctor --wait";
     let result = match document.ended {
         Ended::Planned => say!("nothing was changed: {}", "--dry-run"),
         Ended::Refused => say!("nothing was changed: {}", listed(&document.why)),

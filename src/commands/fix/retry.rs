@@ -25,12 +25,7 @@ pub(super) fn command(session: &Session<'_>, flags: &Fix, placed: &Placed, answe
     let baseline = session.baseline.as_ref().map(Baseline::flag).unwrap_or_default();
     let comment = if hazards.iter().any(|it| it.is_harm()) { "# " } else { "" };
     let mode = if flags.script { "--script" } else { "--yes" };
-    format!(
-        "{comment}kubectl rookdoctor fix {} {mode}{own}{baseline}{}{}",
-        quoted(&placed.id),
-        again(session.cli),
-        session.aim
-    )
+    format!("{comment}kubectl rookdoctor fix {} {mode}{own}{baseline}{}", quoted(&placed.id), again(session.cli))
 }
 
 /// The shortest that leads to the same dialog. That of a bundle is for the cluster that it is from.
@@ -40,7 +35,7 @@ pub(super) fn in_terminal(session: &Session<'_>, diagnosis: &Diagnosis, placed: 
     let baseline = session.baseline.as_ref().map(Baseline::flag).unwrap_or_default();
     let command = format!("kubectl rookdoctor fix {}{own}{baseline}", quoted(&name));
     match session.opened.live() {
-        Some(_) => format!("{command}{}{}{}", again(session.cli), choosing(diagnosis, &session.diagnoses), session.aim),
+        Some(_) => format!("{command}{}{}", again(session.cli), choosing(diagnosis, &session.diagnoses)),
         None => format!("{command}  # {}", say!("on the cluster itself").told(session.lang)),
     }
 }

@@ -109,7 +109,7 @@ impl Walk<'_> {
         if has_condition || !Step::warnings(&command).is_empty() {
             // It is a comment until the person has agreed.
             let mut dialog = Dialog::empty(context);
-            dialog.command(&format!("# {}", session.aim.aimed(&command.text)));
+            dialog.command(&format!("# {}", command.text));
             session.screen.tell(&dialog.finish());
             let question = say!("Take this step? [y/N]").told(session.lang);
             if !["y", "yes"].contains(&answer(&question).await?.as_str()) {
@@ -123,7 +123,7 @@ impl Walk<'_> {
         // No confirmation makes up for a precondition that is false, or for values that only a message supports.
         let is_complete = command.placeholders().is_empty() && !command.is_untrusted() && command.refusal().is_none();
         let mut dialog = Dialog::empty(context);
-        dialog.command(&format!("{}{}", if is_complete { "" } else { "# " }, session.aim.aimed(&command.text)));
+        dialog.command(&format!("{}{}", if is_complete { "" } else { "# " }, command.text));
         session.screen.tell(&dialog.finish());
         is_enter_pressed(&say!("Run it, then press Enter; or type q to stop:").told(session.lang)).await
     }
@@ -175,7 +175,7 @@ pub(super) fn show(session: &Session<'_>, context: &Context, number: usize, comm
     dialog.space();
     manual::draw_step(&mut dialog, number, &Step::from(command).declaration);
     let comment = if command.is_runnable() && !command.is_untrusted() { "" } else { "# " };
-    dialog.command(&format!("{comment}{}", session.aim.aimed(&command.text)));
+    dialog.command(&format!("{comment}{}", command.text));
     session.screen.tell(&dialog.finish());
 }
 

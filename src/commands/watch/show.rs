@@ -70,6 +70,7 @@ impl Show {
 
     /// Prints an object for programs.
     fn object(&self, object: &impl Serialize) -> anyhow::Result<()> {
+        let object = &self.screen.aimed(object);
         match self.format {
             Format::Yaml => self.screen.write(&format!("---\n{}", json::yaml(object)?))?,
             _ => self.screen.write(&(serde_json::to_string(object)? + "\n"))?,

@@ -73,7 +73,7 @@ fn body(part: &Part<'_>, at: usize) -> Markup {
         }
         @if let Some(open) = finding.open_checks() { p.note { (told(&open)) } }
         (part.heading(2, None, &html! { (told(&say!("What to do"))) }))
-        (commands::remedy(finding))
+        (commands::remedy(part.report, finding))
         @if !finding.evidence.is_empty() {
             (part.heading(2, None, &html! { (told(&say!("How we know"))) }))
             (evidence(&finding.evidence, part.report))

@@ -4,16 +4,16 @@ use super::words::told;
 use maud::{Markup, html};
 
 use crate::check::FixKind;
-use crate::report::Finding;
+use crate::report::{Finding, Report, next};
 use crate::say;
 
 /// The remedy for a finding, and its steps.
-pub(super) fn remedy(finding: &Finding) -> Markup {
+pub(super) fn remedy(report: &Report, finding: &Finding) -> Markup {
     let auto = finding.remedy.fix == FixKind::Auto;
     html! {
         p { (finding.remedy.summary) }
         @if auto {
-            (command(&format!("kubectl rookdoctor fix {}", finding.code)))
+            (command(&next::fix(report, finding)))
             @if !finding.remedy.commands.is_empty() { p.note { (told(&say!("or manually"))) } }
         }
         @for text in &finding.remedy.commands { (command(text)) }

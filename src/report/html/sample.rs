@@ -85,5 +85,6 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         lifecycle: None,
         purposes: Default::default(),
         again: String::new(),
+        aim: Default::default(),
     }
 }

@@ -25,7 +25,7 @@ pub(crate) fn draw(page: &mut Page, report: &Report, root: &Finding, is_whole: b
     } else if is_whole {
         fix(page, report, root, label);
     } else {
-        let is_of_fix = command.as_ref().is_some_and(|it| it.starts_with("kubectl rookdoctor fix "));
+        let is_of_fix = command.as_ref().is_some_and(|it| *it == next::fix(report, root));
         let text = match is_of_fix {
             true => say!("it takes several steps: this command shows them, with their risks"),
             false => say!("it takes several steps: -v shows them, with their risks"),

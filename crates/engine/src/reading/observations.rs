@@ -239,7 +239,9 @@ pub(super) fn has_ended(facts: &Facts<'_>, status: &ContainerStatus) -> bool {
 pub(super) fn is_an_application(facts: &Facts<'_>, pod: &Pod) -> bool {
     let ns = &pod.metadata.namespace;
     let is_ours = facts.cluster().is_ok_and(|cluster| [&cluster.ns, &cluster.operator_ns].contains(&ns));
-    !is_ours && pod.spec.volumes.iter().any(|volume| !volume.persistent_volume_claim.claim_name.is_empty())
+    let has_pvc = pod.spec.volumes.iter().any(|volume| !volume.persistent_volume_claim.claim_name.is_empty());
+    let is_system = rookdoctor_facts::withhold::is_system_pod(ns, &pod.metadata.name);
+    if has_pvc { !(is_ours && is_system) } else { !is_ours && !is_system }
 }
 
 fn said_by(container: &str, object: &ObjectRef, field: &str, words: String) -> Observation {

@@ -57,7 +57,9 @@ const DOMAINS: [&str; 14] = [
 /// The domains of projects, which images and links name. The checks recognize API groups, labels and images by them.
 const PROJECTS: &str = "apache.org argoproj.io cattle.io ceph.io cilium.io cncf.io coreos.com docker.com fluxcd.io github.io \
     githubusercontent.com gitlab.com helm.sh k3s.io kubeovn.io kyverno.io microk8s.io objectbucket.io openebs.io ovn.org \
-    projectcalico.org prometheus.io rancher.com rancher.io redhat.io suse.com talos.dev tigera.io x-k8s.io";
+    projectcalico.org prometheus.io rancher.com rancher.io redhat.io suse.com talos.dev tigera.io x-k8s.io \
+    cert-manager.io intel.com k0sproject.io karpenter.sh kubevirt.io mellanox.com multus-cni.io nvidia.com rookdoctor.dev \
+    spidernet.io";
 /// Here the names in front of the domain identify its customer.
 const PROVIDERS: [&str; 6] = ["amazonaws.com", "azure.com", "azure.net", "azurecr.io", "googleapis.com", "pkg.dev"];
 
@@ -77,7 +79,7 @@ pub struct Names {
     pub serials: BTreeSet<String>,
     /// Full names of hosts as CRUSH has them, with dashes for dots: they are no names of their own.
     in_crush: BTreeSet<String>,
-    /// The hosts of URLs and images. Some are Services, as `name.namespace`.
+    /// The hosts of URLs and images, and the prefixes of keys. Some are Services, as `name.namespace`.
     hosts: BTreeSet<String>,
 }
 
@@ -172,6 +174,7 @@ impl Names {
                 }
                 for (name, value) in fields {
                     names.insert(name.clone());
+                    self.of_key(name);
                     if let Some(text) = value.as_str() {
                         self.of_field(name, text, ceph);
                     }
@@ -195,6 +198,8 @@ impl Names {
             "nodeName" | "Hostname" | "kubernetes.io/hostname" => self.node(text),
             // Of a pod it is the name of the pod.
             "hostname" | "host" if ceph => self.node(text),
+            // Of a taint, a toleration, a selector or an affinity.
+            "key" | "topologyKey" => self.of_key(text),
             "namespace" => {
                 self.namespaces.insert(text.to_owned());
             }
@@ -213,6 +218,14 @@ impl Names {
             _ if text.contains("/by-id/") => self.of_text(text),
             _ => {}
         }
+    }
+
+    /// The key of a label, an annotation or a taint: `acme.com/rack`, and `f:acme.com/rack` in `managedFields`.
+    fn of_key(&mut self, key: &str) {
+        let is_host =
+            |it: &&str| it.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || b"-.".contains(&it));
+        let prefix = key.split_once('/').map(|(prefix, _)| prefix.trim_start_matches("f:"));
+        self.hosts.extend(prefix.filter(is_host).map(str::to_owned));
     }
 
     fn of_text(&mut self, text: &str) {

@@ -260,10 +260,10 @@ impl Bundle {
         Ok(self.reading(Answer::Text(end_of_log(&log).to_vec()), Vec::new()))
     }
 
-    /// As a capture keeps them, or from a log that someone recorded whole.
+    /// From those that a capture has kept, in older ones as whole lines, or from a log that someone recorded whole.
     fn file_errors(&self, fact: &Fact, directory: &str, previous: bool) -> Result<Reading, Why> {
         match self.text(&format!("{directory}/{}", file_errors::name(previous)))? {
-            Some(lines) => Ok(self.reading(Answer::Text(lines), Vec::new())),
+            Some(lines) => Ok(self.reading(Answer::Text(file_errors::of(&lines)), Vec::new())),
             None => self.log(fact, directory, previous).map(|reading| match reading.answer {
                 Answer::Text(log) => Reading { answer: Answer::Text(file_errors::of(&log)), flaws: reading.flaws },
                 answer => Reading { answer, flaws: reading.flaws },

@@ -6,9 +6,12 @@
 use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
+use jiff::Timestamp;
+
+use crate::withhold::excerpt;
 
 /// Messages from C libraries, Go, Java, Python, Node.js, and databases that check their directory before starting.
-const WORDS: &[&str] = &[
+pub(crate) const WORDS: &[&str] = &[
     "permission denied",
     "operation not permitted",
     "eacces",
@@ -61,6 +64,12 @@ const WORDS: &[&str] = &[
     "rados",
     "keyring",
     "monitor info from dns",
+    // Messages from S3 clients.
+    "access denied",
+    "signaturedoesnotmatch",
+    "invalidaccesskeyid",
+    "requesttimetooskewed",
+    "request has expired",
 ];
 
 /// The file of a capture that holds them, beside the logs of the container.
@@ -73,8 +82,8 @@ const HARMLESS: &str = "Invalid (old?) table or database name";
 /// Only a run's last log lines explain its exit.
 const LAST: usize = 40;
 
-/// The lines that name such an error at the end of a log. After some of them the program went on, and failed at something else.
-/// Of an object gateway, its last requests.
+/// The [`excerpt`] of each line that names such an error at the end of a log. After some of them the program went on, and failed
+/// at something else. Of an object gateway, its last requests.
 pub fn of(log: &[u8]) -> Vec<u8> {
     if let Some(requests) = super::access_log::summarize(log) {
         return requests;
@@ -82,7 +91,15 @@ pub fn of(log: &[u8]) -> Vec<u8> {
     let lines: Vec<&[u8]> = log.split_inclusive(|&byte| byte == b'\n').collect();
     let end = &lines[lines.len().saturating_sub(LAST)..];
     let telling = end.iter().enumerate().filter(|(at, line)| tells(line) && !went_on(&end[at + 1..]));
-    telling.flat_map(|(_, line)| line.iter().copied()).collect()
+    telling.flat_map(|(_, line)| trimmed(&String::from_utf8_lossy(line)).into_bytes()).collect()
+}
+
+/// The kubelet's timestamp stays.
+fn trimmed(line: &str) -> String {
+    match line.trim_end().split_once(' ').filter(|(stamp, _)| stamp.parse::<Timestamp>().is_ok()) {
+        Some((stamp, message)) => format!("{stamp} {}\n", excerpt(message)),
+        None => format!("{}\n", excerpt(line.trim_end())),
+    }
 }
 
 fn tells(line: &[u8]) -> bool {
@@ -126,7 +143,7 @@ mod tests {
         assert_eq!(of(log), b"2024-07-09T07:00:01Z mkdir: cannot create directory '/data/x': Permission denied\n");
         assert_eq!(
             of(b"OSError: [Errno 30] Read-only file system: '/data/x'"),
-            b"OSError: [Errno 30] Read-only file system: '/data/x'"
+            b"OSError: [Errno 30] Read-only file system: '/data/x'\n"
         );
     }
 }

@@ -27,6 +27,7 @@ use crate::objects::kube::Pod;
 use crate::objects::rook::CephCluster;
 use crate::products::kubernetes::NO_LOG;
 use crate::redact;
+use crate::withhold::trim_output;
 
 type Parsed = Box<dyn Any + Send + Sync>;
 
@@ -282,7 +283,12 @@ fn rooks_stamp(line: &str) -> Option<Timestamp> {
     stamp.parse::<DateTime>().ok()?.to_zoned(TimeZone::UTC).ok().map(|at| at.timestamp())
 }
 
-pub(super) fn parse(fact: &Fact, answer: Answer) -> Result<Parsed, String> {
+pub(super) fn parse(fact: &Fact, mut answer: Answer) -> Result<Parsed, String> {
+    if let (Fact::List { kind, .. } | Fact::Object { kind, .. } | Fact::Whole { kind, .. }, Answer::Objects(objects)) =
+        (fact, &mut answer)
+    {
+        objects.iter_mut().for_each(|it| trim_output(kind.plural, it));
+    }
     match (fact, answer) {
         (Fact::Discovery, Answer::Kinds(kinds)) => Ok(Box::new(kinds)),
         (Fact::Rows { kind, ns, .. }, Answer::Rows(table)) => rows(*kind, ns, &table),

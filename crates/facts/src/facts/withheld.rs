@@ -65,6 +65,16 @@ mod tests {
     }
 
     #[test]
+    fn password_is_scrubbed_even_if_it_is_short_or_of_ordinary_words() {
+        let mut withheld = Withheld::default();
+        ["x7q2", "open the full disk", "timeout"].iter().for_each(|it| withheld.option("rgw_admin_password", it));
+        withheld.option("rgw_zone", "z8k1");
+        let mut log = "x7q2 open the full disk timeout z8k1 ax7q2".to_owned();
+        withheld.scrubber().string(&mut log);
+        assert_eq!(log, "<redacted> <redacted> timeout z8k1 ax7q2");
+    }
+
+    #[test]
     fn value_of_an_option_is_scrubbed_unless_it_names_a_pool() {
         let ceph = |command| Fact::Ceph { ns: "a".into(), command };
         let mut withheld = Withheld::default();

@@ -87,6 +87,16 @@ pub fn owner(resource: &str, object: &Value) -> Owner {
     }
 }
 
+/// Whether a pod is one of Rook, CSI, the network or Kubernetes, where only its name is known, as in an Event.
+pub fn is_system_pod(ns: &str, name: &str) -> bool {
+    let mut apps = STORAGE_APPS.split(' ').chain(PLATFORM_APPS.split(' ')).chain(["rook-ceph", "kube-multus"]);
+    ns == "kube-system"
+        || ns.starts_with("openshift-")
+        || name.contains("ceph-csi")
+        || is_of_csi_operator(name)
+        || apps.any(|app| name.strip_prefix(app).is_some_and(|rest| rest.starts_with('-')))
+}
+
 /// `rook-ceph.rbd.csi.ceph.com-nodeplugin`
 fn is_of_csi_operator(app: &str) -> bool {
     app.split_once(".csi.ceph.com-").is_some_and(|(prefix, _)| family(&format!("{prefix}.csi.ceph.com")).is_some())

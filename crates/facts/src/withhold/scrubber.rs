@@ -11,6 +11,8 @@ use crate::redact::REDACTED;
 
 /// A shorter value occurs by chance.
 const SHORTEST: usize = 6;
+/// The same for a value that is known to be a key or a password.
+const SHORTEST_SECRET: usize = 4;
 /// A shorter value is removed only where it is a whole word.
 const DISTINCT: usize = 12;
 /// Of a longer value, such as a file, only the parts that look like secrets are removed.
@@ -27,7 +29,7 @@ static STRING: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r#"(?s-u)("
 pub struct Scrubber(Option<AhoCorasick>);
 
 impl Scrubber {
-    pub(super) fn new(values: &BTreeSet<String>, public: &HashSet<String>) -> Self {
+    pub(super) fn new(values: &BTreeSet<String>, secrets: &BTreeSet<String>, public: &HashSet<String>) -> Self {
         let is_known = |word: &str| {
             public.contains(word)
                 || (word.len() < SHORTEST && word.bytes().all(|it| it.is_ascii_digit()))
@@ -47,6 +49,13 @@ impl Scrubber {
                 }
             }
         }
+        // Removing a name, a path or a word of known messages would break the diagnosis, and the gaps would give it away.
+        let is_common = |it: &str| {
+            let is_name = words(it).all(|word| public.contains(word));
+            is_name || it.starts_with('/') || VOCABULARY.contains(&it.to_ascii_lowercase())
+        };
+        let secrets = secrets.iter().map(|it| it.trim()).filter(|it| (SHORTEST_SECRET..=LONGEST).contains(&it.len()));
+        patterns.extend(secrets.filter(|it| !is_common(it)).map(str::to_owned));
         let searcher = AhoCorasick::builder().match_kind(MatchKind::LeftmostLongest).build(&patterns);
         Self(searcher.ok().filter(|_| !patterns.is_empty()))
     }

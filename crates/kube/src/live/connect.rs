@@ -9,7 +9,9 @@ use std::time::{Duration, Instant};
 use futures::future::{Either, select};
 use http::StatusCode;
 use kube::Config;
-use kube::config::{Cluster, Context, ExecInteractiveMode, KubeConfigOptions, Kubeconfig, NamedCluster, NamedContext};
+use kube::config::{
+    AuthInfo, Cluster, Context, ExecInteractiveMode, KubeConfigOptions, Kubeconfig, NamedCluster, NamedContext,
+};
 use serde::Deserialize;
 
 use super::api::{Api, Failure, Get, chain, login_failure, one_line, sources};
@@ -195,7 +197,21 @@ async fn configure(options: &Options, directory: &Path, limits: &Limits) -> Resu
     config.connect_timeout = Some(limits.small.min(CONNECT_AT_MOST));
     config.read_timeout = Some(SILENCE_AT_MOST.max(limits.list));
     overrule_user(&mut config, options);
+    if config.cluster_url.scheme_str() != Some("https") {
+        remove_credentials(&mut config);
+    } else if config.accept_invalid_certs && config.root_cert.as_ref().is_some_and(|it| !it.is_empty()) {
+        let why = "a certificate authority and insecure-skip-tls-verify cannot be used together";
+        return Err(ConnectError::Kubeconfig(why.into()));
+    }
     Ok((context, config))
+}
+
+/// Like kubectl, it sends only the impersonation to a server without TLS, and runs no credentials plugin for it.
+fn remove_credentials(config: &mut Config) {
+    let AuthInfo { impersonate, impersonate_uid, impersonate_groups, impersonate_user_extra, .. } =
+        std::mem::take(&mut config.auth_info);
+    config.auth_info =
+        AuthInfo { impersonate, impersonate_uid, impersonate_groups, impersonate_user_extra, ..AuthInfo::default() };
 }
 
 /// `--kubeconfig`, else the list in KUBECONFIG, else kubectl's own place.
@@ -255,6 +271,9 @@ async fn resolve(mut kubeconfig: Kubeconfig, options: &Options) -> Result<(Strin
     let proxy = proxy_of(&kubeconfig, &context, options);
     let config = Config::from_custom_kubeconfig(kubeconfig, &wanted).await;
     let config = config.map_err(|error| ConnectError::Kubeconfig(chain(&error)))?;
+    if !matches!(config.cluster_url.scheme_str(), Some("http" | "https")) {
+        return Err(ConnectError::Kubeconfig("the server's address must begin with https:// or http://".into()));
+    }
     Ok((context, with_proxy(config, proxy)?))
 }
 
@@ -293,21 +312,18 @@ fn known_contexts(kubeconfig: &Kubeconfig) -> String {
     if names.is_empty() { "it has none".into() } else { one_line(&format!("it has {}", names.join(", "))) }
 }
 
-/// Only one cluster of the file is used, so the flags may be set on all of them.
+/// As client-go's `getCluster`. Only one cluster of the file is used, so the flags may be set on all of them.
 fn overrule_cluster(kubeconfig: &mut Kubeconfig, options: &Options) {
     for cluster in kubeconfig.clusters.iter_mut().filter_map(|named| named.cluster.as_mut()) {
-        if let Some(server) = &options.server {
-            cluster.server = Some(server.clone());
-        }
-        if let Some(path) = &options.certificate_authority {
-            cluster.certificate_authority = Some(path.display().to_string());
+        let server = options.server.clone().or(cluster.server.take());
+        cluster.server = server.map(|it| if it.contains("://") { it } else { format!("http://{it}") });
+        if options.certificate_authority.is_some() || options.insecure_skip_tls_verify {
+            cluster.certificate_authority = options.certificate_authority.as_ref().map(|it| it.display().to_string());
             cluster.certificate_authority_data = None;
+            cluster.insecure_skip_tls_verify = Some(options.insecure_skip_tls_verify);
         }
-        if options.insecure_skip_tls_verify {
-            cluster.insecure_skip_tls_verify = Some(true);
-        }
-        if let Some(name) = &options.tls_server_name {
-            cluster.tls_server_name = Some(name.clone());
+        if options.tls_server_name.is_some() || options.server.is_some() {
+            cluster.tls_server_name.clone_from(&options.tls_server_name);
         }
     }
 }

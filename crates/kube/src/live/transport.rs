@@ -24,12 +24,18 @@ use tower::{BoxError, Service, ServiceBuilder};
 use super::api::{chain, login_failure};
 use super::connect::ConnectError;
 use super::credentials::{Credentials, Identity};
+use super::verifier::Verifier;
 
 pub(super) fn client(config: &Config, credentials: &Credentials) -> Result<Client, ConnectError> {
     // The library sets up the verification of the server, from a configuration without a user.
     let anonymous = with_user(config, AuthInfo::default());
     let tls_error = |reason| ConnectError::Tls { server: config.cluster_url.to_string(), reason };
     let mut tls = anonymous.rustls_client_config().map_err(|error| tls_error(chain(&error)))?;
+    if let Some(authorities) = config.root_cert.as_ref().filter(|_| !config.accept_invalid_certs) {
+        let verifier = Verifier::new(authorities, Arc::clone(tls.crypto_provider()));
+        let verifier = verifier.map_err(|error| tls_error(format!("the certificate authority: {error}")))?;
+        tls.dangerous().set_certificate_verifier(Arc::new(verifier));
+    }
     if let Some(identity) = &credentials.identity {
         let key = certified_key(identity, &tls);
         let key = key.map_err(|why| ConnectError::Kubeconfig(format!("the client certificate and key: {why}")))?;

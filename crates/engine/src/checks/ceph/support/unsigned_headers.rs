@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::gateways::{Logged, SAMPLE, requests};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::img::running;
-use crate::facts::{Facts, Gap, LogLine, Select, Unknown, Why, kinds};
+use crate::facts::{Fact, Facts, Gap, LogLine, Select, Unknown, Why, kinds};
 use crate::objects::kube::Pod;
 use crate::products::ceph::fix_for_unsigned_headers;
 use crate::products::version::{Version, dotted};
@@ -86,7 +86,17 @@ fn still_reads(all: &[Logged<'_>], upload: &Logged<'_>) -> bool {
 
 fn last_error<'s>(facts: &Facts<'s>, pod: &Pod) -> Result<Option<(&'s LogLine, Evidence)>, Gap> {
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
-    let logs = facts.each(pod.spec.containers.iter().take(3), |facts, it| facts.log(ns, name, &it.name))?;
+    let logs = facts.each(pod.spec.containers.iter().take(3), |facts, it| {
+        facts.file_errors(ns, name, &it.name, false).map_err(|gap| match gap {
+            // Here the log decides, so a denial is missing data.
+            Gap::NotOffered(denial) => {
+                let fact =
+                    Fact::FileErrors { ns: ns.clone(), pod: name.clone(), container: it.name.clone(), previous: false };
+                Gap::Unknown(Unknown { fact, why: Why::Forbidden(denial) })
+            }
+            gap => gap,
+        })
+    })?;
     let error = logs.seen.into_iter().find_map(|(container, log)| {
         let line =
             log.last_of(&[DENIED, OTHER_ERRORS].concat()).filter(|it| time::is_within(facts, it.at, time::RECOVERY))?;
