@@ -312,12 +312,18 @@ impl Capture<'_> {
         namespaces.into_iter().map(|ns| Read::List { of: of.clone(), ns: Some(ns.to_owned()) }).collect()
     }
 
-    /// A diagnosis samples the pods of applications that work. Only those where it finds a fault are recorded.
+    /// A diagnosis samples the pods of applications that work. Only those with a fault or an unreadable log are recorded.
     async fn pods_with_unusable_volumes(&self) -> BTreeSet<(String, String)> {
         let scope = Scope { timeout: self.deadline.duration_since(Instant::now()), ..self.plan.scope.clone() };
         let diagnoses = diagnose(self.live, &[&volume_unusable::CHECK], &scope, &|_, _| {}).await;
         let objects = diagnoses.iter().flat_map(|it| &it.findings).flat_map(|it| &it.finding.objects);
-        objects.filter(|it| it.kind == kinds::POD.kind).map(|it| (it.namespace.clone(), it.name.clone())).collect()
+        let faulty = objects.filter(|it| it.kind == kinds::POD.kind).map(|it| (it.namespace.clone(), it.name.clone()));
+        let gaps = diagnoses.iter().flat_map(|it| &it.outcomes).flat_map(|it| &it.blind);
+        let unreadable = gaps.filter_map(|it| match &it.fact {
+            Fact::FileErrors { ns, pod, .. } => Some((ns.clone(), pod.clone())),
+            _ => None,
+        });
+        faulty.chain(unreadable).collect()
     }
 
     /// The read that provides a fact.

@@ -29,6 +29,7 @@ pub struct Wanted {
     pub into: String,
     pub create_namespace: bool,
     pub exec: bool,
+    pub app_logs: bool,
     pub schedule: String,
     pub image: String,
     pub priority_class: Option<String>,
@@ -95,7 +96,10 @@ pub fn objects(wanted: &Wanted) -> Vec<Manifest> {
 fn read(wanted: &Wanted) -> WantedRoles {
     WantedRoles {
         places: wanted.places.clone(),
-        roles: if wanted.exec { vec![Role::Read, Role::Exec] } else { vec![Role::Read] },
+        roles: [Some(Role::Read), wanted.exec.then_some(Role::Exec), wanted.app_logs.then_some(Role::Logs)]
+            .into_iter()
+            .flatten()
+            .collect(),
         reach: Reach::Cluster,
         subjects: vec![Subject::ServiceAccount { ns: wanted.into.clone(), name: NAME.into() }],
     }

@@ -65,9 +65,10 @@ use rookdoctor_knowledge::action::{self, Precondition};
 use rookdoctor_knowledge::hazard::Replaced;
 
 use crate::check::{Check, Finding, ObjectRef, Severity, Text};
-use crate::diagnosis::Diagnosis;
+use crate::diagnosis::{Diagnosis, Outcome};
 use crate::exit::Exit;
-use crate::report::FailOn;
+use crate::report::{FailOn, Report};
+use crate::say;
 use crate::shell::{Command, lines};
 
 pub use files::Spot;
@@ -94,7 +95,8 @@ pub struct Answer {
 pub enum About {
     #[default]
     Manifests,
-    Node(String),
+    /// Down together.
+    Nodes(Vec<String>),
     Upgrade,
     Install,
 }
@@ -196,6 +198,20 @@ impl Answer {
                 let reason = Reason::of(check, Some(&object), state.summary.clone());
                 self.reasons.push(Reason { severity: Severity::Warning, ..reason });
             }
+        }
+    }
+
+    /// Adds the requests that still wait, and the missing data, as they count for the verdict of a diagnosis.
+    fn add_outstanding(&mut self, diagnosis: &Diagnosis, report: &Report) {
+        let found = diagnosis.findings.iter().zip(&report.findings);
+        for (placed, _) in found.filter(|(_, it)| report.waiting.contains(&it.id)) {
+            self.reasons.push(Reason { severity: Severity::Warning, ..Reason::found(placed.check, &placed.finding) });
+        }
+        let lacking = diagnosis.outcomes.iter().filter(|it| it.lacks_data());
+        let first_gap = |it: &Outcome| it.blind.first().map(|it| say!("{}: {}", it.fact.text(), it.why.text()));
+        self.blind.extend(lacking.filter_map(|it| it.reason.clone().or_else(|| first_gap(it))));
+        if report.lacks_data && self.blind.is_empty() {
+            self.blind.push(say!("a read was denied: `rbac --check` shows which"));
         }
     }
 

@@ -19,6 +19,8 @@ pub enum Role {
     Read,
     /// Queries Ceph in its own pods. Anyone who can run a command there can also read keyrings.
     Exec,
+    /// Reads the logs of applications, which may hold anything.
+    Logs,
     /// To carry plans out.
     Fix,
     /// Creates and removes the pods of `probe --create`.
@@ -30,6 +32,7 @@ impl Role {
         match self {
             Self::Read => "read",
             Self::Exec => "exec",
+            Self::Logs => "logs",
             Self::Fix => "fix",
             Self::Probe => "probe",
         }
@@ -85,6 +88,9 @@ pub fn permissions(role: Role, places: &Places, reach: Reach) -> BTreeSet<Permis
     let all = match role {
         Role::Read => table::read(places),
         Role::Exec => table::exec(places),
+        // The read role has the logs of these namespaces.
+        Role::Logs if reach == Reach::Namespaces => BTreeSet::new(),
+        Role::Logs => table::logs(),
         Role::Fix => table::fix(places),
         Role::Probe => table::probe(places),
     };

@@ -6,6 +6,7 @@ mod ask;
 pub(crate) mod brief;
 pub(crate) mod concerns;
 mod consequences;
+pub(crate) mod coverage;
 pub(crate) mod degraded;
 pub(crate) mod diff;
 mod explanation;
@@ -148,6 +149,11 @@ pub struct Report {
     /// Present while it is unsafe to take down another node. The verdict is then at least `warning`, even without a root cause.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) degraded: Option<degraded::Degraded>,
+    /// Ids of the findings about requests that still wait, such as a Pending PVC. The verdict is then at least `warning`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waiting: Vec<String>,
+    /// How much of the daemons and of the applications' storage was seen to work.
+    pub(crate) coverage: Vec<coverage::Covered>,
     /// Ids of findings, best first.
     pub root_causes: Vec<String>,
     pub findings: Vec<Finding>,
@@ -193,7 +199,7 @@ pub struct Report {
     #[serde(skip)]
     pub(crate) lifecycle: Option<rookdoctor_engine::lifecycle::Lifecycle>,
     #[serde(skip)]
-    pub(crate) verified: crate::verified::Verified,
+    pub(crate) lacks_data: bool,
     #[serde(skip)]
     pub(crate) concerns: concerns::Concerns,
 }
@@ -500,6 +506,21 @@ impl Report {
             .into_iter()
             .find(|exit| exit.code() == self.exit_code)
             .unwrap_or(Exit::Healthy)
+    }
+
+    /// The findings about requests that still wait.
+    pub(crate) fn requests(&self) -> impl Iterator<Item = &Finding> {
+        self.waiting.iter().filter_map(|id| self.finding(id))
+    }
+
+    /// The severity with which a finding counts toward the verdict.
+    pub(crate) fn weight(&self, finding: &Finding) -> Severity {
+        if self.waiting.contains(&finding.id) { Severity::Warning } else { finding.severity }
+    }
+
+    /// Whether such requests are all that counts.
+    pub(crate) fn only_waits(&self) -> bool {
+        !self.waiting.is_empty() && self.degraded.is_none() && !self.findings.iter().any(Finding::counts)
     }
 
     /// The root cause to act on first, and the command to run next.

@@ -265,3 +265,19 @@ pub fn trace(facts: &Facts<'_>, wanted: &Wanted) -> Result<Trace, Gap> {
     asking.end()?;
     Ok(trace)
 }
+
+/// The impact of losing these nodes together. If one does not exist, the result for that one.
+pub fn trace_nodes(facts: &Facts<'_>, nodes: &[String]) -> Result<Trace, Gap> {
+    let mut asking = sight::Asking::default();
+    let sight = sight::Sight::of(facts, &mut asking)?;
+    let missing = nodes.iter().find_map(|node| {
+        match find::target(facts, &sight, &Wanted::new(&format!("node/{node}"), None).0, &mut asking) {
+            find::Target::Nothing { near, blind } => Some(Trace::Nothing { near, blind }),
+            _ => None,
+        }
+    });
+    let goes = find::Goes::Nodes(nodes.to_vec());
+    let trace = missing.unwrap_or_else(|| Trace::Loss(loss::loss(facts, &sight, &goes, &mut asking)));
+    asking.end()?;
+    Ok(trace)
+}

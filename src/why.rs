@@ -172,6 +172,14 @@ impl Subject {
         self.outcome() == Some(Outcome::Storage) || self.path.fault().is_some()
     }
 
+    /// Whether it, or a part of it, is a request that still waits.
+    pub(crate) fn waits(&self, report: &Report) -> bool {
+        let mut requests = report.requests().flat_map(parts_of);
+        requests.any(|request| {
+            self.own.contains(&request) || self.path.parts().any(|it| it.subject.as_ref() == Some(&request))
+        })
+    }
+
     pub(crate) fn is_unknown(&self) -> bool {
         self.outcome() == Some(Outcome::Unknown) || self.path.is_unknown()
     }

@@ -19,6 +19,9 @@ pub struct Rbac {
     /// Add a role for querying Ceph (pods/exec); this gives access to the keyrings in those pods
     #[arg(long)]
     pub exec: bool,
+    /// Add a role for reading the logs of applications in all namespaces; without it, diagnose with --no-app-logs
+    #[arg(long, conflicts_with = "namespace_only")]
+    pub app_logs: bool,
     /// Add a role for applying fixes; includes --exec, because fixes query Ceph
     #[arg(long)]
     pub fix: bool,
@@ -73,9 +76,9 @@ pub struct Preflight {
     /// Check the files on their own, without querying a cluster
     #[arg(long, requires = "manifests")]
     pub alone: bool,
-    /// Node that you plan to take down
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["manifests", "to"])]
-    pub node: Option<String>,
+    /// Node that you plan to take down; repeat it for nodes that will be down together
+    #[arg(long, value_name = "NAME", value_delimiter = ',', conflicts_with_all = ["manifests", "to"])]
+    pub node: Vec<String>,
     /// Version to upgrade to: rook=VERSION, ceph=VERSION or ceph=IMAGE; may be given once for each
     #[arg(long, value_name = "PRODUCT=RELEASE", conflicts_with = "manifests")]
     pub to: Vec<To>,
@@ -146,6 +149,9 @@ pub struct Manifests {
     /// Also allow querying Ceph (pods/exec); this gives access to the keyrings in those pods
     #[arg(long)]
     pub exec: bool,
+    /// Also allow reading the logs of applications in all namespaces, where errors about their volumes show
+    #[arg(long)]
+    pub app_logs: bool,
     /// Additional namespace where Multus, whereabouts, Kube-OVN or CSI runs (e.g. openshift-multus); may be repeated
     #[arg(long, value_name = "NAMESPACE")]
     pub also: Vec<String>,
@@ -166,7 +172,7 @@ pub struct Manifests {
     pub priority_class: Option<String>,
     /// Print a `guard` Deployment and its roles instead, to fix these findings unattended
     #[arg(long, value_name = "CODE", value_delimiter = ',',
-        conflicts_with_all = ["alerts", "dashboard", "exec", "schedule", "textfile_folder"])]
+        conflicts_with_all = ["alerts", "app_logs", "dashboard", "exec", "schedule", "textfile_folder"])]
     pub guard: Vec<String>,
     /// With --guard: change nothing, only report what would be done
     #[arg(long, requires = "guard")]

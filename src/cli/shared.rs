@@ -35,6 +35,9 @@ pub struct Source {
     /// Overall timeout (30s, 2m; 0 for none; 10m for `capture` and --wait); data not read in time is unknown
     #[arg(long, global = true, value_name = "TIME", default_value = "60s", value_parser = duration)]
     pub timeout: Duration,
+    /// Do not read the logs of applications, where errors about their volumes would show
+    #[arg(long, global = true)]
+    pub no_app_logs: bool,
 
     #[command(flatten)]
     pub connection: Connection,
@@ -66,6 +69,7 @@ impl Source {
             timeout: Some(self.timeout),
             never_ask: false,
             no_exec: false,
+            no_app_logs: self.no_app_logs,
         }
     }
 }

@@ -12,6 +12,7 @@ mod repo;
 mod retry;
 mod rollback;
 mod running;
+mod verdict;
 mod verify;
 mod walk;
 
@@ -396,6 +397,8 @@ fn nothing_found(session: &Session<'_>, code: &str, object: Option<&str>) -> Res
     let lang = session.lang;
     let about = object.map(|object| format!(" about {object}")).unwrap_or_default();
     let outcomes = session.diagnoses.iter().flat_map(|it| &it.outcomes).filter(|it| it.check.code == code);
+    let reports = verdict::reports(session)?;
+    let remains = verdict::remains(&reports);
     let mut said = String::new();
     for outcome in outcomes {
         match outcome.status {
@@ -416,6 +419,7 @@ fn nothing_found(session: &Session<'_>, code: &str, object: Option<&str>) -> Res
                 let why = say!("{} does not apply here: {}", code, phrase(&outcome.why())).told(lang);
                 said += &(clean(&why, clean::SENTENCE) + "\n");
             }
+            Status::Passed if remains.is_some() => said += &(say!("{} found nothing", code).told(lang) + "\n"),
             Status::Passed => said += &(say!("{} found nothing: there is nothing to fix", code).told(lang) + "\n"),
         }
     }
@@ -423,13 +427,15 @@ fn nothing_found(session: &Session<'_>, code: &str, object: Option<&str>) -> Res
     if let Some(root) = session.diagnoses.iter().find_map(|it| Some(&it.findings[*it.roots.first()?])) {
         let text = say!("the cluster has another root cause, {}: {}", root.check.code, root.finding.summary);
         walk::tell(session, &text);
+    } else if let Some(text) = &remains {
+        walk::tell(session, text);
     }
     // A program reads a list without items.
     session.collect();
     if session.cli.output.output == Format::Human {
         session.screen.show(&said)?;
     }
-    Ok(Exit::Healthy)
+    Ok(verdict::exit(&reports))
 }
 
 /// Plans, shows and, if the user wants it so, applies one fix.

@@ -90,6 +90,7 @@ fn wanted(cli: &Cli, flags: &Manifests, places: Places) -> Wanted {
         places,
         create_namespace: flags.create_namespace,
         exec: flags.exec,
+        app_logs: flags.app_logs,
         schedule: flags.schedule.clone(),
         image: flags.image.clone(),
         priority_class: flags.priority_class.clone(),
@@ -167,6 +168,12 @@ fn about(wanted: &Wanted) -> Vec<String> {
              adds it): {}.",
             without(&[Role::Read], &[Role::Read, Role::Exec], places, Reach::Cluster)
         )
+    });
+    about.push(match wanted.app_logs {
+        true => "rookdoctor-logs lets it read any pod's log, to find errors about volumes.".into(),
+        false => "The logs of applications are not read (--no-app-logs), so errors about volumes that show only there \
+                  are missed (--app-logs adds them)."
+            .into(),
     });
     about.push(format!(
         "The image is {}: built from .ci/Containerfile; use --image for the one in your registry.",

@@ -30,8 +30,8 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
         }
         false => Files::default(),
     };
-    let is_install = flags.node.is_none() && !has_files && flags.to.is_empty();
-    let (node, aim) = (flags.node.clone(), Aim::of(&flags.to));
+    let is_install = flags.node.is_empty() && !has_files && flags.to.is_empty();
+    let (nodes, aim) = (flags.node.clone(), Aim::of(&flags.to));
     let target = if flags.alone { None } else { Some(target(cli)?) };
     let work = async move {
         let started = Instant::now();
@@ -42,11 +42,11 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
             return Err(Failed::unseen(anyhow::anyhow!("{why}{hint}")));
         }
         let scope = Scope { timeout: scope.timeout.saturating_sub(started.elapsed()), ..scope };
-        match node {
-            Some(node) => node::ask_node(opened.source(), &scope, &node).await.map_err(Failed::unseen),
-            None if is_install => Ok(ask_install(opened.source(), &scope).await),
-            None if !has_files => Ok(ask_upgrade(opened.source(), &scope, &aim).await),
-            None => Ok(manifests::ask(&files, Some(opened.source()), &scope).await),
+        match nodes.as_slice() {
+            [_, ..] => node::ask_nodes(opened.source(), &scope, &nodes).await.map_err(Failed::unseen),
+            [] if is_install => Ok(ask_install(opened.source(), &scope).await),
+            [] if !has_files => Ok(ask_upgrade(opened.source(), &scope, &aim).await),
+            [] => Ok(manifests::ask(&files, Some(opened.source()), &scope).await),
         }
     };
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;

@@ -39,8 +39,12 @@ pub(super) fn run(cli: &Cli, flags: &Rbac, screen: &Screen) -> Result<Exit, Fail
 
 fn roles(flags: &Rbac) -> Vec<Role> {
     // Plans query Ceph on whether a daemon can stop, and a probe runs its script in its pods.
-    let more =
-        [(flags.exec || flags.fix || flags.probe, Role::Exec), (flags.fix, Role::Fix), (flags.probe, Role::Probe)];
+    let more = [
+        (flags.exec || flags.fix || flags.probe, Role::Exec),
+        (flags.app_logs, Role::Logs),
+        (flags.fix, Role::Fix),
+        (flags.probe, Role::Probe),
+    ];
     [Role::Read].into_iter().chain(more.into_iter().filter_map(|(wanted, role)| wanted.then_some(role))).collect()
 }
 
@@ -74,6 +78,17 @@ fn about(wanted: &Wanted) -> Vec<String> {
             without(&[Role::Read], &[Role::Read, Role::Exec], places, *reach)
         )
     });
+    if roles.contains(&Role::Logs) {
+        about.push(
+            "rookdoctor-logs: to find errors about volumes in the logs of applications. It reads any pod's log.".into(),
+        );
+    } else if *reach == Reach::Cluster {
+        about.push(
+            "The logs of applications are left out (--app-logs adds them). Diagnose with --no-app-logs, or a denied log \
+             makes the result unknown."
+                .into(),
+        );
+    }
     if roles.contains(&Role::Fix) {
         about.push(
             "rookdoctor-fix: to carry plans out (fix), with the Lease that keeps two of them apart, and Events. It \

@@ -15,6 +15,7 @@ use crate::cli::Cli;
 use crate::exit::{Exit, Failed};
 use crate::lang::Lang;
 use crate::lookup;
+use crate::preflight::node;
 use crate::report::human::Look;
 use crate::report::{ApiVersion, Report};
 use crate::screen::Screen;
@@ -68,6 +69,12 @@ struct Lost<'t> {
     certain: bool,
     ends_quorum: bool,
     volumes: Vec<Suffers<'t>>,
+    /// Those that would be below min_size.
+    pools: &'t [String],
+    /// Ceph's messages about I/O that hangs already.
+    hanging: &'t [String],
+    /// What else speaks against taking the node down.
+    objections: Vec<String>,
     pods_there: &'t [String],
     blind: Vec<String>,
 }
@@ -134,9 +141,18 @@ async fn read(
     let started = Instant::now();
     let opened = open(target, question.scope.timeout).await?;
     let asked = question.ask(&opened, started, &progress).await?;
-    let traces = asked.diagnoses.iter().map(|diagnosis| {
+    let traces = asked.diagnoses.iter().zip(&asked.reports).map(|(diagnosis, report)| {
         diagnosis.cluster.as_ref()?;
-        trace(&diagnosis.facts(), &wanted).ok()
+        let mut trace = trace(&diagnosis.facts(), &wanted).ok()?;
+        if let Trace::Loss(loss) = &mut trace
+            && !loss.nodes.is_empty()
+        {
+            let answer = node::readiness(diagnosis, report, &loss.nodes);
+            let objections = answer.reasons.into_iter().filter(|it| it.severity > Severity::Info);
+            loss.objections = objections.map(|it| (it.severity, it.summary)).collect();
+            loss.blind.extend(answer.blind.into_iter().take(1));
+        }
+        Some(trace)
     });
     let mut seen: Vec<(Report, Trace)> =
         asked.reports.iter().cloned().zip(traces).filter_map(|(report, trace)| Some((report, trace?))).collect();
@@ -160,7 +176,10 @@ fn chosen(seen: &[(Report, Trace)]) -> Option<&(Report, Trace)> {
         Trace::Loss(loss) => !loss.volumes.is_empty(),
         Trace::Bare(_) | Trace::Nothing { .. } => false,
     };
-    seen.iter().find(holds).or_else(|| seen.iter().find(finds))
+    // A node may carry several clusters.
+    let impact = |(_, trace): &&(Report, Trace)| if let Trace::Loss(loss) = trace { loss.state() } else { State::Well };
+    let worst = seen.iter().rev().max_by_key(impact).filter(|it| impact(it) > State::Unknown);
+    worst.or_else(|| seen.iter().find(holds)).or_else(|| seen.iter().find(finds))
 }
 
 fn nothing(typed: &str, seen: &[(Report, Trace)]) -> Failed {
@@ -254,6 +273,9 @@ impl<'t> Lost<'t> {
             certain: loss.is_certain,
             ends_quorum: loss.ends_quorum,
             volumes: suffers.collect(),
+            pools: &loss.pools,
+            hanging: &loss.hanging,
+            objections: loss.objections.iter().map(|(_, it)| clean(&it.english(), SENTENCE)).collect(),
             pods_there: &loss.pods_there,
             blind: loss.blind.iter().map(|why| clean(&why.english(), SENTENCE)).collect(),
         }

@@ -174,9 +174,9 @@ fn exit(report: &Report, subject: &Subject) -> Exit {
     match Answer::new(report, subject).about.first().map(|finding| finding.severity) {
         Some(Severity::Critical) => Exit::Critical,
         Some(_) => Exit::Warning,
-        None if subject.has_fault() || report.degraded.is_some() => Exit::Warning,
+        None if subject.has_fault() || subject.waits(report) || report.degraded.is_some() => Exit::Warning,
         None if subject.is_unknown() => Exit::Unknown,
-        None if blind(report).is_empty() && subject.is_there.is_some() => Exit::Healthy,
+        None if !report.lacks_data && subject.is_there.is_some() => Exit::Healthy,
         None => Exit::Unknown,
     }
 }

@@ -101,6 +101,8 @@ fn args(wanted: &Wanted, guarded: &Guarded) -> Vec<String> {
         args.push(format!("--operator-namespace={}", wanted.places.operator));
     }
     args.extend(wanted.push.as_ref().map(|gateway| format!("--push={}", gateway.address())));
+    // No fix rests on the log of an application.
+    args.push("--no-app-logs".into());
     args.extend(
         (!guarded.checks.iter().any(|check| plans::reach(check).is_some_and(|it| it.asks_ceph())))
             .then(|| "--no-exec".into()),

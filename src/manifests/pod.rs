@@ -84,6 +84,7 @@ fn args(wanted: &Wanted) -> Vec<String> {
         args.push(format!("--operator-namespace={}", wanted.places.operator));
     }
     args.push(format!("--timeout={}s", wanted.timeout_seconds));
+    args.extend((!wanted.app_logs).then(|| "--no-app-logs".to_owned()));
     args.extend((!wanted.exec).then(|| "--no-exec".to_owned()));
     args.extend(wanted.push.as_ref().map(|gateway| format!("--push={}", gateway.address())));
     args.extend(wanted.textfile.as_ref().map(|_| format!("--metrics-file={METRICS}/rookdoctor.prom")));

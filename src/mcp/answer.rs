@@ -45,6 +45,9 @@ struct Brief<'r> {
     more_root_causes: usize,
     /// What is unfinished or recovering, and still gets time.
     waiting: Vec<&'r str>,
+    /// What was inspected only in part.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sampled: Option<String>,
     not_seen: NotSeen<'r>,
     /// What this kind of bundle cannot contain, and the commands whose output would add the most.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -190,6 +193,7 @@ fn brief(report: &Report) -> Brief<'_> {
         more_root_causes: roots.len().saturating_sub(CAUSES),
         root_causes: roots.into_iter().take(CAUSES).map(|root| cause(report, root)).collect(),
         waiting: headline::awaited(report).take(OTHERS).map(|it| it.summary.as_str()).collect(),
+        sampled: report.sampled().map(|it| it.english()),
         not_seen: not_seen(report),
         bundle_lacks: report.recording.as_ref().map(|it| it.lacks.as_str()),
         ask_for: report.recording.as_ref().map_or(&[], |it| &it.ask_for),

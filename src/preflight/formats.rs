@@ -59,7 +59,7 @@ fn english(text: &Text) -> String {
 fn about(answer: &Answer) -> &'static str {
     match answer.about {
         About::Manifests => "manifests",
-        About::Node(_) => "node",
+        About::Nodes(_) => "node",
         About::Upgrade => "upgrade",
         About::Install => "install",
     }

@@ -3,7 +3,7 @@
 use super::{About, Answer, May, Reason, Step};
 use crate::check::{Severity, Text};
 use crate::clean::{SENTENCE, clean};
-use crate::lang::Lang;
+use crate::lang::{Lang, listed};
 use crate::page::{Ink, Page};
 use crate::report::human::Look;
 use crate::say;
@@ -53,12 +53,16 @@ pub(super) fn headline(answer: &Answer) -> Text {
         (_, May::Unknown) => say!("unknown, because not everything could be checked"),
         (About::Manifests, May::Yes) => say!("yes: no problems were found in these manifests"),
         (About::Manifests, May::No) => say!("no: correct these manifests before you apply them"),
-        (About::Node(node), May::Yes) => say!("yes: node {} can be taken down now", node),
+        (About::Nodes(all), May::Yes) if all.len() > 1 => say!("yes: nodes {} can be down together now", listed(all)),
+        (About::Nodes(all), May::No) if all.len() > 1 => {
+            say!("no: nodes {} should not be down together now", listed(all))
+        }
+        (About::Nodes(node), May::Yes) => say!("yes: node {} can be taken down now", listed(node)),
         (About::Upgrade, May::Yes) => say!("yes: the upgrade can start"),
         (About::Upgrade, May::No) => say!("no: do not start the upgrade yet"),
         (About::Install, May::Yes) => say!("yes: as far as the API shows, Rook can be installed"),
         (About::Install, May::No) => say!("no: the cluster is not ready for Rook"),
-        (About::Node(node), May::No) => say!("no: node {} should not be taken down now", node),
+        (About::Nodes(node), May::No) => say!("no: node {} should not be taken down now", listed(node)),
     }
 }
 

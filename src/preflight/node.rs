@@ -1,4 +1,4 @@
-//! May this node go down now? Who would stop, what a drain would wait for, and the order of the work.
+//! May these nodes go down now? Who would stop, what a drain would wait for, and the order of the work.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -8,23 +8,32 @@ use rookdoctor_knowledge::action::Mutation;
 
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Place, Severity, Text};
-use crate::checks::ceph::{gateway_down, mds_down, pgs_damaged, pgs_degraded, pgs_unavailable, rgw_down};
+use crate::checks;
+use crate::checks::ceph::{
+    bucket_claim_pending, gateway_down, mds_down, pgs_damaged, pgs_degraded, pgs_unavailable, rgw_down,
+};
 use crate::checks::common::budgets;
 use crate::checks::common::commands::ceph;
+use crate::checks::csi::{
+    mount_failing, mount_hangs, operation_pending, provisioning_failing, snapshot_failing, volume_operation_failing,
+    volume_stuck_attached,
+};
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::node::{drain_blocked, node_not_ready};
-use crate::checks::osd::{is_crush_host, osd_down};
+use crate::checks::osd::{is_crush_host, osd_down, osd_slow_ops};
 use crate::checks::ovn::{central, namespace, ovn_central_down};
-use crate::diagnosis::{Also, Diagnosis, Scope, Status, ask, diagnose};
+use crate::diagnosis::{Also, Diagnosis, Placed, Scope, ask, diagnose};
 use crate::facts::overlay::Kept;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Select, Source, Why};
-use crate::lang::listed;
+use crate::lang::{Lang, listed};
 use crate::lookup;
 use crate::objects::kube::{DisruptionBudget, Pod};
 use crate::operation::CephChange;
+use crate::report::Report;
 use crate::shell::Command;
-use crate::trace::{Asking, Effect, Loss, Trace, Wanted, trace, wants};
+use crate::trace::human::{hanging_io, stopping_pools};
+use crate::trace::{Asking, Effect, Loss, Trace, trace_nodes};
 use crate::{plural, say};
 
 /// Conditions that must clear, on any node, before the next node goes down.
@@ -39,36 +48,60 @@ static BEFORE: &[&Check] = &[
     &pgs_damaged::CHECK,
 ];
 
-/// An error names what there is, where no node is called so.
-pub async fn ask_node(source: &dyn Source, scope: &Scope, node: &str) -> anyhow::Result<Answer> {
+/// Their findings are about requests of users that fail or wait.
+pub(super) static REQUESTS: &[&Check] = &[
+    &provisioning_failing::CHECK,
+    &mount_failing::CHECK,
+    &volume_stuck_attached::CHECK,
+    &volume_operation_failing::CHECK,
+    &snapshot_failing::CHECK,
+    &bucket_claim_pending::CHECK,
+    &operation_pending::CHECK,
+];
+
+/// Their findings are about I/O that hangs, and with it an unmount, on whichever node.
+static HANGING: &[&Check] = &[&mount_hangs::CHECK, &osd_slow_ops::CHECK];
+
+/// Judges the nodes as down together. An error names what there is, where no node is called so.
+pub async fn ask_nodes(source: &dyn Source, scope: &Scope, nodes: &[String]) -> anyhow::Result<Answer> {
     let kept = Kept::new(source);
-    let wanted = Wanted::new(&format!("node/{node}"), None);
-    let also = wanted.clone();
-    let also: Also = Arc::new(move |facts| wants(facts, &also));
-    let scope = Scope { also: vec![also], as_written: true, ..scope.clone() };
-    let mut answer = Answer::new(About::Node(node.to_owned()));
+    let mut known = BTreeSet::new();
+    let nodes: &[String] = &Vec::from_iter(nodes.iter().filter(|it| known.insert(*it)).cloned());
+    let wanted = nodes.to_vec();
+    let also: Also = Arc::new(move |facts| match trace_nodes(facts, &wanted) {
+        Err(Gap::Wanted(more)) => more,
+        _ => BTreeSet::new(),
+    });
+    let scope = Scope { also: vec![also], ..scope.clone() };
+    let mut answer = Answer::new(About::Nodes(nodes.to_vec()));
     let mut is_anywhere = false;
-    for diagnosis in diagnose(&kept, BEFORE, &scope, &|_, _| {}).await {
+    for diagnosis in diagnose(&kept, checks::ALL, &scope, &|_, _| {}).await {
         let Some(cluster) = &diagnosis.cluster else {
-            let reason = diagnosis.outcomes.iter().find_map(|outcome| outcome.reason.clone());
-            answer.blind.extend(reason);
-            is_anywhere = true;
+            let outcomes = diagnosis.outcomes.iter().filter(|it| it.check == &quorum_lost::CHECK);
+            answer.blind.extend(outcomes.filter_map(|it| it.reason.clone()));
             continue;
         };
-        match trace(&diagnosis.facts(), &wanted) {
+        match trace_nodes(&diagnosis.facts(), nodes) {
             Ok(Trace::Loss(loss)) => {
                 is_anywhere = true;
-                state(&diagnosis, node, &mut answer);
+                let report = Report::for_verdict(&diagnosis, source.now(), &[], Lang::English);
+                let ready = readiness(&diagnosis, &report, nodes);
+                answer.reasons.extend(ready.reasons);
+                answer.blind.extend(ready.blind);
                 lost(cluster, &loss, &mut answer);
-                let there = ask(&kept, cluster, scope.timeout, |facts| there(facts, node)).await;
+                let there = ask(&kept, cluster, scope.timeout, |facts| there(facts, nodes)).await;
                 let osds = there.as_ref().map(|there| there.osds.clone()).unwrap_or_default();
                 match there {
-                    Ok(there) => there.tell(cluster, &loss, node, &mut answer),
+                    Ok(there) => there.tell(cluster, &loss, &mut answer),
                     Err(gap) => answer.blind.push(words(gap)),
                 }
-                steps(cluster, node, &osds, &mut answer);
+                steps(cluster, nodes, &osds, &mut answer);
             }
             Ok(Trace::Nothing { near, blind: None }) => {
+                let facts = diagnosis.facts();
+                let is_missing =
+                    |it: &&String| matches!(trace_nodes(&facts, std::slice::from_ref(it)), Ok(Trace::Nothing { .. }));
+                let node = nodes.iter().find(is_missing).map_or("", String::as_str);
                 anyhow::bail!("no node is called \"{node}\"{}", lookup::hint(&near));
             }
             Ok(Trace::Nothing { blind: Some(why), .. }) => answer.blind.push(why),
@@ -86,20 +119,39 @@ fn words(gap: Gap) -> Text {
     Asking::default().ask::<()>(Err(gap)).err().unwrap_or_else(|| say!("unknown"))
 }
 
-/// Existing problems. A problem on this node itself may be why it has to go down.
-fn state(diagnosis: &Diagnosis, node: &str, answer: &mut Answer) {
-    let own = |placed: &&crate::diagnosis::Placed| {
-        let mut nodes = placed.finding.at.iter().filter_map(Place::as_node).peekable();
-        nodes.peek().is_some() && nodes.all(|at| at == node)
+/// What speaks against it in the diagnosis. A problem on these nodes themselves may be why they have to go down.
+pub(crate) fn readiness(diagnosis: &Diagnosis, report: &Report, nodes: &[String]) -> Answer {
+    let mut answer = Answer::default();
+    let own = |placed: &&Placed| {
+        let mut at = placed.finding.at.iter().filter_map(Place::as_node).peekable();
+        at.peek().is_some() && at.all(|at| nodes.iter().any(|it| it == at))
     };
-    for placed in diagnosis.findings.iter().filter(|placed| !own(placed)) {
-        answer.reasons.push(Reason::found(placed.check, &placed.finding));
+    let before = diagnosis.findings.iter().filter(|it| BEFORE.contains(&it.check) && !own(it));
+    answer.reasons.extend(before.map(|it| Reason::found(it.check, &it.finding)));
+    let counts = |at: &usize| report.findings[*at].counts() && !diagnosis.findings[*at].check.about_sight;
+    for &at in &diagnosis.roots {
+        let root = &diagnosis.findings[at];
+        let tree = diagnosis.below(at).into_iter().chain([at]).filter(counts).map(|at| &diagnosis.findings[at]);
+        let objects = |it: &&Placed| {
+            let is_serious = it.finding.severity == Severity::Critical || REQUESTS.contains(&it.check);
+            HANGING.contains(&it.check) || (is_serious && !own(&root) && !own(it))
+        };
+        let is_listed = BEFORE.contains(&root.check) && !own(&root);
+        match tree.filter(objects).map(|it| it.finding.severity).max() {
+            Some(severity) if !is_listed => {
+                answer.reasons.push(Reason { severity, ..Reason::found(root.check, &root.finding) })
+            }
+            None if !is_listed && counts(&at) && !own(&root) => {
+                answer.reasons.push(Reason { severity: Severity::Info, ..Reason::found(root.check, &root.finding) });
+            }
+            _ => {}
+        }
     }
     let is_own = |state: &Degradation| diagnosis.findings.iter().filter(own).any(|it| state.is_reported_by(it));
     let has_osd_down = diagnosis.degraded().degradations.iter().any(|it| it.kind == Kind::OsdDown && is_own(it));
     answer.add_degraded(diagnosis, |it| !(is_own(it) || (has_osd_down && it.kind == Kind::PgsDegraded)));
-    let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
-    answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
+    answer.add_outstanding(diagnosis, report);
+    answer
 }
 
 /// Impact of losing it.
@@ -132,6 +184,12 @@ fn lost(cluster: &Cluster, loss: &Loss, answer: &mut Answer) {
         };
         answer.reasons.push(Reason::of(&pgs_unavailable::CHECK, Some(&object), summary));
     }
+    if !loss.pools.is_empty() && !loss.ends_quorum {
+        answer.reasons.push(Reason::of(&pgs_unavailable::CHECK, Some(&object), stopping_pools(loss)));
+    }
+    if !loss.hanging.is_empty() {
+        answer.reasons.push(Reason::of(&mount_hangs::CHECK, Some(&object), hanging_io(loss)));
+    }
     answer.blind.extend(loss.blind.iter().cloned());
     if loss.is_down {
         answer.notes.push(say!("its OSDs are already down"));
@@ -155,17 +213,18 @@ struct There {
     blind: Vec<Text>,
 }
 
-fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
+fn there(facts: &Facts<'_>, nodes: &[String]) -> Result<There, Gap> {
     let mut asking = Asking::default();
     let mut gaps = Vec::new();
     let rows = asking.ask(facts.osd_pods()).unwrap_or_default();
-    let here = || rows.iter().filter(|row| row.node == node && !row.is_replaced());
+    let here = || rows.iter().filter(|row| nodes.contains(&row.node) && !row.is_replaced());
     let id = |row: &PodRow| row.daemon_id("rook-ceph-osd-")?.parse::<i64>().ok();
     let running: Vec<i64> = here().filter(|row| row.is_well()).filter_map(id).collect();
     let mut osds: BTreeSet<i64> = here().filter_map(id).collect();
     // An OSD whose pod is evicted already is still below its host in the CRUSH map.
     if let Ok(tree) = asking.ask(facts.osd_tree()) {
-        let is_here = |id: &i64| *id >= 0 && tree.host_of(*id).is_some_and(|host| is_crush_host(node, host));
+        let is_here =
+            |id: &i64| *id >= 0 && tree.host_of(*id).is_some_and(|host| nodes.iter().any(|it| is_crush_host(it, host)));
         osds.extend(tree.nodes.iter().map(|it| it.id).filter(is_here));
     }
     let asked = if running.is_empty() { Ok(None) } else { facts.ok_to_stop(&running).map(Some) };
@@ -183,10 +242,13 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
         count => format!("{count} placement groups"),
     });
     let tight = asking.ask(budgets::tight(facts));
-    let pods = asking.ask(budgets::pods_on(facts, node));
+    let pods = Vec::from_iter(nodes.iter().map(|node| asking.ask(budgets::pods_on(facts, node))));
+    let pods: Result<Vec<_>, Text> = pods.into_iter().collect();
     let budgets = match (tight, pods) {
         (Ok((tight, _)), Ok(pods)) => {
-            let holds = tight.into_iter().filter(|budget| pods.iter().any(|pod| budgets::covers(budget, pod)));
+            let holds = tight
+                .into_iter()
+                .filter(|budget| pods.iter().flat_map(|it| it.iter()).any(|pod| budgets::covers(budget, pod)));
             holds.map(|budget| ObjectRef::of::<DisruptionBudget>(&budget.metadata)).collect()
         }
         (Err(why), _) | (_, Err(why)) => {
@@ -202,38 +264,41 @@ fn there(facts: &Facts<'_>, node: &str) -> Result<There, Gap> {
     let mut alone = Vec::new();
     for (check, rows, prefix) in services {
         match asking.ask(rows) {
-            Ok(rows) => alone.extend(only_here(rows, prefix, node).into_iter().map(|name| (check, name))),
+            Ok(rows) => alone.extend(only_here(rows, prefix, nodes).into_iter().map(|name| (check, name))),
             Err(why) => gaps.push(say!("which gateways run there: {}", why)),
         }
     }
-    let select = Select { label: "kubevirt.io=virt-launcher".into(), field: format!("spec.nodeName={node}") };
+    let select = |node| Select { label: "kubevirt.io=virt-launcher".into(), field: format!("spec.nodeName={node}") };
     let name = |pod: &Pod| pod.metadata.labels.get("vm.kubevirt.io/name").unwrap_or(&pod.metadata.name).clone();
-    let machines = asking.ask(facts.list::<Pod>(None, select)).map(|pods| pods.iter().map(name).collect());
+    let machines = Vec::from_iter(nodes.iter().map(|node| asking.ask(facts.list::<Pod>(None, select(node)))));
+    let machines: Result<Vec<_>, Text> = machines.into_iter().collect();
+    let machines = machines.map(|pods| pods.into_iter().flatten().map(name).collect());
     let central = match namespace(facts).and_then(|ns| central(facts, ns)) {
         // Another network.
         Err(Gap::NotInstalled(_) | Gap::NotOffered(_)) => None,
         read => asking.ask(read).map_err(|why| gaps.push(say!("which Kube-OVN databases run there: {}", why))).ok(),
     };
-    let ovn = central.filter(|pods| pods.iter().any(|pod| pod.spec.node_name == node)).map(|pods| {
-        let left = pods.iter().filter(|pod| pod.spec.node_name != node && pod.is_ready()).count();
+    let ovn = central.filter(|pods| pods.iter().any(|pod| nodes.contains(&pod.spec.node_name))).map(|pods| {
+        let left = pods.iter().filter(|pod| !nodes.contains(&pod.spec.node_name) && pod.is_ready()).count();
         (left, pods.len())
     });
     asking.end()?;
     Ok(There { osds, refusal, budgets, alone, machines, ovn, blind: gaps })
 }
 
-/// `myfs`, where all daemons of it that are healthy run on this node.
-fn only_here(rows: &[PodRow], prefix: &str, node: &str) -> BTreeSet<String> {
+/// `myfs`, where all daemons of it that are healthy run on these nodes.
+fn only_here(rows: &[PodRow], prefix: &str, nodes: &[String]) -> BTreeSet<String> {
     let healthy = || rows.iter().filter(|row| row.is_well() && !row.is_done());
     let service = |row: &PodRow| Some(row.daemon_id(prefix)?.rsplit_once('-')?.0.to_owned());
-    let elsewhere: BTreeSet<String> = healthy().filter(|row| row.node != node).filter_map(service).collect();
-    let here = healthy().filter(|row| row.node == node).filter_map(service);
+    let elsewhere: BTreeSet<String> = healthy().filter(|row| !nodes.contains(&row.node)).filter_map(service).collect();
+    let here = healthy().filter(|row| nodes.contains(&row.node)).filter_map(service);
     here.filter(|name| !elsewhere.contains(name)).collect()
 }
 
 impl There {
-    fn tell(self, cluster: &Cluster, loss: &Loss, node: &str, answer: &mut Answer) {
-        let (here, object) = (ObjectRef::node(node), ObjectRef::cluster(cluster));
+    fn tell(self, cluster: &Cluster, loss: &Loss, answer: &mut Answer) {
+        let object = ObjectRef::cluster(cluster);
+        let here = if let [node] = loss.nodes.as_slice() { ObjectRef::node(node) } else { object.clone() };
         let is_reported =
             answer.reasons.iter().any(|it| it.check.is_some_and(|(code, _)| code == pgs_unavailable::CHECK.code));
         if let Some(refusal) = self.refusal.filter(|_| !is_reported && !loss.ends_quorum) {
@@ -276,7 +341,7 @@ impl There {
 
 /// The steps in order. Rook sets noout on the drained failure domain for half an hour, and otherwise removes the flag from
 /// it, no matter who set it (`clusterdisruption/osd.go`, `updateNoout`). It leaves per-OSD flags alone.
-fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answer) {
+fn steps(cluster: &Cluster, nodes: &[String], osds: &BTreeSet<i64>, answer: &mut Answer) {
     let names: Vec<String> = osds.iter().map(|id| format!("osd.{id}")).collect();
     let noout = |set| ceph(cluster, CephChange::Flag { set, flag: "noout".into(), of: names.clone() });
     let has_osds = !cluster.external && !osds.is_empty();
@@ -286,12 +351,11 @@ fn steps(cluster: &Cluster, node: &str, osds: &BTreeSet<i64>, answer: &mut Answe
             [noout(true)],
         ));
     }
-    let drain = Mutation::Drain(node.to_owned()).into();
     answer.before.push(Step::new(
         say!("drain it, and let the drain finish before taking it down; its pods lose their emptyDir volumes"),
-        [drain],
+        nodes.iter().map(|node| Mutation::Drain(node.clone()).into()),
     ));
-    answer.after.push(Step::new(say!("uncordon the node"), [Mutation::uncordon(node).into()]));
+    answer.after.push(Step::new(say!("uncordon the node"), nodes.iter().map(|node| Mutation::uncordon(node).into())));
     if has_osds {
         answer.after.push(Step::new(say!("unset the flag, if it was set"), [noout(false)]));
     }

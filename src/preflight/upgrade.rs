@@ -11,6 +11,7 @@ use super::order::{Stage, Start, dotted_minor, order};
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Severity, Text};
 use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable};
+use crate::checks::ceph::{mds_down, pool_full};
 use crate::checks::common::operator::operator;
 use crate::checks::csi::ceph_classes;
 use crate::checks::img::toolbox_stale::toolbox;
@@ -21,16 +22,18 @@ use crate::checks::node::{kernel_too_old, node_not_ready};
 use crate::checks::opr::operator_down;
 use crate::checks::opr::version_unsupported::{self, is_older, needs, too_new};
 use crate::checks::osd::osd_down;
-use crate::diagnosis::{Scope, Status, ask, diagnose};
+use crate::checks::osd::{osd_capacity, osd_flags_left};
+use crate::diagnosis::{Scope, ask, diagnose};
 use crate::facts::overlay::Kept;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Select, Source, kinds};
-use crate::lang::listed;
+use crate::lang::{Lang, listed};
 use crate::objects::ceph_csi::Driver;
 use crate::objects::kube::{DaemonSet, StorageClass};
 use crate::products::rook::{MOVES, NEWEST, REQUIRES_MSGR2, WITHOUT_HOLDERS, first_to_run, is_holder, must_be_newest};
 use crate::products::version::minor;
 use crate::products::version::{Minor, Version, dotted, parse_version};
+use crate::report::Report;
 use crate::shell::Command;
 use crate::trace::Asking;
 use crate::{plural, say};
@@ -51,21 +54,29 @@ static HEALTH: &[&Check] = &[
     &upgrade_blocked::CHECK,
 ];
 
+/// Their critical findings mean that I/O hangs.
+static BLOCKED_IO: &[&Check] = &[&osd_capacity::CHECK, &osd_flags_left::CHECK, &pool_full::CHECK, &mds_down::CHECK];
+
 pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim) -> Answer {
     let kept = Kept::new(source);
     let scope = Scope { as_written: true, ..scope.clone() };
     let mut answer = Answer::new(About::Upgrade);
-    for diagnosis in diagnose(&kept, HEALTH, &scope, &|_, _| {}).await {
+    let checks = [HEALTH, super::node::REQUESTS, BLOCKED_IO].concat();
+    for diagnosis in diagnose(&kept, &checks, &scope, &|_, _| {}).await {
         let Some(cluster) = &diagnosis.cluster else {
             let reason = diagnosis.outcomes.iter().find_map(|outcome| outcome.reason.clone());
             answer.blind.push(reason.unwrap_or_else(|| say!("there is no CephCluster")));
             continue;
         };
         let aim = &aim.in_repository_of(diagnosis.object.as_ref().map_or("", |it| &it.spec.ceph_version.image));
-        answer.reasons.extend(diagnosis.findings.iter().map(|placed| Reason::found(placed.check, &placed.finding)));
+        let report = Report::for_verdict(&diagnosis, source.now(), &[], Lang::English);
+        let objecting = diagnosis.findings.iter().zip(&report.findings).filter(|(placed, it)| {
+            HEALTH.contains(&placed.check)
+                || (it.counts() && (it.severity == Severity::Critical || !BLOCKED_IO.contains(&placed.check)))
+        });
+        answer.reasons.extend(objecting.map(|(placed, _)| Reason::found(placed.check, &placed.finding)));
         answer.add_degraded(&diagnosis, |_| true);
-        let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
-        answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
+        answer.add_outstanding(&diagnosis, &report);
         match ask(&kept, cluster, scope.timeout, |facts| way(facts, aim)).await {
             Ok(way) => {
                 answer.reasons.extend(way.reasons);

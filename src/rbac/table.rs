@@ -114,6 +114,11 @@ pub(super) fn exec(places: &Places) -> BTreeSet<Permission> {
     places.own().into_iter().flat_map(|ns| EXEC_VERBS.map(|verb| of_pod(verb, "exec", ns))).collect()
 }
 
+/// The logs of applications in any namespace.
+pub(super) fn logs() -> BTreeSet<Permission> {
+    BTreeSet::from([of_pod("get", "log", "")])
+}
+
 /// Changes by plans, beyond the usual reads.
 pub(super) fn fix(places: &Places) -> BTreeSet<Permission> {
     let read = read(places);

@@ -55,6 +55,21 @@ impl Report {
         Self::told(diagnosis, run, &[], Lang::English)
     }
 
+    /// For a command that needs the verdict, and prints no report.
+    pub(crate) fn for_verdict(diagnosis: &Diagnosis, now: Timestamp, entries: &[Entry], lang: Lang) -> Self {
+        let run = Run {
+            generated_at: now,
+            observed_at: now,
+            fail_on: FailOn::Warning,
+            source: SourceKind::Live,
+            context: None,
+            kubernetes_version: None,
+            cost: Cost::default(),
+            duration: Duration::ZERO,
+        };
+        Self::told(diagnosis, &run, entries, lang)
+    }
+
     /// The same for a person who reads this language, with decisions beside those that the cluster holds itself.
     pub fn told(diagnosis: &Diagnosis, run: &Run, entries: &[Entry], lang: Lang) -> Self {
         let ids: Vec<String> = diagnosis.findings.iter().map(id).chain(Degraded::ids(diagnosis)).collect();
@@ -77,6 +92,8 @@ impl Report {
             notes: Vec::new(),
             verdict: seen.verdict(),
             degraded,
+            waiting: seen.waiting.iter().map(|&at| ids[at].clone()).collect(),
+            coverage: super::coverage::of(diagnosis),
             root_causes: roots.map(|&at| ids[at].clone()).collect(),
             findings: (0..diagnosis.findings.len()).map(|at| finding(diagnosis, at, &mut decided, lang)).collect(),
             checks: diagnosis.outcomes.iter().map(|outcome| check(outcome, lang)).collect(),
@@ -106,7 +123,7 @@ impl Report {
             diff: None,
             path: Vec::new(),
             lifecycle: None,
-            verified: diagnosis.verified(),
+            lacks_data: seen.blind,
             concerns: Concerns::of(&diagnosis.findings),
         }
     }

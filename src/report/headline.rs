@@ -27,8 +27,14 @@ pub(crate) fn headline(report: &Report) -> String {
     }
     let text = match (report.verdict, &report.cluster) {
         (Verdict::Healthy, Some(_)) if is_partial(report) => say!("no problems were found, but {}", asked(report)),
+        (_, Some(cluster)) if report.only_waits() => {
+            say!("no fault was found in {}, but a request still waits", full_name(cluster))
+        }
         (Verdict::Healthy, Some(cluster)) if awaited(report).next().is_some() => {
             say!("no fault was found in {}, but not everything is ready yet", full_name(cluster))
+        }
+        (Verdict::Healthy, Some(cluster)) if report.sampled().is_some() => {
+            say!("no fault was found in {}, but some of it was only sampled", full_name(cluster))
         }
         (Verdict::Healthy, Some(cluster)) if ceph_warns(report) => {
             say!("{} is working: none of Ceph's warnings needs a fix now", full_name(cluster))
@@ -58,7 +64,8 @@ pub(super) fn degraded(report: &Report) -> Vec<String> {
 /// The findings that still get time.
 pub(crate) fn awaited(report: &Report) -> impl Iterator<Item = &Finding> {
     let is_awaited = |it: &&Finding| it.activity == Activity::Recovering;
-    report.findings.iter().filter(|it| it.suppressed.is_none()).filter(is_awaited)
+    let others = report.findings.iter().filter(|it| it.suppressed.is_none() && !report.waiting.contains(&it.id));
+    report.requests().chain(others.filter(is_awaited))
 }
 
 /// Ceph warns, but no check found a fault: anyone who sees the warning wants to know why.

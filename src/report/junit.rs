@@ -23,13 +23,16 @@ fn suite(report: &Report, area: Area) -> TestSuite {
     let cluster = report.cluster.as_ref().map(|it| format!("{}/{} ", it.namespace, it.name)).unwrap_or_default();
     let context = report.context.as_ref().map(|context| format!("{context} · ")).unwrap_or_default();
     let mut suite = TestSuite::new(format!("{context}{cluster}{}: {}", area.prefix(), area.title()));
+    if let Some(sampled) = report.sampled().filter(|_| area == Area::Csi) {
+        suite.set_system_out(sampled.english());
+    }
     suite.add_test_cases(report.checks.iter().filter(of_area).map(|check| case(report, check)));
     suite
 }
 
 fn case(report: &Report, check: &Check) -> TestCase {
     let found: Vec<&Finding> = report.findings.iter().filter(|finding| finding.code == check.code).collect();
-    let failing: Vec<&Finding> = found.iter().copied().filter(|finding| fails(finding, report.fail_on)).collect();
+    let failing: Vec<&Finding> = found.iter().copied().filter(|finding| fails(report, finding)).collect();
     let suppressed: Vec<&Finding> = found.iter().copied().filter(|finding| finding.suppressed.is_some()).collect();
     let reason = check.reason.as_deref().unwrap_or_default();
     let degraded = report.states_without_finding().find(|(code, _)| *code == check.code).map(|(_, line)| line);
@@ -93,13 +96,17 @@ fn lacks_data(check: &Check, suppressed: &[&Finding]) -> bool {
     about_sight && suppressed.iter().any(|finding| finding.severity > Severity::Info)
 }
 
-fn fails(finding: &Finding, fail_on: FailOn) -> bool {
-    finding.suppressed.is_none() && fail_on.counts(finding.severity)
+fn fails(report: &Report, finding: &Finding) -> bool {
+    finding.suppressed.is_none() && report.fail_on.counts(report.weight(finding))
 }
 
 fn kind(report: &Report, failing: &[&Finding]) -> &'static str {
     let root = failing.iter().any(|finding| report.root_causes.contains(&finding.id));
-    if root { "root cause" } else { "consequence" }
+    match root {
+        true => "root cause",
+        false if failing.iter().all(|finding| report.waiting.contains(&finding.id)) => "waiting",
+        false => "consequence",
+    }
 }
 
 /// The finding with its evidence, its causes and its remedy, as plain lines.

@@ -63,7 +63,8 @@ fn verdict(text: &mut String, report: &Report) {
         Some(format!("kubectl-rookdoctor {}", report.tool.version)),
     ];
     line!(text, "{}", parts.into_iter().flatten().collect::<Vec<_>>().join(" · "));
-    for note in headline::degraded(report).iter().chain(&report.notes) {
+    let scope = [super::words::waiting(report), report.coverage_line()].into_iter().flatten().map(|it| it.told(lang));
+    for note in headline::degraded(report).iter().chain(&Vec::from_iter(scope)).chain(&report.notes) {
         line!(text, "\n> {}", plain(note));
     }
     if let Some(next) = headline::first_root(report).and_then(|root| next::command(report, root)) {

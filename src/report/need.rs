@@ -23,6 +23,7 @@ pub fn need(unknown: &Unknown) -> Text {
         Why::Malformed(_) => say!("a readable response; if the cluster's response is valid, report this"),
         Why::OverBudget => say!("a manual check: it exceeds the read limit for one run"),
         Why::NotOffered(_) if *why == Why::no_commands() => say!("a run without --no-exec"),
+        Why::NotOffered(_) if *why == Why::no_app_logs() => say!("a run without --no-app-logs"),
         Why::NotOffered(_) if *why == Why::not_retried() => say!("a manual check of what the error names"),
         Why::NotOffered(_) => say!("nothing: this layout does not provide it"),
     }
@@ -40,7 +41,8 @@ fn permission(fact: &Fact) -> Text {
         Fact::Object { kind, ns, .. } | Fact::Whole { kind, ns, .. } => {
             say!("get {} {}", kind.resource(), place(ns))
         }
-        Fact::Log { ns, .. } | Fact::FileErrors { ns, .. } => say!("get pods/log {}", place(ns)),
+        Fact::Log { ns, .. } => say!("get pods/log {}", place(ns)),
+        Fact::FileErrors { ns, .. } => say!("get pods/log {}, or --no-app-logs to leave it out", place(ns)),
         Fact::Ceph { ns, .. } | Fact::OkToStop { ns, .. } | Fact::Socket { ns, .. } | Fact::Inspect { ns, .. } => {
             say!("get and create pods/exec {}", place(ns))
         }

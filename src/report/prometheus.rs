@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use prometheus::{Encoder, GaugeVec, Opts, Registry, TextEncoder};
 
+use super::coverage::Covered;
 use super::maintenance::explained;
 use super::{CheckStatus, Document, Finding, Report};
 use crate::check::Severity;
@@ -58,6 +59,11 @@ pub fn prometheus(document: &Document) -> anyhow::Result<String> {
             &ROOT,
         )?,
         unseen: gauge("unseen", "Facts that could not be read, by the reason.", &["why"])?,
+        sampled: gauge(
+            "sampled_ratio",
+            "The share that was inspected, of each kind that was only sampled.",
+            &["what"],
+        )?,
         signs: SIGNS.iter().map(|(name, help, _)| gauge(name, help, &[])).collect::<Result<_, _>>()?,
     };
     for report in document.reports() {
@@ -102,6 +108,7 @@ struct Metrics {
     maintained: GaugeVec,
     consequences: GaugeVec,
     unseen: GaugeVec,
+    sampled: GaugeVec,
     signs: Vec<GaugeVec>,
 }
 
@@ -136,6 +143,9 @@ impl Metrics {
         }
         for why in report.unknowns.iter().map(|unseen| &unseen.why).collect::<BTreeSet<_>>() {
             set(&self.unseen, &[why], report.unknowns.iter().filter(|unseen| unseen.why == *why).count() as f64);
+        }
+        for (what, share) in report.coverage.iter().filter_map(Covered::share) {
+            set(&self.sampled, &[&what], share);
         }
         for (gauge, (_, _, sign)) in self.signs.iter().zip(SIGNS) {
             if let Some(value) = report.vitals.as_ref().and_then(sign) {

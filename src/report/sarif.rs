@@ -54,6 +54,7 @@ fn run(report: &Report) -> Value {
             let text = format!("{}: {}; needed: {}", unseen.fact, unseen.message, unseen.need);
             json!({"level": "warning", "message": {"text": text}})
         })
+        .chain(report.sampled().map(|it| json!({"level": "note", "message": {"text": it.english()}})))
         .collect();
     let cluster = report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name)).unwrap_or_default();
     let context = report.context.as_ref().map(|context| format!("{}/", escaped(context))).unwrap_or_default();
@@ -89,7 +90,7 @@ fn result(report: &Report, finding: &Finding) -> Value {
     let causes: Vec<&str> = finding.causes.iter().map(|cause| cause.finding.as_str()).collect();
     let mut result = json!({
         "ruleId": finding.code,
-        "level": level(finding.severity),
+        "level": level(report.weight(finding)),
         "message": {"text": message(finding)},
         "locations": finding.objects.iter().map(location).collect::<Vec<_>>(),
         // Stable across runs, so a viewer can distinguish new findings from known ones.

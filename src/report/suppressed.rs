@@ -90,6 +90,11 @@ impl Finding {
         self.id.split_once('/').map_or(self.id.as_str(), |(_, object)| object)
     }
 
+    /// Whether it reports a read that failed, and no fault of the cluster.
+    pub(crate) fn is_about_missing_data(&self) -> bool {
+        crate::lookup::check(&self.code).is_ok_and(|check| check.about_sight)
+    }
+
     /// Whether it is something wrong that was not decided to be lived with.
     pub fn counts(&self) -> bool {
         self.suppressed.is_none() && self.severity > Severity::Info

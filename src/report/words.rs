@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::{CheckStatus, Cluster, Finding, Report};
 use crate::check::Severity;
-use crate::lang::Text;
+use crate::lang::{Text, clauses};
 use crate::{plural, say};
 
 /// `2026-01-31 23:59Z`
@@ -99,6 +99,12 @@ pub(super) fn blindness(report: &Report) -> Option<Text> {
         return no_fault.then(|| say!("no fault seen in this output"));
     }
     Some(if no_fault { say!("no fault seen, but {}", gaps) } else { gaps })
+}
+
+/// `waiting for PVC shop/data`, unless a root cause comes first.
+pub(crate) fn waiting(report: &Report) -> Option<Text> {
+    let summaries = report.requests().map(|it| &it.summary);
+    (!report.waiting.is_empty() && report.root_causes.is_empty()).then(|| say!("{}", clauses(summaries)))
 }
 
 /// `2 suppressed`

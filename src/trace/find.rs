@@ -34,7 +34,8 @@ pub(super) struct Seed<'s> {
 /// A loss target.
 pub(super) enum Goes {
     Osd(i64),
-    Node(String),
+    /// Down together.
+    Nodes(Vec<String>),
     Pool(String),
 }
 
@@ -73,7 +74,7 @@ pub(super) fn target<'s>(facts: &Facts<'s>, sight: &Sight<'s>, wanted: &Wanted, 
     if wanted.may_be(Kind::Node)
         && (nodes.contains(&wanted.name.as_str()) || hosts.contains(&&*crush_name(&wanted.name)))
     {
-        return Target::Goes(Goes::Node(wanted.name.clone()));
+        return Target::Goes(Goes::Nodes(vec![wanted.name.clone()]));
     }
     let pools = sight.pools.iter().flat_map(|pools| pools.iter()).map(|pool| pool.pool_name.as_str());
     let pools: Vec<&str> = pools.collect();

@@ -3,6 +3,7 @@
 use textwrap::core::display_width;
 
 use super::{Effect, Hit, Link, Loss, Part, State, Volume};
+use crate::check::Severity;
 use crate::clean::{SENTENCE, clean};
 use crate::lang::{Lang, Text, clauses, listed};
 use crate::page::{Ink, Page};
@@ -183,6 +184,13 @@ pub fn loss(report: &Report, loss: &Loss, look: Look) -> String {
         let text = say!("not everything could be seen: {}", clauses(&loss.blind));
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &clean(&text.told(report.lang), SENTENCE));
     }
+    let stopping = (!loss.pools.is_empty()).then(|| stopping_pools(loss));
+    let hanging = (!loss.hanging.is_empty()).then(|| hanging_io(loss));
+    let broken = stopping.into_iter().chain(hanging).map(|it| (Severity::Critical, it));
+    for (how, text) in broken.chain(loss.objections.iter().take(HITS).cloned()) {
+        let (ink, mark) = severity(how);
+        page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Plain, &clean(&text.told(report.lang), SENTENCE));
+    }
     for effect in [Effect::LastCopy, Effect::Stops, Effect::Redundancy] {
         let hits: Vec<&Hit> = loss.volumes.iter().filter(|hit| hit.effect == effect).collect();
         if !hits.is_empty() {
@@ -190,6 +198,7 @@ pub fn loss(report: &Report, loss: &Loss, look: Look) -> String {
                 Effect::LastCopy => say!("LOSE THEIR LAST COPY"),
                 Effect::Stops if loss.is_certain => say!("STOP: NOTHING IS READ OR WRITTEN"),
                 Effect::Stops => say!("MAY STOP: NOTHING IS READ OR WRITTEN"),
+                Effect::Redundancy if !loss.hanging.is_empty() => say!("LOSE REDUNDANCY"),
                 Effect::Redundancy => say!("LOSE REDUNDANCY, KEEP WORKING"),
             };
             page.heading(&title.told(report.lang));
@@ -205,6 +214,22 @@ pub fn loss(report: &Report, loss: &Loss, look: Look) -> String {
     page.finish()
 }
 
+pub(crate) fn stopping_pools(loss: &Loss) -> Text {
+    let names = listed(loss.pools.iter().take(HITS));
+    match (loss.is_certain, loss.pools.len()) {
+        (true, count) => {
+            say!("{} would be below min_size, where I/O stops: {}", plural!(count, "1 pool", "{} pools"), names)
+        }
+        (false, count) => {
+            say!("{} may be below min_size, where I/O stops: {}", plural!(count, "1 pool", "{} pools"), names)
+        }
+    }
+}
+
+pub(crate) fn hanging_io(loss: &Loss) -> Text {
+    say!("I/O hangs already, so unmounts can hang a drain: {}", clauses(&loss.hanging))
+}
+
 fn verdict(loss: &Loss) -> Text {
     let count = |effects: &[Effect]| loss.volumes.iter().filter(|hit| effects.contains(&hit.effect)).count();
     let (last, weaker) = (count(&[Effect::LastCopy]), count(&[Effect::Redundancy]));
@@ -212,6 +237,10 @@ fn verdict(loss: &Loss) -> Text {
     let weaker = (weaker > 0).then(|| plural!(weaker, "1 volume loses redundancy", "{} volumes lose redundancy"));
     let worst = match stops {
         _ if loss.ends_quorum => return with_time(loss, say!("all volumes stop, as too few monitors remain")),
+        0 if !loss.hanging.is_empty() => return say!("I/O hangs already: do not take it down now"),
+        0 if !loss.pools.is_empty() && loss.is_certain => plural!(loss.pools.len(), "1 pool stops", "{} pools stop"),
+        0 if !loss.pools.is_empty() => plural!(loss.pools.len(), "1 pool may stop", "{} pools may stop"),
+        0 if !loss.objections.is_empty() && !loss.is_down => return say!("the cluster is not ready for it to go down"),
         0 if !loss.blind.is_empty() && weaker.is_none() => return say!("the impact if it goes down is unknown"),
         0 if !loss.blind.is_empty() => say!("no volume is known to stop"),
         0 if weaker.is_none() => say!("no volume is affected"),

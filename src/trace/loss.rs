@@ -9,13 +9,13 @@ use super::find::Goes;
 use super::groups::are_all_clean;
 use super::sight::{Asking, Known, Sight};
 use super::{NAME, State, data};
-use crate::check::Text;
+use crate::check::{Severity, Text};
 use crate::checks::ceph::pool_unplaceable::room;
 use crate::checks::csi::is_ceph_driver;
 use crate::checks::osd::is_crush_host;
-use crate::clean::clean;
+use crate::clean::{SENTENCE, clean};
 use crate::facts::{Facts, Select};
-use crate::objects::ceph::{FsDump, OsdTree, Pool};
+use crate::objects::ceph::{FsDump, Health, OsdTree, Pool};
 use crate::objects::kube::{PersistentVolume, Pod};
 
 /// The impact of losing it.
@@ -31,6 +31,14 @@ pub struct Loss {
     pub is_certain: bool,
     /// The monitors left are too few, and everything stops.
     pub ends_quorum: bool,
+    /// The pools that would have too few replicas for I/O, whether or not a volume uses them.
+    pub pools: Vec<String>,
+    /// Ceph's messages about I/O that hangs already. An unmount then hangs too, and with it a drain.
+    pub hanging: Vec<String>,
+    /// The nodes that go down; empty for an OSD or a pool.
+    pub nodes: Vec<String>,
+    /// What else in the diagnosis speaks against taking these nodes down.
+    pub objections: Vec<(Severity, Text)>,
     /// Pods with volumes that run on the node.
     pub pods_there: Vec<String>,
     /// Missing data, which may hide further impact.
@@ -60,15 +68,27 @@ pub enum Effect {
 }
 
 impl Loss {
-    /// Critical if I/O stops; healthy if not and no data is missing.
+    /// Critical if I/O stops or hangs; healthy if nothing speaks against it and no data is missing.
     pub fn state(&self) -> State {
         let stops = self.ends_quorum || self.volumes.iter().any(|hit| hit.effect > Effect::Redundancy);
-        match (stops, self.blind.is_empty()) {
-            (true, _) => BROKEN,
-            (false, true) => State::Well,
-            (false, false) => State::Unknown,
+        match self.objections.iter().map(|(severity, _)| *severity).max() {
+            _ if stops || !self.pools.is_empty() || !self.hanging.is_empty() => BROKEN,
+            Some(severity) => State::NotWell(severity),
+            None if self.blind.is_empty() => State::Well,
+            None => State::Unknown,
         }
     }
+}
+
+/// Muted codes count too.
+fn hanging(health: &Health) -> Vec<String> {
+    let blocks = |code: &str, message: &str| match code {
+        "OSD_FULL" | "POOL_FULL" | "PG_AVAILABILITY" | "MDS_ALL_DOWN" | "FS_DEGRADED" => true,
+        "OSDMAP_FLAGS" => message.contains("pause"),
+        _ => false,
+    };
+    let blocking = health.checks.iter().filter(|(code, it)| blocks(code, &it.summary.message));
+    blocking.map(|(code, it)| clean(&format!("{} ({code})", it.summary.message), SENTENCE)).collect()
 }
 
 pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &mut Asking) -> Loss {
@@ -89,9 +109,12 @@ pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &m
     let on_files = volumes.iter().any(|volume| volume.spec.csi.volume_attributes.contains_key("fsName"));
     let filesystems = on_files.then(|| asking.ask(facts.fs_dump()));
     let ends_quorum = match goes {
-        Goes::Node(node) => ends_quorum(facts, sight, node, asking).map_err(&mut see).unwrap_or_default(),
+        Goes::Nodes(nodes) => ends_quorum(facts, sight, nodes, asking).map_err(&mut see).unwrap_or_default(),
         Goes::Osd(_) | Goes::Pool(_) => false,
     };
+    let nodes = if let Goes::Nodes(nodes) = goes { nodes.clone() } else { Vec::new() };
+    let health = sight.health.clone().or_else(|_| sight.status.clone().map(|it| &it.health));
+    let hanging = if nodes.is_empty() { Vec::new() } else { health.map(hanging).map_err(&mut see).unwrap_or_default() };
     let mut effects = Effects { sight, goes, known: BTreeMap::new(), is_certain: true };
     let mut hits = Vec::new();
     for volume in &volumes {
@@ -110,6 +133,13 @@ pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &m
         };
         hits.extend(effect.map(|effect| Hit { claim: clean(&pvc, 2 * NAME), pools, pods: Vec::new(), effect }));
     }
+    let mut pools = Vec::new();
+    if !matches!(goes, Goes::Pool(_)) {
+        for pool in sight.pools.clone().map_err(&mut see).into_iter().flatten() {
+            let effect = effects.known(pool).map_err(&mut see).ok().flatten();
+            pools.extend((effect > Some(Effect::Redundancy)).then(|| clean(&pool.pool_name, NAME)));
+        }
+    }
     let is_certain = effects.is_certain;
     let namespaces: BTreeSet<&str> = volumes.iter().map(|volume| volume.spec.claim_ref.namespace.as_str()).collect();
     let namespaces = namespaces.into_iter().filter(|ns| !ns.is_empty());
@@ -124,9 +154,7 @@ pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &m
             let name = format!("{ns}/{}", pod.metadata.name);
             let mounts: Vec<String> = pod.claims().map(|pvc| format!("{ns}/{pvc}")).collect();
             hits.iter_mut().filter(|hit| mounts.contains(&hit.claim)).for_each(|hit| hit.pods.push(name.clone()));
-            if matches!(goes, Goes::Node(node) if *node == pod.spec.node_name)
-                && mounts.iter().any(|it| pvcs.contains(it))
-            {
+            if nodes.contains(&pod.spec.node_name) && mounts.iter().any(|it| pvcs.contains(it)) {
                 pods_there.push(name);
             }
         }
@@ -134,24 +162,36 @@ pub(super) fn loss(facts: &Facts<'_>, sight: &Sight<'_>, goes: &Goes, asking: &m
     hits.sort_by(|one, other| other.effect.cmp(&one.effect).then_with(|| one.claim.cmp(&other.claim)));
     let what = match goes {
         Goes::Osd(osd) => format!("osd.{osd}"),
-        Goes::Node(node) => format!("node/{node}"),
+        Goes::Nodes(nodes) => format!("node/{}", nodes.join(",")),
         Goes::Pool(pool) => format!("pool/{pool}"),
     };
     let is_down = sight.tree.as_ref().is_ok_and(|tree| {
         let mut gone = tree.osds().filter(|osd| goes.takes(tree, osd.id)).peekable();
         gone.peek().is_some() && gone.all(|osd| osd.is_down())
     });
-    Loss { what, is_down, volumes: hits, is_certain, ends_quorum, pods_there, blind: gaps }
+    Loss {
+        what,
+        is_down,
+        volumes: hits,
+        is_certain,
+        ends_quorum,
+        pools,
+        hanging,
+        nodes,
+        objections: Vec::new(),
+        pods_there,
+        blind: gaps,
+    }
 }
 
-/// Whether the monitors that are left without those of this node are too few.
-fn ends_quorum(facts: &Facts<'_>, sight: &Sight<'_>, node: &str, asking: &mut Asking) -> Known<bool> {
+/// Whether the monitors that are left without those of these nodes are too few.
+fn ends_quorum(facts: &Facts<'_>, sight: &Sight<'_>, nodes: &[String], asking: &mut Asking) -> Known<bool> {
     if sight.cluster.external {
         return Ok(false);
     }
     let rows = asking.ask(facts.mon_pods())?;
     let status = sight.status.clone()?;
-    let there = rows.iter().filter(|row| row.node == node).filter_map(|row| row.daemon_id("rook-ceph-mon-"));
+    let there = rows.iter().filter(|row| nodes.contains(&row.node)).filter_map(|row| row.daemon_id("rook-ceph-mon-"));
     let there: Vec<&str> = there.collect();
     let left = status.quorum_names.iter().filter(|name| !there.contains(&name.as_str())).count();
     Ok(left < status.quorum_names.len() && left * 2 <= status.monmap.num_mons)
@@ -162,7 +202,7 @@ impl Goes {
     fn takes(&self, tree: &OsdTree, osd: i64) -> bool {
         match self {
             Self::Osd(id) => *id == osd,
-            Self::Node(node) => tree.host_of(osd).is_some_and(|host| is_crush_host(node, host)),
+            Self::Nodes(nodes) => tree.host_of(osd).is_some_and(|host| nodes.iter().any(|it| is_crush_host(it, host))),
             Self::Pool(_) => false,
         }
     }
@@ -186,24 +226,26 @@ impl<'s> Effects<'_, 's> {
         let mut worst = None;
         let mut names = Vec::new();
         for pool in data::pools(self.sight, &volume.spec.csi.volume_attributes, fs)? {
-            let effect = match self.known.get(&pool.pool) {
-                Some(known) => known.clone(),
-                None => {
-                    let effect = self.of_pool(pool);
-                    self.known.insert(pool.pool, effect.clone());
-                    effect
-                }
-            }?;
+            let effect = self.known(pool)?;
             names.extend(effect.map(|_| clean(&pool.pool_name, NAME)));
             worst = worst.max(effect);
         }
         Ok((names, worst))
     }
 
+    fn known(&mut self, pool: &Pool) -> Known<Option<Effect>> {
+        if let Some(known) = self.known.get(&pool.pool) {
+            return known.clone();
+        }
+        let effect = self.of_pool(pool);
+        self.known.insert(pool.pool, effect.clone());
+        effect
+    }
+
     fn of_pool(&mut self, pool: &Pool) -> Known<Option<Effect>> {
         let tree = match self.goes {
             Goes::Pool(name) => return Ok((*name == pool.pool_name).then_some(Effect::LastCopy)),
-            Goes::Osd(_) | Goes::Node(_) => self.sight.tree.clone()?,
+            Goes::Osd(_) | Goes::Nodes(_) => self.sight.tree.clone()?,
         };
         let gone: BTreeSet<i64> = tree.osds().map(|osd| osd.id).filter(|osd| self.goes.takes(tree, *osd)).collect();
         let Ok(groups) = &self.sight.groups else {
@@ -211,8 +253,9 @@ impl<'s> Effects<'_, 's> {
             self.is_certain &= effect.is_none_or(|effect| effect == Effect::Redundancy);
             return Ok(effect);
         };
+        let all: BTreeSet<i64> = tree.osds().map(|osd| osd.id).collect();
         let of_group = |acting: &Vec<i64>| {
-            let held: Vec<&i64> = acting.iter().filter(|id| tree.osds().any(|osd| osd.id == **id)).collect();
+            let held: Vec<&i64> = acting.iter().filter(|id| all.contains(id)).collect();
             let left = held.iter().filter(|id| !gone.contains(id)).count();
             (left < held.len()).then(|| effect(left, pool))
         };

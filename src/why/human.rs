@@ -74,20 +74,20 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
 
 /// Only where every check could look is nothing found the same as nothing wrong.
 fn nothing(page: &mut Page, report: &Report, subject: &Subject, look: Look) {
-    let gaps = count(report, CheckStatus::Unknown);
     let title = &subject.title;
     let phase = subject.path.roots.first().map(|it| it.phase);
     let fault = subject.path.fault().map(|it| match std::ptr::eq(it, &subject.path.roots[0]) {
         true => say!("{}: {}", title, it.state),
         false => say!("{}: {}", title, say!("{}: {}", it.label, it.state)),
     });
-    let is_complete = gaps == 0 && subject.is_there == Some(true) && !headline::is_partial(report);
+    let is_complete = !report.lacks_data && subject.is_there == Some(true) && !headline::is_partial(report);
     let unchecked =
         || (Ink::Unknown, "?", say!("nothing was found for {}, but not everything could be checked", title));
     let (ink, mark, text) = match (subject.outcome(), &report.degraded, fault) {
         (Some(Outcome::Storage), ..) => (Ink::Warning, "▲", say!("{} has a storage problem", title)),
         (_, Some(degraded), _) => (Ink::Warning, "▲", say!("{}: Ceph is degraded: {}", title, degraded.summary())),
         (.., Some(fault)) => (Ink::Warning, "▲", fault),
+        _ if subject.waits(report) => (Ink::Warning, "▲", say!("{}: a request still waits", title)),
         _ if subject.is_unknown() => unchecked(),
         (Some(Outcome::NotStorage), ..) if phase == Some(Phase::Current) => {
             (Ink::Info, "i", say!("a pod of {} is not Ready, and nothing points to storage", title))

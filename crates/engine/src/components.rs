@@ -11,6 +11,7 @@ pub(crate) mod leases;
 pub(crate) mod maintenance;
 pub mod operator;
 pub(crate) mod pods;
+pub mod quantity;
 pub(crate) mod refusal;
 pub(crate) mod revisions;
 pub(crate) mod rollout;

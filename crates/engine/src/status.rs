@@ -30,7 +30,7 @@ pub(crate) use buckets::refused_clients;
 pub(crate) use ceph::repeated_starts;
 pub(crate) use error::is_driver_error;
 pub(crate) use resources::{READY, only_fails_over, reconcile};
-pub(crate) use volumes::pvc_events;
+pub(crate) use volumes::{is_expanding, pvc_events};
 pub(crate) use waits::{Obstacle, PVC_PROTECTION};
 
 /// From the best to the worst.

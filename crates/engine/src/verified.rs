@@ -7,18 +7,23 @@ use crate::check::{Activity, Check, Severity};
 use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable, object_user_denied};
 use crate::checks::common::inspections::Incomplete;
+use crate::checks::common::node_mounts::nodes_with_mounts;
 use crate::checks::csi::mount_failing::mounting;
 use crate::checks::csi::support::events::pvcs_named;
-use crate::checks::csi::support::mounts;
 use crate::checks::csi::support::pending_pvcs::is_waiting;
+use crate::checks::csi::support::{mounts, ready_pods};
 use crate::components::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::components::daemons::rook_pods;
+use crate::components::gateway_logs::SAMPLE;
 use crate::components::leases;
 use crate::components::pods::is_lost;
 use crate::degraded::Degraded;
 use crate::facts::tables::{ClaimRow, PodRow};
-use crate::facts::{Facts, Gap, Kind, kinds};
+use crate::facts::{Facts, Gap, Kind, Select, kinds};
 use crate::objects::kube::Claim;
+use crate::objects::object_bucket::BucketClaim;
+use crate::objects::rook::{ObjectStore, StoreUser};
+use crate::objects::snapshot::VolumeSnapshot;
 
 /// Each is false if one of its kind is in progress, has failed, or was not read.
 #[derive(Clone, Copy, Debug, Default)]
@@ -29,6 +34,29 @@ pub struct Verified {
     pub obcs: bool,
     pub mounts: bool,
     pub incomplete: Uninspected,
+    /// The nodes whose mounts were inspected.
+    pub nodes: Share,
+    /// The working mounts on those nodes whose pod's log was read.
+    pub logs: Share,
+    pub stores: Share,
+    pub quotas: Share,
+    pub users: Share,
+    /// The bundle lacks VolumeSnapshots.
+    pub lacks_snapshots: bool,
+}
+
+/// How many were inspected, of how many.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Share {
+    pub seen: usize,
+    pub of: usize,
+}
+
+impl Share {
+    fn at_most(sample: usize, of: Result<usize, Gap>) -> Self {
+        let of = of.unwrap_or_default();
+        Self { seen: of.min(sample), of }
+    }
 }
 
 /// Each is true if its check had more to inspect than it did.
@@ -43,7 +71,18 @@ pub struct Uninspected {
 pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Placed], degraded: &Degraded) -> Verified {
     let is_incomplete = |check: &Check| outcomes.iter().any(|it| it.check == check && Incomplete::is_reason_of(it));
     let facts = &facts.fresh();
+    let ns = facts.cluster().ok().map(|it| it.ns.as_str());
+    let (obcs, users) = (facts.list::<BucketClaim>(None, Select::all()), facts.list::<StoreUser>(ns, Select::all()));
     Verified {
+        nodes: Share::at_most(mounts::NODES, nodes_with_mounts(facts).map(|it| it.len())),
+        logs: ready_pods::coverage(facts).map(|(seen, of)| Share { seen, of }).unwrap_or_default(),
+        stores: Share::at_most(SAMPLE, facts.list::<ObjectStore>(ns, Select::all()).map(<[_]>::len)),
+        quotas: Share::at_most(
+            SAMPLE,
+            obcs.map(|all| all.iter().filter(|it| bucket_quota_reached::has_quota(it)).count()),
+        ),
+        users: Share::at_most(SAMPLE, users.map(|all| all.iter().filter(|it| it.spec["quotas"].is_object()).count())),
+        lacks_snapshots: matches!(facts.list::<VolumeSnapshot>(None, Select::all()), Err(Gap::Unknown(_))),
         daemons: are_daemons_ready(facts).unwrap_or(false)
             && degraded.degradations.iter().all(|it| it.daemon.is_none()),
         pvcs: are_pvcs_bound(facts).unwrap_or(false) && !is_reported(findings, kinds::CLAIM),

@@ -61,6 +61,7 @@ pub struct Live {
     own_namespace: String,
     version: Option<String>,
     limits: Limits,
+    reads_app_logs: bool,
     discovery: OnceCell<Result<Discovered, Why>>,
     /// All events of type Warning; none where there are too many to read them all.
     warnings: OnceCell<Result<Option<Vec<Value>>, Why>>,
@@ -104,6 +105,7 @@ impl Live {
             own_namespace,
             version: None,
             limits,
+            reads_app_logs: true,
             discovery: OnceCell::new(),
             warnings: OnceCell::new(),
             nodes: OnceCell::new(),
@@ -121,6 +123,7 @@ impl Live {
             own_namespace: self.own_namespace.clone(),
             version: self.version.clone(),
             limits: self.limits,
+            reads_app_logs: self.reads_app_logs,
             discovery: self.discovery.clone(),
             warnings: OnceCell::new(),
             nodes: OnceCell::new(),
@@ -169,15 +172,21 @@ impl Live {
         })
     }
 
-    /// An inspection outside Rook's namespaces: the roles of `rbac` cover neither an application's log nor exec in Multus' pods.
-    fn is_optional(&self, fact: &Fact) -> bool {
-        let ns = match fact {
-            Fact::Socket { ns, command, daemon, .. } if crate::facts::query::command(command, daemon).is_some() => ns,
-            Fact::Inspect { ns, .. } | Fact::FileErrors { ns, .. } => ns,
-            _ => return false,
-        };
+    /// Whether it is the namespace of a diagnosed cluster or of its operator.
+    fn is_own(&self, ns: &String) -> bool {
         let clusters = self.clusters.read().unwrap_or_else(PoisonError::into_inner);
-        !clusters.iter().any(|cluster| !cluster.without_rook && [&cluster.ns, &cluster.operator_ns].contains(&ns))
+        clusters.iter().any(|cluster| [&cluster.ns, &cluster.operator_ns].contains(&ns))
+    }
+
+    /// An inspection in another namespace, such as that of Multus. It only explains a finding, and no role of `rbac` covers it.
+    fn is_optional(&self, fact: &Fact) -> bool {
+        match fact {
+            Fact::Socket { ns, command, daemon, .. } => {
+                crate::facts::query::command(command, daemon).is_some() && !self.is_own(ns)
+            }
+            Fact::Inspect { ns, .. } => !self.is_own(ns),
+            _ => false,
+        }
     }
 
     async fn nodes(&self) -> Result<Table, Why> {
@@ -197,6 +206,7 @@ impl Live {
             }
             Fact::OkToStop { ns, osds } => Answer::Text(self.ok_to_stop(ns, osds).await?),
             Fact::Log { ns, pod, container, previous } => Answer::Text(self.log(ns, pod, container, *previous).await?),
+            Fact::FileErrors { ns, .. } if !self.reads_app_logs && !self.is_own(ns) => return Err(Why::no_app_logs()),
             Fact::FileErrors { ns, pod, container, previous } => {
                 Answer::Text(file_errors::of(&self.log(ns, pod, container, *previous).await?))
             }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use rookdoctor_engine::check::{Activity, Confidence, Severity};
+use rookdoctor_engine::checks::csi::operation_pending::is_of_requests;
 use rookdoctor_engine::diagnosis::{Diagnosis, Placed, Status};
 use serde::Deserialize;
 
@@ -53,6 +54,7 @@ pub fn verdict(diagnosis: &Diagnosis) -> &'static str {
         Some(Severity::Critical) => "critical",
         Some(Severity::Warning) => "warning",
         _ if !diagnosis.degraded().degradations.is_empty() => "warning",
+        _ if diagnosis.findings.iter().any(|it| is_of_requests(it.check, &it.finding)) => "warning",
         _ if diagnosis.outcomes.iter().any(|outcome| outcome.status == Status::Unknown) => "unknown",
         _ => "healthy",
     }

@@ -14,7 +14,7 @@ use crate::exit::{Exit, Failed};
 use crate::facts::live::Options;
 use crate::facts::{Cluster, OPEN_AT_MOST};
 use crate::fix::goal::Goal;
-use crate::report::{CheckStatus, Document, Report, Verdict};
+use crate::report::{CheckStatus, Document, Report, Verdict, words};
 use crate::screen::Screen;
 
 /// The time of one look: that of a run without `--wait`.
@@ -167,7 +167,12 @@ fn state(report: &Report) -> String {
     let name = report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name));
     let blind = blind(report) > 0;
     let waits_for = report.only_degraded().map(|it| &it.waits_for);
-    format!("{name:?} {:?} {} {blind} {waits_for:?}", report.verdict, report.root_causes.join(" "))
+    format!(
+        "{name:?} {:?} {} {blind} {waits_for:?} {}",
+        report.verdict,
+        report.root_causes.join(" "),
+        report.only_waits()
+    )
 }
 
 fn line(report: &Report) -> String {
@@ -187,5 +192,9 @@ fn line(report: &Report) -> String {
     let left = report.findings.iter().filter(|finding| finding.counts()).count();
     let left = first.is_none().then(|| format!("{left} findings follow from what is suppressed")).filter(|_| left > 0);
     let degraded = report.only_degraded().map(|it| it.line(report).told(report.lang));
-    format!("{name}{}", [degraded, left, first, more, blind].into_iter().flatten().collect::<Vec<_>>().join(", "))
+    let waiting = words::waiting(report).map(|it| it.told(report.lang));
+    format!(
+        "{name}{}",
+        [degraded, waiting, left, first, more, blind].into_iter().flatten().collect::<Vec<_>>().join(", ")
+    )
 }

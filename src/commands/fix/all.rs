@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{Session, Went, one};
+use super::{Session, Went, one, verdict};
 use crate::check::{FixKind, Severity};
 use crate::checks::ceph::recent_crash;
 use crate::cli::Fix;
 use crate::commands::question::suppressions;
-use crate::diagnosis::{Diagnosis, Placed, Status};
+use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::{Exit, Failed};
 use crate::say;
 use crate::suppress::{self, Entry};
@@ -26,12 +26,10 @@ pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Ex
         let accepted = accepted(session, diagnosis)?;
         let roots: Vec<_> = roots.filter(|root| !accepted.iter().any(|entry| entry.names(&root.id))).collect();
         let Some(root) = roots.iter().find(|root| tried.insert(root.id.clone())) else {
-            let is_known =
-                diagnosis.cluster.is_some() && diagnosis.outcomes.iter().all(|it| it.status != Status::Unknown);
+            let reports = verdict::reports(session)?;
             if roots.is_empty() {
-                session.complain(&match diagnosis.degraded().degradations.first() {
-                    Some(state) => say!("there is no root cause to fix, but {}", state.summary),
-                    None if !is_known => say!("no fault was found, but some checks lacked data"),
+                session.complain(&match verdict::remains(&reports) {
+                    Some(remains) => remains,
                     None if tried.is_empty() => say!("there is nothing to fix"),
                     None => say!("no root cause is left"),
                 });
@@ -45,12 +43,9 @@ pub(super) async fn fix_all(session: &mut Session<'_>, flags: &Fix) -> Result<Ex
                     session.complain(&say!("`fix {}` fixes a note: {}", note.check.code, note.finding.summary));
                 }
             }
-            return Ok(if !roots.is_empty() {
-                unfinished
-            } else if is_known {
-                Exit::Healthy
-            } else {
-                Exit::Unknown
+            return Ok(match verdict::exit(&reports) {
+                Exit::FixNotApplied => unfinished,
+                exit => exit,
             });
         };
         let answers = answers.get_or_insert_with(|| session.assign(flags, &roots)).of(root);

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::super::opening::or_interrupt;
-use super::{Session, past};
+use super::{Session, past, verdict};
 use crate::check::{FixKind, Severity};
 use crate::clean::{self, clean};
 use crate::diagnosis::{Diagnosis, Placed};
@@ -22,6 +22,10 @@ use crate::shell::quoted;
 struct Document {
     api_version: ApiVersion,
     kind: &'static str,
+    exit_code: u8,
+    /// Why the cluster is not healthy, if no item says so.
+    #[serde(skip)]
+    remains: Option<Text>,
     /// Fixes that were broken off: they come first, `fix finish ID` or `fix undo ID`.
     unfinished: Vec<String>,
     items: Vec<Item>,
@@ -55,26 +59,28 @@ pub(super) async fn list(session: &Session<'_>) -> Result<Exit, Failed> {
         let others = (0..diagnosis.findings.len()).filter(|at| !diagnosis.is_root(*at));
         for at in roots.chain(others) {
             let placed = &diagnosis.findings[at];
-            // Advice, and what only follows from another fault and needs a person, are no fixes at hand.
-            let by_hand = placed.finding.remedy.fix == FixKind::Guided && diagnosis.is_root(at);
-            if placed.finding.remedy.fix == FixKind::Auto || by_hand {
+            // What only follows from another fault and needs a person is no fix at hand.
+            if placed.finding.remedy.fix == FixKind::Auto || diagnosis.is_root(at) {
                 items.push(or_interrupt(item(session, diagnosis, placed)).await?);
             }
         }
     }
-    let unfinished = match session.opened.live() {
+    let unfinished: Vec<String> = match session.opened.live() {
         Some(_) => {
             let history = session.journal.history()?;
             session.diagnoses.iter().filter_map(|it| past::open(&history, it)).map(|run| run.id.clone()).collect()
         }
         None => Vec::new(),
     };
-    let document = Document { api_version: ApiVersion::V1, kind: "FixList", unfinished, items };
+    let reports = verdict::reports(session)?;
+    let exit = if unfinished.is_empty() { verdict::exit(&reports) } else { Exit::FixNotApplied };
+    let remains = verdict::remains(&reports).filter(|_| reports.iter().all(|it| it.root_causes.is_empty()));
+    let document =
+        Document { api_version: ApiVersion::V1, kind: "FixList", exit_code: exit.code(), remains, unfinished, items };
     super::super::print(session.screen, session.cli.output.output, &document, |it| {
         human(it, session.screen.width, session.lang)
     })?;
-    let seen = session.diagnoses.iter().any(|diagnosis| diagnosis.cluster.is_some());
-    Ok(if seen { Exit::Healthy } else { Exit::Unknown })
+    Ok(exit)
 }
 
 async fn item(session: &Session<'_>, diagnosis: &Diagnosis, placed: &Placed) -> Result<Item, Failed> {
@@ -87,6 +93,9 @@ async fn item(session: &Session<'_>, diagnosis: &Diagnosis, placed: &Placed) -> 
         }
         _ if placed.finding.remedy.fix != FixKind::Auto && can_apply(placed) => {
             (FixKind::Auto, placed.finding.remedy.summary.clone(), None, Vec::new())
+        }
+        _ if placed.finding.remedy.fix == FixKind::Advice => {
+            (FixKind::Advice, placed.finding.remedy.summary.clone(), None, Vec::new())
         }
         _ => (FixKind::Guided, placed.finding.remedy.summary.clone(), None, Vec::new()),
     };
@@ -116,7 +125,9 @@ async fn item(session: &Session<'_>, diagnosis: &Diagnosis, placed: &Placed) -> 
 fn human(document: &Document, width: usize, lang: Lang) -> String {
     let mut page = Page::new(width);
     let (tool, hand): (Vec<&Item>, Vec<&Item>) = document.items.iter().partition(|item| item.fix == FixKind::Auto);
-    if document.items.is_empty() {
+    if let Some(remains) = &document.remains {
+        page.hang(&[], Ink::Plain, &clean(&remains.told(lang), clean::SENTENCE));
+    } else if document.items.is_empty() {
         let nothing = match document.unfinished.as_slice() {
             [] => say!("there is nothing to fix"),
             [id, ..] => say!("nothing to fix except what {} left unfinished", id),

@@ -87,8 +87,11 @@ async fn check(cli: &Cli, flags: &Rbac) -> Result<Checked, Failed> {
     let live = connected(&cli.source.options(), cli.source.timeout).await?;
     let places = places(cli, flags, &live).await?;
     let served = served(&live, end).await;
-    let wanted: BTreeSet<(Role, Permission)> =
-        places.iter().flat_map(|places| wanted(flags, places)).filter(|(_, one)| is_served(one, &served)).collect();
+    let wanted: BTreeSet<(Role, Permission)> = places
+        .iter()
+        .flat_map(|places| wanted(cli, flags, places))
+        .filter(|(_, one)| is_served(one, &served))
+        .collect();
     // A user who cannot read everywhere may still have access where needed.
     let narrow = places
         .iter()
@@ -105,7 +108,7 @@ async fn check(cli: &Cli, flags: &Rbac) -> Result<Checked, Failed> {
         kind: "PermissionCheck",
         user: user.map(|user| clean(&user, SENTENCE)),
         exit_code: Exit::Healthy.code(),
-        command: places.first().map(|places| command(flags, places)).unwrap_or_default(),
+        command: places.first().map(|places| command(cli, flags, places)).unwrap_or_default(),
         namespaces: namespaces.into_iter().collect(),
         rules,
     };
@@ -127,11 +130,11 @@ async fn places(cli: &Cli, flags: &Rbac, live: &Live) -> Result<Vec<Places>, Fai
     Ok(if places.is_empty() { vec![found::likely(cli, &flags.also)] } else { places })
 }
 
-/// Pod exec is always checked, because a diagnosis would use it. Watch permission is optional: `watch` then lists
-/// periodically.
-fn wanted(flags: &Rbac, places: &Places) -> Vec<(Role, Permission)> {
+/// Pod exec and the logs of applications are checked, because a diagnosis would use them. Watch permission is optional:
+/// `watch` then lists periodically.
+fn wanted(cli: &Cli, flags: &Rbac, places: &Places) -> Vec<(Role, Permission)> {
     let roles = [Role::Read, Role::Exec].into_iter().chain(flags.fix.then_some(Role::Fix));
-    let roles = roles.chain(flags.probe.then_some(Role::Probe));
+    let roles = roles.chain(flags.probe.then_some(Role::Probe)).chain((!cli.source.no_app_logs).then_some(Role::Logs));
     let of = |role| permissions(role, places, reach(flags)).into_iter().map(move |permission| (role, permission));
     roles.flat_map(of).filter(|(_, permission)| permission.verb != "watch").collect()
 }
@@ -186,11 +189,12 @@ fn asked(role: Role, permission: &Permission, places: &[Places], reach: Reach, a
 }
 
 /// Command that prints the first cluster's roles.
-fn command(flags: &Rbac, places: &Places) -> String {
+fn command(cli: &Cli, flags: &Rbac, places: &Places) -> String {
     let Places { cluster, operator, .. } = places;
     let mut command = "kubectl rookdoctor rbac".to_owned();
     let given = [
         (!flags.fix && !flags.probe, "--exec"),
+        (!cli.source.no_app_logs && !flags.namespace_only, "--app-logs"),
         (flags.fix, "--fix"),
         (flags.probe, "--probe"),
         (flags.namespace_only, "--namespace-only"),
@@ -225,7 +229,7 @@ fn human(checked: &Checked, width: usize, all_codes: bool) -> String {
         return page.finish();
     }
     page.line("", Ink::Bold, &format!("{user} lacks {lacking} of {all} permissions for {namespaces}"));
-    for role in [Role::Read, Role::Exec, Role::Fix, Role::Probe] {
+    for role in [Role::Read, Role::Exec, Role::Logs, Role::Fix, Role::Probe] {
         let mut lacking = checked.lacking().filter(|rule| rule.role == role).peekable();
         if lacking.peek().is_some() {
             page.heading(title(role));
@@ -242,6 +246,7 @@ fn title(role: Role) -> &'static str {
     match role {
         Role::Read => "TO READ",
         Role::Exec => "TO ASK CEPH (OPTIONAL: IT REACHES KEYRINGS)",
+        Role::Logs => "TO READ THE LOGS OF APPLICATIONS (OR PASS --no-app-logs)",
         Role::Fix => "TO FIX",
         Role::Probe => "TO PROBE WITH PODS OF ITS OWN",
     }

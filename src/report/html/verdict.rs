@@ -79,6 +79,9 @@ fn summary(part: &Part<'_>) -> Markup {
             p.next { (line) }
         }
         p.note { (lead(report)) }
+        @if let Some(line) = report.coverage_line() {
+            p.note { (told(&line)) }
+        }
         (facts(part.report))
         @for note in &part.report.notes {
             p.note { (note) }
@@ -91,9 +94,13 @@ fn summary(part: &Part<'_>) -> Markup {
 
 /// `1 root cause (OVN007), 12 consequences; 1 check lacked data`
 fn lead(report: &Report) -> String {
-    let said: Vec<Text> = [causes(report), blindness(report), counted(report)].into_iter().flatten().collect();
+    let said: Vec<Text> = [causes(report), crate::report::words::waiting(report), blindness(report), counted(report)]
+        .into_iter()
+        .flatten()
+        .collect();
     match (said.is_empty(), report.verdict) {
         (false, _) => words::told(&say!("{}", clauses(said))),
+        (true, Verdict::Healthy) if report.sampled().is_some() => words::told(&say!("No root cause was found.")),
         (true, Verdict::Healthy) => words::told(&say!("Every check completed, and nothing is wrong.")),
         (true, Verdict::Warning) => words::told(&say!("No root cause was found.")),
         (true, _) => words::told(&say!("See below for what could not be seen.")),

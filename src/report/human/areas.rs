@@ -64,6 +64,7 @@ impl State {
         for finding in report.findings.iter().filter(|finding| finding.area == area.prefix()) {
             match finding.severity {
                 _ if finding.suppressed.is_some() => state.suppressed += 1,
+                _ if report.waiting.contains(&finding.id) => state.warning += 1,
                 Severity::Critical => state.critical += 1,
                 Severity::Warning => state.warning += 1,
                 Severity::Info => state.info += 1,

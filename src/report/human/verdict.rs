@@ -2,12 +2,13 @@
 
 use crate::lang::{Text, clauses};
 use crate::page::{Ink, Page};
-use crate::report::words::{blindness, causes, counted, full_name, nothing_seen};
+use crate::report::words::{blindness, causes, counted, full_name, nothing_seen, waiting};
 use crate::report::{Report, Verdict, headline};
 use crate::say;
 
 pub(super) fn verdict_of(report: &Report) -> (Ink, &'static str, String) {
     let (ink, mark) = match report.verdict {
+        Verdict::Healthy if report.sampled().is_some() => (Ink::Info, "i"),
         Verdict::Healthy => (Ink::Good, "✔"),
         Verdict::Warning => (Ink::Warning, "▲"),
         Verdict::Critical => (Ink::Critical, "✖"),
@@ -21,7 +22,8 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
     let name = report.cluster.as_ref().map_or_else(|| nothing_seen(report), |it| say!("{}", full_name(it)));
     let asked = (headline::is_partial(report) && report.cluster.is_some()).then(|| headline::asked(report));
     let degraded = report.only_degraded().map(|it| it.line(report));
-    let said = [degraded, causes(report), blindness(report), counted(report), asked];
+    let sampled = report.sampled().filter(|_| report.verdict == Verdict::Healthy);
+    let said = [degraded, causes(report), waiting(report), blindness(report), counted(report), asked, sampled];
     let said: Vec<Text> = said.into_iter().flatten().collect();
     let said = if said.is_empty() { name } else { say!("{}: {}", name, clauses(said)) };
     let first = [(ink, mark), (Ink::Plain, " "), (ink, word.as_str()), (Ink::Plain, "  ")];

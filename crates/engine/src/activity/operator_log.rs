@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::{events, repaired, retries};
 use crate::check::Activity;
 use crate::components::refusal::{granted, refusal};
-use crate::components::rollout::RECONCILE_ENDS;
+use crate::components::rollout::{RECONCILE_ENDS, is_only_cluster};
 use crate::facts::{Facts, Gap, Log, LogLine, optional};
 use crate::status::message;
 
@@ -43,7 +43,7 @@ impl OperatorLog {
             }
         }
         // With several clusters, it may have been another one's reconcile.
-        let is_alone = facts.ceph_clusters().is_ok_and(|clusters| clusters.len() == 1);
+        let is_alone = is_only_cluster(facts).unwrap_or(false);
         let checked = facts.ceph_cluster().ok().and_then(|cluster| cluster.status.ceph.last_checked.parse().ok());
         let alive = log.lines.iter().rev().find_map(|line| line.at).max(checked);
         reconciles.retain(|_| is_alone);

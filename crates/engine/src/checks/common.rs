@@ -32,7 +32,6 @@ pub(crate) mod osd_removal;
 pub(crate) mod osds;
 pub mod placement;
 pub(crate) mod probes;
-pub mod quantity;
 pub(crate) mod recovery;
 pub(crate) mod refusal;
 pub(crate) mod rollout;
@@ -42,8 +41,10 @@ pub(crate) mod shared_ports;
 pub(crate) mod slow_ops;
 pub(crate) mod storage_class;
 pub(crate) mod taints;
+pub(crate) mod unrecorded;
 pub(crate) mod webhooks;
 pub(crate) mod workloads;
 
 pub use crate::components::operator;
+pub use crate::components::quantity;
 pub(crate) use crate::components::{csi_plugins, failures, gateway_logs, hostnames, maintenance, pods, standalone_csi};

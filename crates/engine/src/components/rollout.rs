@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::operator::OPERATOR;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, LogLine, optional};
+use crate::facts::{Facts, Gap, LogLine, Select, optional};
 use crate::objects::kube::{Condition, condition};
 use crate::objects::rook::CephCluster;
 use crate::time;
@@ -35,6 +35,16 @@ pub(crate) fn progressing(cluster: &CephCluster) -> Option<&Condition> {
     condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True")
 }
 
+/// Whether the operator's log can be about no other CephCluster. With `-n`, the diagnosis itself lists only one namespace.
+pub(crate) fn is_only_cluster(facts: &Facts<'_>) -> Result<bool, Gap> {
+    let own = facts.as_recorded(Facts::ceph_clusters)?;
+    let all = match facts.namespace() {
+        Some(_) => optional(facts.fresh().list::<CephCluster>(None, Select::all()))?,
+        None => Some(own),
+    };
+    Ok(all.is_some_and(|it| it.len() == 1))
+}
+
 pub(crate) struct Replaced(Vec<Update>);
 
 struct Update {
@@ -50,7 +60,7 @@ impl Replaced {
         let Some(operator) = operator else { return Ok(Self(Vec::new())) };
         let log = optional(facts.log(&operator.ns, &operator.name, OPERATOR))?;
         let age = |line: &LogLine| Some(facts.now().duration_since(line.at?));
-        let (ns, is_only) = (&facts.cluster()?.ns, facts.as_recorded(Facts::ceph_clusters)?.len() == 1);
+        let (ns, is_only) = (&facts.cluster()?.ns, is_only_cluster(facts)?);
         let recent =
             log.iter().flat_map(|log| &log.lines).filter(|line| age(line).is_some_and(|it| it < time::POD_START));
         let lines = recent.filter(|line| is_of(&line.text, ns, is_only));

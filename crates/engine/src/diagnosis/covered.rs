@@ -3,6 +3,7 @@
 
 use crate::check::{Activity, Check, Finding, ObjectRef, Place, Severity};
 use crate::checks::common::failed;
+use crate::checks::csi::operation_pending::OVERDUE;
 use crate::state::{Reach, State};
 
 type Found = (&'static Check, Finding);
@@ -29,7 +30,14 @@ pub(super) fn indices(findings: &[Found], checks: &[&Check]) -> Vec<usize> {
             || own.at.iter().filter_map(Place::as_node).any(|it| nodes.contains(&it))
             || objects.all(|object| others.iter().any(|it| is_about(it, object)))
     };
-    let is_needless = |it: &Found| is_status(it) && (is_covered(&it.1) || is_skipped(&it.1, checks));
+    // A fault is reported for a group of objects, and may name only some of them.
+    let is_reported = |own: &Finding| {
+        let mut faults = findings.iter().filter(|(check, it)| !check.about_sight && it.severity > Severity::Info);
+        own.detail.as_deref() == Some(OVERDUE)
+            && faults.any(|(_, it)| own.objects.iter().any(|object| is_about(it, object)))
+    };
+    let is_needless =
+        |it: &Found| is_status(it) && (is_covered(&it.1) || is_reported(&it.1) || is_skipped(&it.1, checks));
     (0..findings.len()).filter(|&at| is_needless(&findings[at])).collect()
 }
 

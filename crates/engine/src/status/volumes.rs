@@ -1,11 +1,14 @@
 //! The status of PVCs, PVs, attachments and snapshots.
 
+use serde_json::Value;
+
 use super::error::{Error, is_copying, reports_progress};
 use super::{Phase, Status};
 use crate::check::{Evidence, ObjectRef};
+use crate::components::quantity;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
-use crate::objects::kube::{Claim, Event, Meta, PersistentVolume, Pod, VolumeAttachment};
+use crate::objects::kube::{Claim, Event, Meta, PersistentVolume, Pod, VolumeAttachment, condition};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::subject::Subject;
 use crate::{say, time};
@@ -17,14 +20,8 @@ pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
     let written = |path: &[&str]| meta.written_by(path).and_then(|it| it.time).max(meta.creation_timestamp);
     match status.phase.as_str() {
         _ if meta.deletion_timestamp.is_some() => Ok(terminating(facts, &ObjectRef::of::<Claim>(meta), meta)),
-        "Bound" => {
-            let is_resized = spec.resources.requests.get("storage") != status.capacity.get("storage");
-            let error = if is_resized { Error::of_events(facts, meta, facts.resize_events()?) } else { None };
-            Ok(match error {
-                Some(error) => Status::unfinished(facts, "Resizing", error.evidence.at, time::POD_START, Some(error)),
-                None => Status::current("Bound", written(&["f:status"])),
-            })
-        }
+        "Bound" if is_expanding(pvc) => expansion(facts, pvc),
+        "Bound" => Ok(Status::current("Bound", written(&["f:status"]))),
         "Lost" => Ok(Status::failed(say!("{}", "Lost"), None)),
         // It waits for neither a provisioner nor a pod.
         _ if !spec.volume_name.is_empty() => {
@@ -55,6 +52,35 @@ pub(super) fn pvc(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
             Ok(status)
         }
     }
+}
+
+/// Whether it requests more than it has.
+pub(crate) fn is_expanding(pvc: &Claim) -> bool {
+    let size = |it: Option<&Value>| quantity::bytes(&quantity::text(it?));
+    let sizes = size(pvc.spec.resources.requests.get("storage")).zip(size(pvc.status.capacity.get("storage")));
+    pvc.status.phase == "Bound" && sizes.is_some_and(|(requested, capacity)| requested > capacity)
+}
+
+fn expansion(facts: &Facts<'_>, pvc: &Claim) -> Result<Status, Gap> {
+    let meta = &pvc.metadata;
+    if let Some(error) = Error::of_events(facts, meta, facts.resize_events()?) {
+        return Ok(Status::unfinished(facts, "Resizing", error.evidence.at, time::POD_START, Some(error)));
+    }
+    let holds = |name| condition(&pvc.status.conditions, name).filter(|it| it.status == "True");
+    let Some(pending) = holds("FileSystemResizePending") else {
+        let requested = meta.written_by(&["f:spec", "f:resources", "f:requests", "f:storage"]).and_then(|it| it.time);
+        let since = requested.or_else(|| holds("Resizing")?.last_transition_time);
+        return Ok(Status::unfinished(facts, "Resizing", since, time::POD_START, None));
+    };
+    // The kubelet grows the filesystem, at a pod's next sync or when one mounts the volume.
+    let pods = facts.list::<Pod>(Some(&meta.namespace), Select::all())?;
+    let mut users = pods.iter().filter(|it| it.status.phase == "Running");
+    Ok(match users.any(|pod| pod.claims().any(|name| name == meta.name)) {
+        true => {
+            Status::unfinished(facts, "FileSystemResizePending", pending.last_transition_time, time::RECOVERY, None)
+        }
+        false => Status::new(Phase::Current, say!("Bound, and grows when a pod mounts it"), None),
+    })
 }
 
 fn terminating(facts: &Facts<'_>, object: &ObjectRef, meta: &Meta) -> Status {

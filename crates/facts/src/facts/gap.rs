@@ -51,6 +51,11 @@ impl Why {
         Self::NotOffered("no commands are run in pods (--no-exec)".into())
     }
 
+    /// Reason when the user chose not to read the logs of applications.
+    pub fn no_app_logs() -> Self {
+        Self::NotOffered("the logs of applications are not read (--no-app-logs)".into())
+    }
+
     /// Reason when the log ends with an error, and nothing shows how another attempt would end.
     #[doc(hidden)]
     pub fn not_retried() -> Self {

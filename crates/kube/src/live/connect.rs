@@ -54,6 +54,8 @@ pub struct Options {
     pub never_ask: bool,
     /// Run no commands in pods.
     pub no_exec: bool,
+    /// The logs of applications are not read.
+    pub no_app_logs: bool,
 }
 
 /// The names in a kubeconfig.
@@ -178,7 +180,8 @@ async fn unproved(options: &Options, directory: &Path) -> Result<(Live, String),
     let own_namespace = config.default_namespace.clone();
     let default_namespace = options.namespace.clone().unwrap_or_else(|| own_namespace.clone());
     let api = Api::new(open(config, limits.run).await?, !options.no_exec);
-    Ok((Live::new(api, context, (default_namespace, own_namespace), limits), server))
+    let live = Live::new(api, context, (default_namespace, own_namespace), limits);
+    Ok((Live { reads_app_logs: !options.no_app_logs, ..live }, server))
 }
 
 /// The context's name and configuration.

@@ -134,9 +134,13 @@ fn finding(object: ObjectRef, refused: &[Unknown]) -> Finding {
         1 => say!("1 read is not permitted: {}", missing),
         count => say!("{} reads are not permitted: {}", count, missing),
     };
-    let remedy = Remedy::proved(say!(
+    let grant = say!(
         "as an admin, with WHO set to the user that runs the diagnosis, create and bind these roles (for a service account write --serviceaccount=<namespace>:<name>)"
-    ));
+    );
+    let remedy = Remedy::proved(match refused.iter().any(|it| matches!(it.fact, Fact::FileErrors { .. })) {
+        true => say!("pass --no-app-logs to leave the logs of applications unchecked; or {}", grant),
+        false => grant,
+    });
     let remedy = roles.iter().enumerate().fold(remedy, |remedy, (number, ((ns, verbs), resources))| {
         remedy.steps(
             commands(ns, verbs, resources, number + 1)

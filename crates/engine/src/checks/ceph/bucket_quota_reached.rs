@@ -54,7 +54,7 @@ pub(super) fn sample<'s>(facts: &Facts<'s>) -> Result<impl Iterator<Item = &'s B
     Ok(facts.list::<BucketClaim>(None, Select::all())?.iter().filter(|it| has_quota(it)).take(SAMPLE))
 }
 
-fn has_quota(obc: &BucketClaim) -> bool {
+pub(crate) fn has_quota(obc: &BucketClaim) -> bool {
     let sets = |key: &&str| obc.spec.additional_config.contains_key(*key);
     obc.status.phase == "Bound" && is_name(&obc.spec.bucket_name) && OBJECT_QUOTAS.iter().chain(&SIZE_QUOTAS).any(sets)
 }

@@ -32,8 +32,12 @@ pub(crate) fn sample<'s>(facts: &Facts<'s>) -> Result<Each<&'s str, &'s [Mount]>
     facts.each(sampled_nodes(facts)?, |facts, node| on_node(facts, node))
 }
 
-/// First the nodes where volumes are attached, and among those where applications fail.
 pub(crate) fn sampled_nodes<'s>(facts: &Facts<'s>) -> Result<Vec<&'s str>, Gap> {
+    Ok(nodes_with_mounts(facts)?.into_iter().take(NODES).collect())
+}
+
+/// The nodes that may have mounts: first those where volumes are attached, and among those where applications fail.
+pub(crate) fn nodes_with_mounts<'s>(facts: &Facts<'s>) -> Result<Vec<&'s str>, Gap> {
     let failing = optional(both(troubles(facts, "Unhealthy"), troubles(facts, "BackOff")));
     let (((classes, pvcs), nodes), (attachments, failing)) = both(
         both(both(facts.storage_classes(), facts.claims()), facts.nodes()),
@@ -61,7 +65,6 @@ pub(crate) fn sampled_nodes<'s>(facts: &Facts<'s>) -> Result<Vec<&'s str>, Gap> 
         nodes.iter().filter(|node| has_volumes && node.is_ready()).map(|node| node.name.as_str()).collect();
     nodes.retain(|node| !are_listed || attached.contains(node) || failing.contains(node));
     nodes.sort_by_key(|node| (!attached.contains(node), !failing.contains(node)));
-    nodes.truncate(NODES);
     Ok(nodes)
 }
 

@@ -4,9 +4,9 @@ use super::support::errors::Cause;
 use super::{ceph_classes, claim_place, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::failed;
 use crate::checks::common::findings::{about, name_some};
-use crate::facts::{Cluster, Facts, Gap, Select, Unknown, Why, both, kinds, optional};
+use crate::checks::common::{failed, unrecorded};
+use crate::facts::{Cluster, Facts, Gap, Select, both, kinds, optional};
 use crate::lang;
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::references::{self, Referent, Wrong};
@@ -97,10 +97,10 @@ fn of_wrong_class(snapshot: &VolumeSnapshot, wrong: &Wrong) -> Finding {
     finding.lacks(Some(&[])).at([source(snapshot)]).since(snapshot.metadata.creation_timestamp)
 }
 
-/// Those of all namespaces. Recordings seldom hold them.
-pub(super) fn snapshots<'s>(facts: &Facts<'s>) -> Result<&'s [VolumeSnapshot], Gap> {
+/// Those of all namespaces.
+pub(crate) fn snapshots<'s>(facts: &Facts<'s>) -> Result<&'s [VolumeSnapshot], Gap> {
     match facts.as_recorded(|facts| facts.list(None, Select::all())) {
-        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => Ok(&[]),
+        Err(Gap::Unknown(unknown)) if !unrecorded::is_missed(facts, &unknown)? => Ok(&[]),
         read => read,
     }
 }

@@ -11,7 +11,7 @@ use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, Unknown, both, kinds};
 use crate::lang;
 use crate::objects::kube::VolumeAttachment;
-use crate::objects::kube::{Claim, Event, StorageClass};
+use crate::objects::kube::{Claim, Event, StorageClass, condition};
 use crate::reads::Reads;
 use crate::subject::Subject;
 use crate::{say, status};
@@ -29,7 +29,7 @@ check! {
     /// reports such events on the pod that uses the volume. Deleted PVCs that a pod keeps, if nothing is about to
     /// delete that pod; deleted PVCs and PVs that any finalizer has kept for fifteen minutes. Failing snapshots report their reason in the VolumeSnapshot's
     /// status; a failing clone is a PVC that stays Pending, which CSI010 reports. Also PVCs that are Lost, PVs that
-    /// are Failed, and VolumeAttachments whose deletion fails.
+    /// are Failed, VolumeAttachments whose deletion fails, and expansions that have had no answer for two minutes.
     ///
     /// # Why it matters
     /// A volume that cannot be deleted keeps using space in the pool, with no PVC to show it. A PVC that cannot be
@@ -119,8 +119,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The volumes of Ceph that may have failed without an Event.
 fn unfinished(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>, Gap> {
-    /// A row does not show that an attachment is being deleted, and more are too many to read whole.
-    const ATTACHMENTS: usize = 500;
     const SHOWN: usize = 8;
     let (classes, mut reads, mut all) = (ceph_classes(facts)?, Reads::default(), Vec::new());
     let is_own = |class: &str| classes.contains_key(class);
@@ -133,16 +131,33 @@ fn unfinished(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>
     let is_left = |pv: &&VolumeRow| pv.status == "Failed" || (pv.status == "Terminating" && !has_pvc(pv));
     let pvs = reads.take(facts.volumes()).into_iter().flatten().filter(|it| is_own(&it.storage_class)).filter(is_left);
     all.extend(pvs.take(SHOWN).map(|it| Subject::object(kinds::PERSISTENT_VOLUME, "", &it.name)));
-    if reads.take(facts.attachments()).is_some_and(|rows| (1..=ATTACHMENTS).contains(&rows.len())) {
+    all.extend(reads.take(expanding(facts)).into_iter().flatten());
+    // A row does not show that an attachment is being deleted.
+    if reads.take(facts.attachments()).is_some_and(|rows| !rows.is_empty()) {
         let attachments = reads.take(facts.list::<VolumeAttachment>(None, Select::all())).into_iter().flatten();
-        let deleted = attachments.filter(|it| {
+        let mut deleted = Vec::from_iter(attachments.filter(|it| {
             it.metadata.deletion_timestamp.is_some()
                 && classes.values().any(|class| class.provisioner == it.spec.attacher)
-        });
-        all.extend(deleted.take(SHOWN).map(|it| Subject::of::<VolumeAttachment>(&it.metadata)));
+        }));
+        deleted.sort_by_key(|it| it.metadata.deletion_timestamp);
+        all.extend(deleted.iter().take(SHOWN).map(|it| Subject::of::<VolumeAttachment>(&it.metadata)));
     }
     gaps.append(&mut reads.failed);
     reads.finish(all)
+}
+
+/// The PVCs of Ceph that request more than they have. A row does not show the request, and the Events expire.
+pub(super) fn expanding(facts: &Facts<'_>) -> Result<Vec<Subject>, Gap> {
+    let (rows, classes) = both(facts.claims(), ceph_classes(facts))?;
+    if !rows.iter().any(|it| it.status == "Bound" && classes.contains_key(it.storage_class.as_str())) {
+        return Ok(Vec::new());
+    }
+    let all = facts.list::<Claim>(None, Select::all())?.iter();
+    let own = all.filter(|it| classes.contains_key(it.spec.storage_class_name.as_str()) && status::is_expanding(it));
+    // Those that wait for the kubelet may only lack a pod.
+    let mut own = Vec::from_iter(own);
+    own.sort_by_key(|it| condition(&it.status.conditions, "FileSystemResizePending").is_some());
+    Ok(own.iter().map(|it| Subject::of::<Claim>(&it.metadata)).collect())
 }
 
 fn of_pod(event: &Event) -> bool {

@@ -35,7 +35,7 @@ check! {
     /// the filesystem's limit.
     ///
     /// Also the mounts that CSI027 inspects: one that is full or returns an error counts even if its pod is Ready. Of up to
-    /// eight that work, the Ready pod's log is read: repeated space or I/O errors about a path on the volume count too.
+    /// 96 that work, the Ready pod's log is read: repeated space or I/O errors about a path on the volume count too.
     ///
     /// # Why it matters
     /// The volume is created and mounted, and every Rook pod is healthy, so it looks like an application fault. Usually

@@ -1,13 +1,13 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
 use crate::checks::ceph::support::rule_limit;
-use crate::checks::common::failed;
 use crate::checks::common::failures::failing_from;
 use crate::checks::common::failures::{CONFLICT, Said, innermost, still_failing};
 use crate::checks::common::operator::operator_log;
+use crate::checks::common::{failed, unrecorded};
 use crate::checks::osd::osd_prepare_failed;
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
-use crate::facts::{Select, Unknown, Why, kinds};
+use crate::facts::{Select, Unknown, kinds};
 use crate::knowledge::{Failure, Step, first_complaints};
 use crate::lang::cause;
 use crate::objects::kube::condition;
@@ -87,6 +87,12 @@ fn is_first_try(facts: &Facts<'_>, said: &Said<'_>) -> Result<bool, Gap> {
 
 /// The resources that stay unfinished, with or without an error.
 fn failed_resources(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
+    let unfinished = unfinished_resources(facts, gaps)?;
+    failed::findings(facts, unfinished, gaps)
+}
+
+/// The resources of Rook and ceph-csi that are not ready, or are being deleted.
+pub(crate) fn unfinished_resources(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Subject>, Gap> {
     let (cluster, mut reads, mut unfinished) = (facts.cluster()?, Reads::default(), Vec::new());
     for &kind in kinds::ALL.iter().filter(|it| it.group.contains("ceph") && **it != kinds::CEPH_CLUSTER) {
         let is_of_operator = kind.group == kinds::DRIVER.group || kind == kinds::COSI_DRIVER;
@@ -101,9 +107,10 @@ fn failed_resources(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Fi
             all.filter(|it| it.meta.deletion_timestamp.is_some() || it.phase.is_some_and(|it| !READY.contains(&it)));
         unfinished.extend(all.map(|it| Subject::object(kind, &it.meta.namespace, &it.meta.name)));
     }
-    // Bundles of other tools hold only the kinds that are in use.
-    gaps.extend(reads.failed.drain(..).filter(|it| it.why != Why::NotCaptured && !metadata::is_optional(it)));
-    failed::findings(facts, reads.finish(unfinished)?, gaps)
+    for unknown in std::mem::take(&mut reads.failed).into_iter().filter(|it| !metadata::is_optional(it)) {
+        gaps.extend(reads.take(unrecorded::is_missed(facts, &unknown)).unwrap_or(true).then_some(unknown));
+    }
+    reads.finish(unfinished)
 }
 
 /// The operator's own error for why it currently cannot reconcile the CephCluster.

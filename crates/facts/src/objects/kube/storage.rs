@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{Meta, NameRef, Resources};
+use super::{Condition, Meta, NameRef, Resources};
 use crate::objects::address::is_masked_name;
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -101,6 +101,7 @@ pub struct ClaimStatus {
     pub phase: String,
     /// Current capacity, including `storage`.
     pub capacity: BTreeMap<String, Value>,
+    pub conditions: Vec<Condition>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

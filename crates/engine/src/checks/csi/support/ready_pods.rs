@@ -9,10 +9,11 @@ use crate::checks::csi::ceph_classes;
 use crate::facts::query::Mount;
 use crate::facts::{Fact, Facts, Gap, LogLine, Select, Unknown, both, kinds};
 use crate::objects::kube::{Claim, PersistentVolume, Pod};
+use crate::reads::Reads;
 use crate::time;
 
 /// A diagnosis reads the logs of at most this many pods.
-const PODS: usize = 8;
+const PODS: usize = 96;
 /// An error counts if it was logged in two different seconds of [`time::WRITE_REPEAT`], or this often.
 const BURST: usize = 10;
 const RUNNING_ON: &str = "status.phase=Running,spec.nodeName=";
@@ -33,29 +34,42 @@ pub fn is_of_sample(fact: &Fact) -> bool {
     matches!(fact, Fact::List { kind, select, .. } if *kind == kinds::POD && select.field.starts_with(RUNNING_ON))
 }
 
-/// The errors of a sample of the pods, and the reads that failed. A capture omits applications that work, and a role may deny their logs.
+/// The errors of a sample of the pods, and the reads that failed. A capture omits applications that work.
 pub(crate) fn logged_errors<'s>(facts: &Facts<'s>) -> Result<(Vec<LoggedError<'s>>, Vec<Unknown>), Gap> {
+    let (mut reads, sample) = (Reads::default(), in_turns(writable(facts)?.into_iter()));
+    let errors = sample.into_iter().filter_map(|(node, mount)| reads.take(of_mount(facts, node, mount)).flatten());
+    let errors = errors.collect();
+    let mut gaps = std::mem::take(&mut reads.failed);
+    gaps.retain(|it| {
+        !(is_unavailable(&it.why) && (is_of_sample(&it.fact) || matches!(it.fact, Fact::FileErrors { .. })))
+    });
+    reads.finish((errors, gaps))
+}
+
+/// Of the working mounts on the inspected nodes: for how many the pod's log was read, and how many there are.
+pub(crate) fn coverage(facts: &Facts<'_>) -> Result<(usize, usize), Gap> {
+    let all = writable(facts)?;
+    let count = all.len();
+    let sample = in_turns(all.into_iter()).into_iter();
+    Ok((sample.filter(|(node, mount)| of_mount(facts, node, mount).is_ok()).count(), count))
+}
+
+/// The working, writable mounts with their StorageClasses. Each volume comes once before any comes twice.
+fn writable<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s str, Mounted<'s>)>, Gap> {
     let (nodes, _) = mounts::readable_sample(facts)?;
     let all = nodes.into_iter().flat_map(|(node, all)| all.iter().map(move |mount| (node, mount)));
-    let working: Vec<Mounted<'s>> = all.filter(|(_, mount)| mounts::works(mount)).collect();
+    let mut working: Vec<Mounted<'s>> = all.filter(|(_, it)| mounts::works(it) && !it.is_read_only).collect();
     if working.is_empty() {
-        return Ok(Default::default());
+        return Ok(Vec::new());
     }
     let (pvcs, ceph) = both(facts.claims(), ceph_classes(facts))?;
     let of_ceph = pvcs.iter().filter(|row| ceph.contains_key(row.storage_class.as_str()));
-    let classes = of_ceph.map(|row| (row.volume.as_str(), row.storage_class.as_str())).collect();
-    let mut read = facts.each(sample(working, &classes), |facts, (node, mount)| of_mount(facts, node, mount))?;
-    read.blind.retain(|it| {
-        !(is_unavailable(&it.why) && (is_of_sample(&it.fact) || matches!(it.fact, Fact::FileErrors { .. })))
-    });
-    Ok((read.seen.into_iter().filter_map(|(_, error)| error).collect(), read.blind))
-}
-
-/// One mount of each volume in `classes`, from each StorageClass in turn.
-fn sample<'s>(mut mounts: Vec<Mounted<'s>>, classes: &BTreeMap<&str, &str>) -> Vec<Mounted<'s>> {
-    mounts.sort_by_key(|(_, it)| (&it.volume, it.is_read_only, &it.pod_uid));
-    mounts.dedup_by_key(|(_, it)| &it.volume);
-    in_turns(mounts.into_iter().filter_map(|it| Some((*classes.get(it.1.volume.as_str())?, it))))
+    let classes: BTreeMap<&str, &'s str> =
+        of_ceph.map(|row| (row.volume.as_str(), row.storage_class.as_str())).collect();
+    working.sort_by_key(|(_, it)| (&it.volume, &it.pod_uid));
+    let mut volumes = BTreeSet::new();
+    let (first, further): (Vec<_>, Vec<_>) = working.into_iter().partition(|(_, it)| volumes.insert(&it.volume));
+    Ok(first.into_iter().chain(further).filter_map(|it| Some((*classes.get(it.1.volume.as_str())?, it))).collect())
 }
 
 /// The first item of each group, then the second of each, up to [`PODS`].
@@ -140,7 +154,7 @@ mod tests {
 
     #[test]
     fn a_large_storage_class_does_not_fill_the_sample() {
-        let volumes = (0..20).map(|it| ("block", it)).chain([("files", 100)]);
-        assert_eq!(in_turns(volumes), [0, 100, 1, 2, 3, 4, 5, 6]);
+        let sample = in_turns((0..200).map(|it| ("block", it)).chain([("files", 1000)]));
+        assert_eq!((&sample[..4], sample.len()), (&[0, 1000, 1, 2][..], PODS));
     }
 }
