@@ -153,6 +153,7 @@ pub struct Report {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waiting: Vec<String>,
     /// How much of the daemons and of the applications' storage was seen to work.
+    #[serde(default)]
     pub(crate) coverage: Vec<coverage::Covered>,
     /// Ids of findings, best first.
     pub root_causes: Vec<String>,

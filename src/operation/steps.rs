@@ -141,8 +141,7 @@ pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyS
 /// Whether the remedy begins with a patch that sets all that this rollback sets, and more.
 pub(crate) fn includes_rollback(finding: &Finding, rollback: &RemedyStep) -> bool {
     let steps = finding.remedy.current_steps();
-    let first =
-        steps.iter().find(|it| !it.only_reads() && !it.is_for_another_install()).filter(|it| it.may_be_planned());
+    let first = steps.iter().find(|it| !it.only_reads() && !it.is_withdrawn()).filter(|it| it.may_be_planned());
     let (Some([Mutation::Edit(object, own)]), [Mutation::Edit(restored, old)]) =
         (first.map(Command::writes), rollback.command.writes())
     else {

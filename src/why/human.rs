@@ -13,8 +13,7 @@ use crate::report::human::format::severity;
 use crate::report::human::head::signs;
 use crate::report::human::{Look, cause, ending, tree, unseen};
 use crate::report::title::Title;
-use crate::report::words::count;
-use crate::report::{CheckStatus, Report, brief, headline};
+use crate::report::{Report, brief, headline};
 use crate::say;
 
 /// Findings beside the first; the rest is counted.

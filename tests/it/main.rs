@@ -94,6 +94,7 @@ mod timeline;
 mod tls;
 mod top;
 mod trace;
+mod verdicts;
 mod waiting;
 mod watch;
 mod why;

@@ -5,13 +5,13 @@ use std::process::Stdio;
 
 use clap::{CommandFactory, ValueEnum};
 use regex::Regex;
-use rookdoctor::cli::{self, Cli, Format};
+use rookdoctor::cli::{Cli, Format};
 use rookdoctor::facts::archive::Tree;
 use serde_json::{Value, json};
 
 use crate::agents::Agent;
 use crate::fixes::{Fixture, Ran, after, tree};
-use crate::support::in_parallel;
+use crate::support::{in_every_format, in_parallel};
 
 const TOKEN: &str = "zq81xxk";
 
@@ -100,20 +100,11 @@ impl Subject {
     fn outputs(&self) -> (Vec<Output>, Vec<Output>) {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().to_str().unwrap();
-        let mut lines = Vec::new();
-        for command in Cli::command().get_subcommands() {
-            for line in self.lines(command.get_name(), path) {
-                let formats = Format::value_variants().iter().filter_map(Format::to_possible_value);
-                let all = formats.map(|it| format!("{line} -o {}", it.get_name()));
-                let is_valid =
-                    |it: &String| cli::parse_invocation(format!("x {it}").split_whitespace().map(Into::into)).is_ok();
-                let valid = Vec::from_iter(all.filter(is_valid));
-                assert!(!valid.is_empty(), "{line}");
-                lines.extend(valid);
-            }
-        }
-        let (writers, readers): (Vec<_>, Vec<_>) =
-            lines.into_iter().partition(|it| it.starts_with("capture") || it.starts_with("publish"));
+        let cli = Cli::command();
+        let lines = cli.get_subcommands().flat_map(|it| self.lines(it.get_name(), path));
+        let (writers, readers): (Vec<_>, Vec<_>) = lines
+            .flat_map(|it| in_every_format(&it))
+            .partition(|it| it.starts_with("capture") || it.starts_with("publish"));
         let overwrite = |it: &String| if it.starts_with("capture") { format!("{it} --overwrite") } else { it.clone() };
         let mut printed = Vec::from_iter(writers.iter().map(|it| self.run(&overwrite(it))));
         printed.extend(in_parallel(&readers, |it| self.run(it)));

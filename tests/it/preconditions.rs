@@ -38,7 +38,7 @@ fn every_summary_states_why_a_step_is_held_back() {
     for (name, diagnosis) in DIAGNOSES.iter() {
         for remedy in diagnosis.findings.iter().map(|it| &it.finding.remedy) {
             let summary = remedy.summary.english();
-            for step in remedy.steps.iter().filter(|it| !it.is_for_another_install()) {
+            for step in remedy.steps.iter().filter(|it| !it.is_withdrawn()) {
                 for reason in reasons(step) {
                     // A rolling restart states it once for all mons.
                     let is_of_all_mons = reason.starts_with("if the mons keep their quorum without")

@@ -300,7 +300,7 @@ fn bad_files_say_what_is_wrong() {
 fn node(tree: Tree, name: &str) -> anyhow::Result<Answer> {
     let bundle = support::bundle(tree);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-    runtime.block_on(rookdoctor::preflight::node::ask_node(&bundle, &Scope::default(), name))
+    runtime.block_on(rookdoctor::preflight::node::ask_nodes(&bundle, &Scope::default(), &[name.to_owned()]))
 }
 
 fn codes(answer: &Answer) -> Vec<&'static str> {

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
+use clap::ValueEnum;
 use jiff::Timestamp;
+use rookdoctor::cli::{self, Format};
 use rookdoctor::diagnosis::{Diagnosis, places};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::{Cost, Source};
@@ -99,4 +101,13 @@ pub fn run_of(source: &dyn Source) -> Run {
         cost: Cost::default(),
         duration: Duration::ZERO,
     }
+}
+
+/// A command line with each `-o` that it accepts.
+pub fn in_every_format(line: &str) -> Vec<String> {
+    let formats = Format::value_variants().iter().filter_map(Format::to_possible_value);
+    let is_valid = |it: &String| cli::parse_invocation(format!("x {it}").split_whitespace().map(Into::into)).is_ok();
+    let valid = Vec::from_iter(formats.map(|it| format!("{line} -o {}", it.get_name())).filter(is_valid));
+    assert!(!valid.is_empty(), "{line}");
+    valid
 }

@@ -68,7 +68,7 @@ impl Procedure {
     /// The first step of each branch that the user may choose.
     pub fn options(&self) -> Vec<Step> {
         let firsts = self.branches.iter().map(|branch| &branch[0]);
-        firsts.filter(|it| it.is_optional() && !it.command.is_for_another_install()).cloned().collect()
+        firsts.filter(|it| it.is_optional() && !it.command.is_withdrawn()).cloned().collect()
     }
 
     /// The required branches, those with one of the chosen steps, and the steps that resume what these pause.

@@ -179,7 +179,7 @@ async fn shown(
     placed: &Placed,
     plan: &Plan,
 ) -> Result<Shown, Failed> {
-    let steps: Vec<ShownStep> = plan.steps.iter().map(|step| ShownStep::new(step, cluster)).collect();
+    let mut steps: Vec<ShownStep> = plan.steps.iter().map(|step| ShownStep::new(step, cluster)).collect();
     let fresh = session.fresh();
     let mut refusals = refusals(fresh.as_ref(), cluster, &plan.first_guards()).await;
     let needed = permissions(plan, cluster, fresh.server_version().as_deref());

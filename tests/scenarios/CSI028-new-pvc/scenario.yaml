@@ -13,4 +13,4 @@ add:
 expect:
   finds: [{code: CSI028, severity: info, says: [apps/orders]}]
   silent: [CSI010]
-  verdict: healthy
+  verdict: warning

@@ -16,7 +16,7 @@ use crate::shell::Command;
 
 /// What the steps of a remedy would make Rook overwrite. The buckets count only for its first or a required change.
 pub(super) fn of(facts: &Facts<'_>, steps: &[Command]) -> Result<Vec<Text>, Gap> {
-    let changes = steps.iter().filter(|it| !it.only_reads() && !it.is_for_another_install());
+    let changes = steps.iter().filter(|it| !it.only_reads() && !it.is_withdrawn());
     let mut advised = changes.clone().enumerate().filter(|(at, step)| *at == 0 || step.acts_now());
     let buckets = if advised.any(|(_, step)| provisions_buckets(step)) { bucket_policies(facts) } else { Ok(None) };
     let writes = changes.flat_map(Command::writes);

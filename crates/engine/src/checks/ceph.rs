@@ -8,7 +8,7 @@ pub mod endpoint_unreachable;
 pub mod gateway_down;
 pub mod health_code;
 pub mod insecure_auth;
-pub(crate) mod latent_risk;
+pub mod latent_risk;
 pub mod mds_down;
 pub mod mgr_down;
 pub mod mgr_module_error;

@@ -430,7 +430,7 @@ messages:
 - id: kube-ovn-noavailable-address
   says: 'NoAvailableAddress'
   means: the subnet or IPPool of the pod has no free address, or the fixed address it requests does not belong to it
-  cure: Delete IP objects whose pod is gone for good, or add a Subnet to the namespace. If v4availableIPs of the Subnet is not 0, restart Deployment kube-ovn-controller, which counts again.
+  cure: Add a Subnet to the namespace, or scale down the workload that holds the addresses. If v4availableIPs of the Subnet is not 0, restart Deployment kube-ovn-controller, which counts again.
   look: ['Subnet/{subnet} status.v4availableIPs', 'Subnet/{subnet} spec.cidrBlock']
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'for an IP object whose pod is gone for good'}

@@ -51,7 +51,7 @@ fn with_choices(steps: &[Command]) -> Vec<(&Command, Option<&str>)> {
         if !step.follows() {
             choice = step.precondition.as_deref();
         }
-        if !step.only_reads() && !step.is_for_another_install() {
+        if !step.only_reads() && !step.is_withdrawn() {
             changes.push((step, choice));
         }
     }

@@ -13,6 +13,7 @@ use serde::Serialize;
 pub use self::install::Install;
 pub use self::paste::{as_pasted, lines, lines_in};
 pub use self::purpose::Purpose;
+pub(in crate::action) use self::unnamed::withdraw_unnamed;
 use crate::action::{self, CephShell, Movement, Mutation, Verdict};
 use crate::hazard::{Current, Hazard};
 use crate::operation::Operation;
@@ -123,7 +124,7 @@ pub struct Command {
     /// The kind of volume or filesystem that it is for.
     volume: Option<&'static str>,
     install: Install,
-    is_for_another_install: bool,
+    withdrawn: Option<Withdrawn>,
     part: Part,
     is_declared: bool,
     is_from_untrusted_text: bool,
@@ -137,6 +138,13 @@ pub struct Command {
     restores: Option<Recorded>,
     verdict: Verdict,
     purpose: Option<Purpose>,
+}
+
+/// Why a step is neither shown nor offered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Withdrawn {
+    AnotherInstall,
+    UnnamedTarget,
 }
 
 impl From<Mutation> for Command {
@@ -163,7 +171,7 @@ impl Command {
             platform: Platform::Any,
             volume: None,
             install: Install::default(),
-            is_for_another_install: false,
+            withdrawn: None,
             part: Part::Cure,
             is_declared: true,
             is_from_untrusted_text: false,
@@ -286,13 +294,14 @@ impl Command {
 
     /// Decides whether it is for another install than this one. It stays if the next step cannot be understood without it.
     pub fn in_install(self, cluster: Install, next: Option<&Self>) -> Self {
-        let is_needed = next.is_some_and(|it| !it.is_for_another_install && (it.follows() || it.install.refers_back));
-        Self { is_for_another_install: !is_needed && self.install.excludes(cluster), ..self }
+        let is_needed = next.is_some_and(|it| !it.is_withdrawn() && (it.follows() || it.install.refers_back));
+        let is_excluded = !is_needed && self.install.excludes(cluster);
+        Self { withdrawn: self.withdrawn.or(is_excluded.then_some(Withdrawn::AnotherInstall)), ..self }
     }
 
     /// Such a step is neither shown nor offered. It keeps its number, as scripts choose the later ones by theirs.
-    pub fn is_for_another_install(&self) -> bool {
-        self.is_for_another_install
+    pub fn is_withdrawn(&self) -> bool {
+        self.withdrawn.is_some()
     }
 
     /// Marks a change that only prepares the cure, so that it is no plan by itself.
@@ -465,7 +474,7 @@ impl Command {
     /// `None` if no plan may have it.
     fn terms(&self) -> Option<Vec<action::Terms>> {
         let is_open = match &self.verdict {
-            _ if self.is_for_another_install => true,
+            _ if self.is_withdrawn() => true,
             Verdict::Unknown(all) => all.iter().any(|it| !it.is_guarded()),
             Verdict::False(it) => !it.is_guarded() || matches!(it, action::Precondition::DataFits(_)),
             Verdict::Unchecked | Verdict::Passed(_) => false,
@@ -475,7 +484,7 @@ impl Command {
 
     /// Whether it may be shown without a `#` to a person who has agreed to its precondition.
     pub fn is_runnable(&self) -> bool {
-        let is_safe = self.has_passed() && self.hazard().is_none() && !self.is_for_another_install;
+        let is_safe = self.has_passed() && self.hazard().is_none() && !self.is_withdrawn();
         self.only_reads() || (is_safe && self.placeholders().is_empty())
     }
 
@@ -585,7 +594,7 @@ mod tests {
     #[test]
     fn step_for_another_install_stays_if_the_next_refers_to_it() {
         let step = |clause: &str| Command::changes("a").when(clause).for_install(Install::of_clause(clause));
-        let is_dropped = |next| step("without Helm").in_install(Install::HELM, Some(&next)).is_for_another_install();
+        let is_dropped = |next| step("without Helm").in_install(Install::HELM, Some(&next)).is_withdrawn();
         let next = [step("otherwise"), step("the same for CSI"), Command::changes("b").after_that()];
         assert_eq!(next.map(is_dropped), [true, false, false]);
     }

@@ -1,6 +1,6 @@
 //! Renders every printed line: a read, or an action that has passed its check, as it is; anything else as a comment.
 
-use super::{Command, RunsOn};
+use super::{Command, RunsOn, Withdrawn};
 use crate::action::{Precondition, Verdict};
 use crate::lang::{Lang, Text, phrase};
 use crate::say;
@@ -16,11 +16,20 @@ impl RunsOn {
     }
 }
 
+impl Withdrawn {
+    fn text(self) -> Text {
+        match self {
+            Self::AnotherInstall => say!("not for this cluster"),
+            Self::UnnamedTarget => say!("this step is not offered, as its target was not read"),
+        }
+    }
+}
+
 impl Command {
     /// What keeps an action from being runnable, other than a hazard.
     pub fn doubt(&self) -> Option<Text> {
         match &self.verdict {
-            _ if self.is_for_another_install => Some(say!("not for this cluster")),
+            _ if self.is_withdrawn() => self.withdrawn.map(Withdrawn::text),
             Verdict::Unknown(all) => {
                 all.iter().map(|it| it.condition()).reduce(|one, next| say!("{}, and {}", one, next))
             }
@@ -50,7 +59,7 @@ impl Command {
     #[doc(hidden)]
     pub fn refusal(&self) -> Option<Text> {
         let Verdict::False(precondition) = &self.verdict else { return None };
-        (!self.is_for_another_install).then(|| match &self.precondition {
+        (!self.is_withdrawn()).then(|| match &self.precondition {
             Some(when) => say!("The step \"{}\" is not safe now, as {}", phrase(when), precondition.harm()),
             None => say!("A later step is not safe now, as {}", precondition.harm()),
         })
@@ -67,6 +76,9 @@ impl Command {
     }
 
     pub(super) fn line_in(&self, lang: Lang) -> String {
+        if let Some(why @ Withdrawn::UnnamedTarget) = self.withdrawn {
+            return format!("# {}", why.text().told(lang));
+        }
         let mut on = self.runs_on.remote().map(|it| it.told(lang));
         // A line that came without a declaration may be a comment already.
         if !self.is_declared && self.precondition.is_none() && self.text.starts_with('#') {
