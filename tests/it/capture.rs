@@ -123,6 +123,11 @@ fn compared(tree: Tree, faults: &Faults, all: bool) -> (Vec<String>, Captured) {
     assert!(double.requests().iter().all(|request| !is_secret(request)), "{:?}", double.requests());
     let recorded = runtime().block_on(report(&recorded(&captured, now), &namespace));
     let mut found = Vec::new();
+    let (mut live, mut recorded) = (live, recorded);
+    // A capture omits the logs of applications that work, and must not call them verified.
+    for report in [&mut live, &mut recorded].into_iter().flat_map(|it| it.as_array_mut().unwrap()) {
+        report["coverage"].as_array_mut().unwrap().retain(|it| it["what"] != "application-logs");
+    }
     differences("", &live, &recorded, &mut found);
     (found, captured)
 }

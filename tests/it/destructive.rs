@@ -128,9 +128,8 @@ fn every_command_reports_a_confirmed_cleanup_in_every_format() {
             }
             assert!(ran.says("OPR006") || ran.says("wipes its disks"), "{command} {format}: {ran:?}");
             assert!(command == "fix" || ran.code != Some(0), "{command} {format}: {ran:?}");
-            let sets =
-                |line: &&str| line.contains("kubectl") && line.contains(" patch ") && line.contains(CLEANUP.value);
-            assert_eq!(ran.stdout.lines().find(sets), None, "{command} {format}");
+            let sets = |line: &&str| line.split_once(" patch ").is_some_and(|(_, it)| it.contains(CLEANUP.value));
+            assert_eq!(ran.stdout.split(['\n', '<']).find(sets), None, "{command} {format}");
         }
     });
 }

@@ -7,6 +7,7 @@ use rookdoctor::diagnosis::Diagnosis;
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::knowledge::{self, Words};
 use rookdoctor::shell::Command;
+use rookdoctor_scenarios::happens::edit::add;
 use serde_json::{Map, json};
 
 use crate::actions::captures;
@@ -122,4 +123,14 @@ fn fix_plans_a_reweight_only_if_it_is_known_to_fit() {
     let tree = tree("OSD018-weight-of-zero");
     assert_ne!(kind(without_ceph_maps(&tree)), "Plan");
     assert_eq!(kind(tree), "Plan");
+}
+
+#[test]
+fn class_of_a_second_cluster_keeps_its_cluster_id() {
+    let mut tree = tree("CSI008-class-of-an-unknown-cluster");
+    let second = json!({"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster", "spec": {"external": {"enable": true}},
+        "metadata": {"name": "storage", "namespace": "storage"}, "status": {"phase": "Connected"}});
+    add(&mut tree, "namespaces/storage/ceph.rook.io/cephclusters.yaml", &[second]).unwrap();
+    let ran = Fixture::serve(tree).run("-n rook-ceph -v --only CSI008");
+    assert!(ran.says("is of the CephCluster in storage") && !ran.says("kubectl replace"), "{ran:?}");
 }

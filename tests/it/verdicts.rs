@@ -65,7 +65,7 @@ fn waiting_request_gets_no_all_clear() {
 fn critical_cause_without_a_plan_gets_no_all_clear() {
     assert_no_all_clear(
         &Fixture::serve(capture("mds-label-after-outage")),
-        &questions("cephcluster/rook-ceph", "node1"),
+        &questions("cephfilesystem/shared", "node1"),
     );
 }
 

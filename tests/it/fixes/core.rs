@@ -220,12 +220,12 @@ fn what_is_asked_for_wrongly_is_said() {
     let bed = bed();
     for (arguments, code, said) in [
         ("fix NOPE001", 64, "no check or area is called"),
-        ("fix NET007", 0, "NET007 found nothing: there is nothing to fix"),
+        ("fix NET007", 5, "the cluster has another root cause, OVN007"),
         ("fix OVN007 --object Pod/other", 64, "OVN007 finds nothing about Pod/other; there is OVN007/Pod"),
         ("fix --object Pod/x", 64, "required"),
         ("fix OVN007 --cluster-name other", 3, "no CephCluster is named \"other\"; there is rook-ceph/rook-ceph"),
         ("fix OVN007 -n elsewhere", 3, "OVN007 was not asked: there is no CephCluster"),
-        ("fix EXT001", 0, "EXT001 does not apply here"),
+        ("fix EXT001", 5, "EXT001 does not apply here"),
         ("fix undo 2020", 64, "no fix has the id"),
         ("fix OVN007 --only NET", 64, "--only belongs to `diagnose`"),
         ("fix OVN007 --script --yes", 64, "cannot be used with"),
@@ -241,7 +241,7 @@ fn what_is_asked_for_wrongly_is_said() {
 fn the_list_tells_what_is_at_hand() {
     let bed = bed();
     let list = bed.run("fix -o json");
-    assert_eq!(list.code, Some(0), "{list:?}");
+    assert_eq!(list.code, Some(5), "{list:?}");
     let list = list.json();
     let item = &list["items"][0];
     assert_eq!((&item["code"], &item["fix"], &item["risk"]), (&json!("OVN007"), &json!("auto"), &json!("disruptive")));
@@ -275,7 +275,7 @@ fn a_program_reads_one_document() {
     let one = bed.run("fix OPR006/Deployment/rook-ceph/rook-ceph-osd-7 -o json").json();
     assert_eq!(one["finding"], "OPR006/Deployment/rook-ceph/rook-ceph-osd-7");
     let none = bed.run("fix NET007 -o json");
-    assert_eq!((none.code, &none.json()["items"]), (Some(0), &json!([])), "{none:?}");
+    assert_eq!((none.code, &none.json()["items"]), (Some(5), &json!([])), "{none:?}");
 }
 
 /// An interrupted verification can be run later.

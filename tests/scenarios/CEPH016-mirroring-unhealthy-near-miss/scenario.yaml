@@ -19,6 +19,7 @@ patch:
               filesystems:
                 - {filesystem_id: 1, name: shared, directory_count: 3, peers: [{uuid: 1a2b, remote: {cluster_name: site-b, fs_name: shared}, stats: {failure_count: 2, recovery_count: 2}}, {uuid: 3c4d, remote: {cluster_name: site-c, fs_name: shared}}]}
 add:
+  - {path: namespaces/rook-ceph/ceph.rook.io/cephfilesystemmirrors.yaml, objects: []}
   - path: namespaces/rook-ceph/core/pods.yaml
     objects:
       - apiVersion: v1

@@ -32,5 +32,6 @@ write:
     metadata: {name: openshift-storage.noobaa.io}
     provisioner: openshift-storage.noobaa.io/obc
 expect:
-  verdict: healthy
+  verdict: warning
+  roots: []
   silent: [CEPH018]

@@ -11,4 +11,5 @@ add:
 happens:
 - event: {about: PersistentVolumeClaim/apps/orders, reason: ProvisioningFailed, since: 4m, last: 45s, count: 6, message: "rpc error: code = Aborted desc = clone from snapshot is pending"}
 expect:
-  verdict: healthy
+  verdict: warning
+  roots: []

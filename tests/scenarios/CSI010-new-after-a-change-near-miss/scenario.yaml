@@ -13,4 +13,5 @@ write:
 expect:
   finds: [{code: CSI028, severity: info}]
   silent: [CSI010]
-  verdict: healthy
+  verdict: warning
+  roots: []

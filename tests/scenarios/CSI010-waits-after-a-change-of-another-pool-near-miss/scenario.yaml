@@ -11,5 +11,6 @@ add:
 write:
   rookdoctor/exec/rook-ceph/rook-ceph-mon-a-wt489lnbzf-ql2g7/mon/inspect_history.stdout: '[{"at": "2024-07-09T07:51:50Z", "kind": "config", "name": "osd", "field": "osd_scrub_begin_hour", "old": null, "new": "1", "by": "client.admin at 10.244.1.6"}, {"at": "2024-07-09T07:51:50Z", "kind": "pool", "name": ".mgr", "field": "min_size", "old": "3", "new": "2", "by": "client.admin at 10.244.1.6"}]'
 expect:
-  verdict: healthy
+  verdict: warning
+  roots: []
   silent: [CSI010]

@@ -14,5 +14,6 @@ add:
         spec: {source: {persistentVolumeClaimName: data-postgres-0}, volumeSnapshotClassName: csi-rbdplugin-snapclass}
         status: {readyToUse: false, error: {message: "Failed to check and update snapshot content: failed to take snapshot of the volume 0001-0009-rook-ceph-0000000000000002-1: \"rpc error: code = Internal desc = rbd: ret=-1, Operation not permitted\""}}
 expect:
-  verdict: healthy
+  verdict: warning
+  roots: []
   silent: [CSI023]

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 use anstream::adapter::strip_str;
-use regex::Regex;
+use regex::{Captures, Regex};
 
 use crate::facts::file_errors;
 
@@ -69,7 +69,10 @@ impl Patterns {
 pub fn excerpt(message: &str) -> String {
     let (Some(patterns), Some(phrases)) = (PATTERNS.as_ref(), PHRASES.as_ref()) else { return GAP.into() };
     let message = String::from_iter(strip_str(message).flat_map(str::chars).take(LONGEST));
-    let message = patterns.request.replace_all(&message, GAP.to_string());
+    let message = patterns.request.replace_all(&message, |it: &Captures<'_>| match it[0].contains("://") {
+        true => "<url>".to_owned(),
+        false => GAP.to_string(),
+    });
     let mut is_kept = vec![true; message.len()];
     for word in patterns.word.find_iter(&message).filter(|it| !patterns.is_known(it.as_str())) {
         is_kept[word.range()].fill(false);
@@ -102,7 +105,7 @@ mod tests {
                 r#"open() "/srv/a" failed (13: Permission denied), client: 10.0.0.1, request: "GET /u/anna?k=1 HTTP/1.1""#,
                 r#"open() "/srv/a" failed (13: Permission denied), client: …""#,
             ),
-            ("\u{1b}[31mdisk full\u{1b}[0m 张伟 https://a.example/anna", "disk full …"),
+            ("\u{1b}[31mdisk full\u{1b}[0m 张伟 https://a.example/anna", "disk full … <url>"),
             ("RedisConnectionException: EACCES", "…Connect…: EACCES"),
             ("+ redis-cli -a hunter2 ping", "+ … -a …"),
         ] {

@@ -15,6 +15,7 @@ pub(crate) struct Removal<'s> {
     pub osds: Vec<&'s Osd>,
     /// Too few failure domains are left for a pool, so that safe-to-destroy can never pass.
     pub needs_force: bool,
+    movements: Vec<Movement>,
 }
 
 impl<'s> Removal<'s> {
@@ -31,31 +32,30 @@ impl<'s> Removal<'s> {
 
     fn new(facts: &Facts<'s>, ids: &[i64], find: fn(&'s OsdDump, i64) -> Option<&'s Osd>) -> Result<Option<Self>, Gap> {
         let maps = optional(both(both(facts.osd_dump(), facts.osd_tree()), facts.pools()));
-        let (Some(((dump, tree), pools)), (rules, true)) =
-            both(maps, both(optional(facts.crush_rules()), are_down_osds_redundant(facts)))?
+        let movements = Vec::from_iter(ids.iter().map(|id| Movement::Remove(id.to_string())));
+        let ((Some(((dump, tree), pools)), forecast), (rules, true)) = both(
+            both(maps, forecast(facts, &movements)),
+            both(optional(facts.crush_rules()), are_down_osds_redundant(facts)),
+        )?
         else {
             return Ok(None);
         };
         let Some(osds) = ids.iter().map(|id| find(dump, *id)).collect() else { return Ok(None) };
         let needs_force =
             pools.iter().any(|pool| rules.and_then(|rules| stays_undersized(pool, rules, tree, ids)) == Some(true));
-        let removal = Self { cluster: facts.cluster()?, osds, needs_force };
+        let removal = Self { cluster: facts.cluster()?, osds, movements, needs_force };
         // Where that is not known, the steps say so.
-        Ok((forecast(facts, &removal.movements())?.fits() != Some(false)).then_some(removal))
+        Ok((forecast.fits() != Some(false)).then_some(removal))
     }
 
     pub fn purge(&self) -> Vec<Command> {
         let purge = |osd: &&Osd| {
             let force = if self.needs_force { " --force" } else { "" };
             let purge = plugin(self.cluster, &format!("rook purge-osd {}{force}", osd.osd));
-            let command = if_same_osd(self.cluster, osd, &purge).moving(self.movements()).after_that();
+            let command = if_same_osd(self.cluster, osd, &purge).moving(self.movements.clone()).after_that();
             if self.needs_force { command } else { command.note("it waits until the OSD is safe to destroy") }
         };
         self.osds.iter().map(purge).collect()
-    }
-
-    fn movements(&self) -> Vec<Movement> {
-        self.osds.iter().map(|it| Movement::Remove(it.osd.to_string())).collect()
     }
 
     /// Runs the command only while the ID is still that of the first OSD.

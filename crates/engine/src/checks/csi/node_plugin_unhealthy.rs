@@ -62,7 +62,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let failing =
         status::select(facts, Phase::Failed, failing, |((_, row), _)| Subject::pod(row), &mut pods.blind)?.into_iter();
     let failing = failing.map(|((it, row), pod)| ((&it.metadata.namespace, &it.metadata.name), (it, (row, pod))));
-    let is_node_plugin = |set: &&DaemonSet| node_plugins.iter().any(|it| std::ptr::eq(it.metadata, &set.metadata));
+    let is_node_plugin = |set: &&DaemonSet| {
+        node_plugins.iter().any(|it| it.is_node_plugin() && std::ptr::eq(it.metadata, &set.metadata))
+    };
     let mut findings = Vec::from_iter(facts.daemon_sets()?.iter().filter(is_node_plugin).filter_map(outdated));
     for group in grouped(failing).into_values() {
         let (plugin, of_it): (Vec<Plugin<'_>>, Vec<_>) = group.into_iter().unzip();

@@ -14,6 +14,9 @@ use crate::time;
 
 /// A diagnosis reads the logs of at most this many pods.
 const PODS: usize = 96;
+/// Words by which an error is that of another machine. The excerpt of a line has `<url>` for any URL.
+const REMOTE: [&str; 6] = ["<url>", "remote", "upload ", "sftp", "ssh", "[receiver]"];
+const SOURCE_FILES: [&str; 8] = [".go", ".java", ".js", ".php", ".py", ".rb", ".rs", ".ts"];
 /// An error counts if it was logged in two different seconds of [`time::WRITE_REPEAT`], or this often.
 const BURST: usize = 10;
 const RUNNING_ON: &str = "status.phase=Running,spec.nodeName=";
@@ -110,23 +113,33 @@ fn of_mount<'s>(facts: &Facts<'s>, node: &str, mount: &Mount) -> Result<Option<L
 /// An error that only storage returns, in a line whose every path is on the volume. Working programs log the others too.
 fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Fault> {
     let words = Vec::from_iter(line.split([' ', '"', '\'', '`', '=', '(', '[']));
-    // The name of the program, a line of its source code, and the URL of a request.
+    // The name of the program, and a line of its source code.
     let is_context = |at: usize, word: &str| {
-        let is_source = word.split(':').nth(1).is_some_and(|it| it.starts_with(char::is_numeric));
-        let is_url = words.get(at + 1).is_some_and(|it| it.starts_with("HTTP/"));
-        is_url || ((at == 0 || is_source) && !is_on_volume(word))
+        let (file, has_line) =
+            word.split_once(':').map_or((word, false), |(it, at)| (it, at.starts_with(char::is_numeric)));
+        let is_code = SOURCE_FILES.iter().any(|it| file.ends_with(it));
+        let is_source = is_code && (has_line || words.get(at + 1) == Some(&"on"));
+        is_source || ((at == 0 || has_line) && !is_on_volume(word))
     };
     let paths = words.iter().enumerate().filter(|(at, word)| word.starts_with('/') && !is_context(*at, word));
     let mut paths = paths.map(|(_, word)| *word).peekable();
     // inotify reports its limit with ENOSPC.
     let is_of_watch = ["inotify", "watcher", "to watch"].iter().any(|word| line.contains(word));
-    Fault::of(line)
+    // What precedes the error says where the write went. A URL after it is that of a client's request.
+    let action = REMOTE
+        .iter()
+        .filter_map(|it| line.to_lowercase().find(it))
+        .min()
+        .map_or(line, |at| line.get(..at).unwrap_or(line));
+    Fault::of(action)
         .filter(|&fault| (fault == Fault::Full && !is_of_watch) || (fault == Fault::Damaged && fault.is_of_files(line)))
         .filter(|_| paths.peek().is_some() && paths.all(&is_on_volume))
 }
 
 #[cfg(test)]
 mod tests {
+    use rookdoctor_facts::withhold::excerpt;
+
     use super::*;
 
     #[test]
@@ -136,10 +149,11 @@ mod tests {
             ("read /data/db/000017.sst: input/output error", Some(Fault::Damaged)),
             ("/bin/sh: can't create /data/a: No space left on device", Some(Fault::Full)),
             (r#"{"caller":"/app/store.go:41","err":"open /data/a: no space left on device"}"#, Some(Fault::Full)),
-            (
-                "Write of 812 bytes failed with errno=28 No space left on device in /data/Cache.php:41",
-                Some(Fault::Full),
-            ),
+            ("Write of 812 bytes failed with errno=28 No space left on device in /data/Cache.php:41", None),
+            ("fwrite(): No space left on device in /data/Cache.php on line 41", None),
+            ("copy /data/a to s3://backups/a: no space left on device", None),
+            ("rsync: [receiver] write failed on \"/data/a\": No space left on device (28)", None),
+            ("open /data/a: no space left on device, referrer: https://example.org/", Some(Fault::Full)),
             ("failed to watch /data/a: inotify_add_watch: no space left on device", None),
             ("open /data/17:57:15.json: no space left on device", Some(Fault::Full)),
             (r#"open() "/data/a" failed (28: No space left on device), request: "PUT /a HTTP/1.1""#, Some(Fault::Full)),
@@ -148,7 +162,7 @@ mod tests {
             ("find: '/data/lost+found': Permission denied", None),
             ("I/O error on GET request for /data/users", None),
         ] {
-            assert_eq!(storage_fault(line, |path| path.starts_with("/data/")), expected, "{line}");
+            assert_eq!(storage_fault(&excerpt(line), |path| path.starts_with("/data/")), expected, "{line}");
         }
     }
 
