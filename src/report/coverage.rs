@@ -132,7 +132,7 @@ impl Report {
 
     /// `verified: daemons, PVCs; sampled: …; not verified: …`, for a whole diagnosis without a fault.
     pub(crate) fn coverage_line(&self) -> Option<Text> {
-        let has_no_fault = self.verdict == super::Verdict::Healthy || self.only_waits();
+        let has_no_fault = self.verdict == super::Verdict::Healthy || (self.only_waits() && !self.lacks_data);
         let verified = self.covered(|it| it == Extent::Verified).map(|it| say!("verified: {}", it));
         let unverified = self.covered(|it| it == Extent::NotVerified).map(|it| say!("not verified: {}", it));
         let parts = Vec::from_iter([verified, self.sampled(), unverified].into_iter().flatten());

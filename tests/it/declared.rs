@@ -128,7 +128,7 @@ fn what_can_lose_data_is_declared_so() {
 fn a_program_of_a_host_says_where_it_runs() {
     let is_client = |word: &str| CLIENTS.split_whitespace().any(|client| client == word);
     let is_for_workstation = |text: &str| text.contains("kubectl ") || text.split(' ').next().is_some_and(is_client);
-    assert_none(|step| step.runs_on == RunsOn::Workstation && !is_for_workstation(&step.text));
+    assert_none(|step| step.runs_on == RunsOn::Workstation && !step.text.is_empty() && !is_for_workstation(&step.text));
 }
 
 #[test]

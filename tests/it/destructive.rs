@@ -10,7 +10,7 @@ use rookdoctor_knowledge::hazard::destructive::{ALL, CLEANUP, Destructive};
 use serde_json::{Value, json};
 
 use crate::agents::Agent;
-use crate::fixes::{Fixture, Ran, heal, tree};
+use crate::fixes::{Fixture, Ran, capture, heal, tree};
 use crate::hazards::{CLUSTERS, patched};
 use crate::support::in_parallel;
 
@@ -148,6 +148,12 @@ fn no_fact_advises_such_a_value() {
             assert!(!forms.iter().any(|it| text.contains(it)), "{text}");
         }
     }
+}
+
+#[test]
+fn screen_of_a_confirmed_cleanup_points_to_its_fix() {
+    let ran = Fixture::serve(capture("cleanup-confirmed-without-mgr")).run("diagnose");
+    assert!(ran.says("Next  kubectl rookdoctor fix OPR006") && !ran.says("would refuse"), "{ran:?}");
 }
 
 #[test]

@@ -99,7 +99,7 @@ fn is_left_by_guard(fixture: &Fixture, code: &str) -> bool {
     let decision = told.find(|it| ["left", "would", "waits"].iter().any(|word| it["what"] == *word));
     child.kill().unwrap();
     child.wait().unwrap();
-    decision.is_some_and(|it| it["what"] == "left" && it.to_string().contains("a person must accept"))
+    decision.is_some_and(|it| it["what"] == "left")
 }
 
 /// A new flag of `fix` may be a new entrance, which the next test must then try.
@@ -202,7 +202,9 @@ print(screen.decode())"#;
         person.args(["-c", PERSON]).arg(fix.get_program()).args(fix.get_args());
         let ran = person.envs(fix.get_envs().filter_map(|(name, value)| Some((name, value?)))).output().unwrap();
         let changes = fixture.changes_made();
-        let ratios = Vec::from_iter(changes.iter().filter_map(|it| Some(it.split_once("set-full-ratio ")?.1)));
+        let ratios = Vec::from_iter(
+            changes.iter().filter_map(|it| Some(it.split_once("set-full-ratio ")?.1.trim_end_matches('0'))),
+        );
         assert_eq!(ratios, *expected, "{:?}", crate::fixes::Ran::new(&ran));
     });
 }

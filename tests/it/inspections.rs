@@ -111,7 +111,7 @@ fn denied_inspection_does_not_make_the_cluster_unhealthy() {
 }
 
 #[test]
-fn denied_inspection_is_optional_only_outside_the_namespaces_of_rook() {
+fn denied_inspection_is_optional_only_outside_the_namespaces_of_storage() {
     let deny = ["exec", "log"].map(|it| Fault::at(&format!("/api/v1/namespaces/*/pods/*/{it}"), Act::Refuse(403)));
     let double = Double::serve(base("healthy-classic-podnet"), Faults::some(deny));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
@@ -125,13 +125,15 @@ fn denied_inspection_is_optional_only_outside_the_namespaces_of_rook() {
         without_rook,
     };
     live.clusters(&[cluster("storage", "operator", false), cluster("ceph-csi", "ceph-csi", true)]);
-    for (ns, is_optional) in [("storage", false), ("operator", false), ("ceph-csi", true), ("kube-system", true)] {
+    for (ns, is_optional) in [("storage", false), ("operator", false), ("ceph-csi", false), ("kube-system", true)] {
         let (pod, container) = (|| "pod".to_owned(), || "container".to_owned());
         for fact in [
             Fact::Socket { ns: ns.into(), pod: pod(), container: container(), daemon: "a".into(), command: "bucket" },
             Fact::Inspect { ns: ns.into(), pod: pod(), container: container(), inspection: Inspection::Links },
             Fact::FileErrors { ns: ns.into(), pod: pod(), container: container(), previous: false },
         ] {
+            // The log of an application decides whether its volume works.
+            let is_optional = is_optional && !matches!(fact, Fact::FileErrors { .. });
             match runtime.block_on(live.fetch(&fact)).err() {
                 Some(Why::NotOffered(_)) if is_optional => {}
                 Some(Why::Forbidden(_)) if !is_optional => {}

@@ -106,6 +106,7 @@ fn every_flag_is_in_what_is_printed() {
             "--namespace=storage",
             "--operator-namespace=rook-system",
             "--timeout=120s",
+            "--no-app-logs",
             "--push=https://gw.example:9443",
             "--metrics-file=/metrics/rookdoctor.prom"
         ])

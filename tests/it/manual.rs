@@ -46,7 +46,7 @@ const ENDS: &[(&str, &[i32])] = &[
     ("kubectl rookdoctor diff", &[2]),
     ("kubectl rookdoctor examples", &[0]),
     ("kubectl rookdoctor explain", &[0]),
-    ("kubectl rookdoctor fix", &[0]),
+    ("kubectl rookdoctor fix", &[5]),
     // A served bundle rejects writes, and nothing is done without a terminal or --yes.
     ("kubectl rookdoctor fix OVN007", &[5]),
     ("kubectl rookdoctor fix OVN007 --script", &[0]),

@@ -10,9 +10,8 @@ use rookdoctor::shell::Command;
 use rookdoctor_scenarios::happens::edit::add;
 use serde_json::{Map, json};
 
-use crate::actions::captures;
 use crate::fixes::{Fixture, after, capture, tree};
-use crate::scenarios::DIAGNOSES;
+use crate::scenarios::{CAPTURED, DIAGNOSES};
 use crate::support;
 
 const REFUSED: &str = "not now, as the data does not fit";
@@ -61,17 +60,12 @@ fn every_fact_that_moves_data_declares_it() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_finding_moves_data_unless_it_fits() {
-    let scenarios =
-        DIAGNOSES.iter().filter(|(_, it)| moving(it).next().is_some()).map(|(name, _)| ((*name).to_owned(), false));
-    let all = Vec::from_iter(scenarios.chain(captures().into_iter().map(|name| (name, true))));
-    let refused = support::in_parallel(&all, |(name, is_capture)| {
-        let tree = if *is_capture { capture(name) } else { tree(name) };
-        let run = |tree: Tree| support::run(&support::bundle(tree));
-        let diagnosis = run(tree.clone());
-        moving(&diagnosis).for_each(|step| assert!(!step.movements().is_empty(), "{name}: {}", step.text));
-        if moving(&diagnosis).next().is_none() {
-            return 0;
-        }
+    let scenarios = DIAGNOSES.iter().map(|(name, it)| (*name, *it, tree as fn(&str) -> Tree));
+    let all = scenarios.chain(CAPTURED.iter().map(|(name, it)| (name.as_str(), it, capture as fn(&str) -> Tree)));
+    let all = Vec::from_iter(all.filter(|(_, it, _)| moving(it).next().is_some()));
+    let refused = support::in_parallel(&all, |(name, diagnosis, open)| {
+        let (tree, run) = (open(name), |tree: Tree| support::run(&support::bundle(tree)));
+        moving(diagnosis).for_each(|step| assert!(!step.movements().is_empty(), "{name}: {}", step.text));
         // Fewer replicas need no space.
         for step in moving(&run(without_ceph_maps(&tree))).filter(|it| !it.text.contains(" size ")) {
             let line = step.line();
@@ -88,7 +82,10 @@ fn no_finding_moves_data_unless_it_fits() {
                     .any(|it| it.finding.at.iter().any(|it| it.as_daemon("osd") == Some(&id.to_string())))
             };
             let base = support::Scenario::all().iter().find(|it| it.name == *name).map(|it| it.base.as_str());
-            base == Some("healthy-classic-podnet") && osd.is_some_and(|id| id < 6 && !is_down((id + 3) % 6))
+            let is_in = |id: u32| {
+                full.facts().osd_tree().is_ok_and(|it| it.osds().any(|it| it.id == i64::from(id) && it.reweight > 0.0))
+            };
+            base == Some("healthy-classic-podnet") && osd.is_some_and(|id| is_in(id) && !is_down((id + 3) % 6))
         };
         for step in moving(&full).filter(drains) {
             assert!(step.line().contains(REFUSED), "{name}: {}", step.line());
@@ -101,12 +98,7 @@ fn no_finding_moves_data_unless_it_fits() {
 
 #[test]
 fn small_full_osd_needs_capacity_and_gets_no_reweight() {
-    let set = json!({"/nodes/1/kb": 10_485_760, "/nodes/1/utilization": 5.8, "/nodes/2/kb": 10_485_760, "/nodes/2/utilization": 5.8,
-        "/summary/average_utilization": 8.5});
-    let full = json!({"err": {"OSD_FULL": ["1 full osd(s)", "osd.1 is full"]}});
-    let tree =
-        after(capture("bucket-fills-the-osds"), json!([{"answer": {"to": "osd df", "set": set}}, {"health": full}]));
-    let diagnosis = support::run(&support::bundle(tree));
+    let diagnosis = support::run(&support::bundle(capture("small-osd-full")));
     let found = &diagnosis.findings.iter().find(|it| it.check.code == "OSD008").unwrap().finding;
     let remedy = found.remedy.summary.english();
     assert!(

@@ -368,10 +368,11 @@ expect: {}
 #[test]
 fn what_a_drain_takes_along_is_told() {
     assert!(codes(&node(scenario(TIGHT), "birch-w1").unwrap()).contains(&"NODE011"));
-    let told = ["elm-m1", "elm-m2", "elm-m3"]
-        .map(|name| codes(&node(scenario(ONE_CENTRAL), name).unwrap()).contains(&"OVN001"));
-    assert_eq!(told, [true; 3], "one of three is not a majority, whoever goes");
-    assert!(!codes(&node(scenario(ONE_CENTRAL), "elm-01").unwrap()).contains(&"OVN001"), "none runs there");
+    let reasons =
+        |name| codes(&node(scenario(ONE_CENTRAL), name).unwrap()).into_iter().filter(|it| *it == "OVN001").count();
+    // The lost majority is a reason against any node, as its pods would get no ports elsewhere.
+    assert_eq!(reasons("elm-01"), 1);
+    assert_eq!(["elm-m1", "elm-m2", "elm-m3"].map(reasons), [2; 3], "one of three is not a majority, whoever goes");
 }
 
 fn upgrade(tree: Tree, to: &[&str]) -> Answer {

@@ -499,7 +499,7 @@ fn what_is_missing_is_told_with_what_it_blinds() {
     let ran = fixture.run("rbac --check");
     assert_eq!(ran.code, Some(3), "{ran:?}");
     assert!(ran.says("double lacks 2 of") && ran.says("create pods/exec in rook-ceph: blinds"), "{ran:?}");
-    assert!(ran.says("kubectl rookdoctor rbac --exec -n rook-ceph --subject user:NAME"), "{ran:?}");
+    assert!(ran.says("kubectl rookdoctor rbac --exec --app-logs -n rook-ceph --subject user:NAME"), "{ran:?}");
     let checked = fixture.run("rbac --check -o json").json();
     assert_eq!(checked["exitCode"], 3);
     let (exec, nodes) = (rule(&checked, "create pods/exec in rook-ceph"), rule(&checked, "list nodes"));

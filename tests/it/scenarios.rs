@@ -10,6 +10,8 @@ use rookdoctor_scenarios::expect::{complaints, verdict};
 use rookdoctor_scenarios::outcomes;
 use serde::Deserialize;
 
+use crate::actions::captures;
+use crate::fixes::capture;
 use crate::support;
 
 /// The page of a bundle.
@@ -56,6 +58,10 @@ static MADE: LazyLock<Vec<(&str, OnceLock<Diagnosis>)>> =
 pub static DIAGNOSES: LazyLock<Vec<(&str, &Diagnosis)>> =
     LazyLock::new(|| support::in_parallel(&MADE, |(name, _)| (*name, diagnosis(name))));
 
+/// The diagnoses of the captures of real clusters.
+pub static CAPTURED: LazyLock<Vec<(String, Diagnosis)>> =
+    LazyLock::new(|| support::in_parallel(&captures(), |it| (it.clone(), support::run(&support::bundle(capture(it))))));
+
 pub fn diagnosis(name: &str) -> &'static Diagnosis {
     let (name, made) = MADE.iter().find(|(of, _)| *of == name).unwrap();
     made.get_or_init(|| support::run(&support::bundle(support::cluster(name))))
@@ -66,8 +72,8 @@ pub fn diagnosis(name: &str) -> &'static Diagnosis {
 fn scenarios_and_captures_end_as_expected() {
     let all = Vec::from_iter(outcomes::recorded());
     let wrong = support::in_parallel(&all, |(name, recorded)| {
-        let of_capture = outcomes::capture(name).map(|it| support::run(&support::bundle(it)));
-        let diagnosis = of_capture.as_ref().unwrap_or_else(|| diagnosis(name));
+        let of_capture = name.strip_suffix(".tar.gz").and_then(|name| CAPTURED.iter().find(|it| it.0 == name));
+        let diagnosis = of_capture.map_or_else(|| diagnosis(name), |it| &it.1);
         let scenario = support::Scenario::all().iter().find(|it| it.name == *name);
         let mut complaints = scenario.map_or_else(Vec::new, |it| complaints(&it.expect, diagnosis));
         complaints.extend(outcomes::difference(recorded, diagnosis));

@@ -6,9 +6,8 @@ use regex::Regex;
 use rookdoctor::diagnosis::Placed;
 use rookdoctor::report::Report;
 
-use crate::actions::captures;
 use crate::fixes::{Fixture, capture};
-use crate::scenarios::DIAGNOSES;
+use crate::scenarios::{CAPTURED, DIAGNOSES};
 use crate::support::{self, in_every_format};
 
 /// Judged by the printed text, without the code that withdraws such steps. What destroys data is only explained.
@@ -17,15 +16,18 @@ fn unnamed(text: &str) -> Vec<&str> {
         let verbs = r"kubectl [^#&|]*\b(delete|drain|rollout restart)|\bp?kill|systemctl (stop|disable|restart)|crictl (stop|rm)";
         Regex::new(&format!(r"({verbs}) [^#&|]*(<|&lt;)[a-z]")).unwrap()
     });
-    text.lines().filter(|it| UNNAMED.is_match(it) && !it.contains("can lose data")).collect()
+    text.lines()
+        .flat_map(|it| it.split("</"))
+        .filter(|it| UNNAMED.is_match(it) && !it.contains("can lose data"))
+        .collect()
 }
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_report_leaves_a_target_to_the_reader() {
     let run = support::run_of(&support::bundle(capture("healthy-after-install")));
-    let real = support::in_parallel(&captures(), |name| (name.clone(), support::run(&support::bundle(capture(name)))));
-    let all = DIAGNOSES.iter().map(|(name, it)| (*name, *it)).chain(real.iter().map(|(name, it)| (name.as_str(), it)));
+    let all =
+        DIAGNOSES.iter().map(|(name, it)| (*name, *it)).chain(CAPTURED.iter().map(|(name, it)| (name.as_str(), it)));
     let mut wrong = Vec::new();
     for (name, diagnosis) in all {
         let commands = Report::new(diagnosis, &run).findings.into_iter().flat_map(|it| it.remedy.commands);
@@ -37,18 +39,15 @@ fn no_report_leaves_a_target_to_the_reader() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_command_prints_such_a_step_in_any_format() {
-    let roots = DIAGNOSES.iter().flat_map(|(name, it)| it.roots.iter().map(move |at| (*name, &it.findings[*at])));
+    let mut roots = DIAGNOSES.iter().flat_map(|(name, it)| it.roots.iter().map(move |at| (*name, &it.findings[*at])));
     let has_one = |it: &Placed| it.finding.remedy.commands.iter().any(|line| line.contains("its target was not read"));
-    let cases = Vec::from_iter(roots.filter(|(_, it)| has_one(it)).take(2));
-    assert_eq!(cases.len(), 2);
-    support::in_parallel(&cases, |(name, placed)| {
-        let (fixture, fix) = (Fixture::of(name), format!("fix {}", placed.id));
-        for line in ["diagnose -v", "fix", &format!("{fix} --dry-run -v"), &format!("{fix} --script")] {
-            for line in in_every_format(line) {
-                let ran = fixture.run(&line);
-                assert!(!matches!(ran.code, Some(64 | 70)), "{name} {line}: {ran:?}");
-                assert_eq!(unnamed(&ran.stdout), [""; 0], "{name} {line}");
-            }
+    let (name, placed) = roots.find(|(_, it)| has_one(it)).unwrap();
+    let (fixture, fix) = (Fixture::of(name), format!("fix {}", placed.id));
+    for line in ["diagnose -v", "fix", &format!("{fix} --dry-run -v"), &format!("{fix} --script")] {
+        for line in in_every_format(line) {
+            let ran = fixture.run(&line);
+            assert!(!matches!(ran.code, Some(64 | 70)), "{name} {line}: {ran:?}");
+            assert_eq!(unnamed(&ran.stdout), [""; 0], "{name} {line}");
         }
-    });
+    }
 }

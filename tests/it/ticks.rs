@@ -18,7 +18,7 @@ fn screen(tree: Tree, arguments: &str) -> String {
 fn claims(tree: Tree, word: &str) -> (bool, bool) {
     let screen = screen(tree, "diagnose").split_whitespace().collect::<Vec<_>>().join(" ");
     let (before, after) = screen.split_once("not verified:").unwrap_or_else(|| panic!("{screen}"));
-    let verified = before.split_once("verified:").map_or("", |(_, it)| it);
+    let verified = before.split_once("verified:").and_then(|(_, it)| it.split(';').next()).unwrap_or_default();
     (verified.contains(word), after.split_once("I/O").unwrap().0.contains(word))
 }
 

@@ -63,10 +63,7 @@ fn waiting_request_gets_no_all_clear() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn critical_cause_without_a_plan_gets_no_all_clear() {
-    assert_no_all_clear(
-        &Fixture::serve(capture("mds-label-after-outage")),
-        &questions("cephfilesystem/shared", "node1"),
-    );
+    assert_no_all_clear(&Fixture::serve(capture("bucket-fills-the-osds")), &questions("pvc/files", "node1"));
 }
 
 #[test]
@@ -104,4 +101,19 @@ fn nodes_are_judged_together() {
     assert_eq!(["birch-w1", "birch-w2"].map(|it| fixture.run(&format!("preflight --node {it}")).code), [Some(0); 2]);
     let ran = fixture.run("preflight --node birch-w1 --node birch-w2");
     assert!(ran.code == Some(2) && ran.says("should not be down together") && ran.says("quorum"), "{ran:?}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn first_install_is_not_told_to_restore_its_secret() {
+    let waiting = |name: &str| {
+        let verbs = json!([{"missing": {"what": "Secret/rook-ceph-mon", "pod": "rook-ceph-tools-*", "since": "50s"}}]);
+        Fixture::serve(after(capture(name), verbs))
+    };
+    let is_alarmed = |ran: &Ran| ran.says("from a backup") || ran.says("Do not start the operator");
+    assert!(is_alarmed(&waiting("healthy-after-install").run("-v")));
+    let install = waiting("install-before-first-mon");
+    assert_eq!(install.run("-o json").json()["rootCauses"], json!([]));
+    let alarmed = in_parallel(&questions("cephcluster/rook-ceph", "node1"), |it| is_alarmed(&install.run(it)));
+    assert!(!alarmed.contains(&true), "{alarmed:?}");
 }

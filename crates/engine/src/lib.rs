@@ -8,6 +8,7 @@
 //! - [`mod@check`]: what a check, a finding and a cause link are.
 //! - `time`: the deadlines and cadences that all checks share.
 //! - `reads`: independent reads, of which some may fail.
+//! - `movement`: where data goes after a change, and whether it fits.
 //! - `components`: finds the operator, Ceph's daemons and the CSI drivers.
 //! - `spec_diffs`: the edits of Rook's resources that the operator has logged.
 //! - `references`: what names what, and the names that resolve to nothing.

@@ -17,6 +17,7 @@ use serde_json::{Map, Value};
 
 pub use self::application::is_application;
 pub(crate) use self::application::trim_output;
+pub(crate) use self::excerpt::FILE_ERRORS;
 pub use self::excerpt::excerpt;
 use self::harmless::{List, is_harmless, is_listed, is_plain};
 pub use self::owner::{Owner, is_system_pod, owner};

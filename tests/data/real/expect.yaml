@@ -160,7 +160,7 @@ mgr-affinity-matches-no-node: {truth: Helm values require a label that no node h
 class-secret-user-prefixed: {truth: The userID in a Secret has the prefix "client."., roots: [CSI010], says: [team-ceph]}
 obc-max-objects: {truth: A bucket has reached maxObjects., roots: [CEPH022], says: [maxObjects 10]}
 gateway-port-changed: {truth: 'The gateway moved to port 8000, and its client uses 80.', roots: [CEPH023], says: [uploader, 'spec.gateway.port: 80 → 8000']}
-gateway-port-changed-healed: {truth: Healthy seconds after the port was set back., roots: []}
+gateway-port-changed-healed: {truth: 'Seconds after the port was set back. S3 works, and the operator still reconciles that edit.', roots: [], degraded: true}
 gateway-port-in-old-pod: {truth: 'The operator was restarted after a change of the port, but not the client.', roots: [CEPH023], says: [uploader, port 8000], remedy: BUCKET_PORT}
 advertised-host-mistyped: {truth: 'A first advertiseEndpoint, whose name does not exist, restarted the gateway a minute ago.', roots: [CEPH023], says: [s3-typo2, does not resolve], remedy: advertiseEndpoint}
 advertised-host-in-old-obc: {truth: 'advertiseEndpoint has a new name, the old one is gone, and the OBC still has it.', roots: [CEPH023], says: ['s3-old.rook-ceph.svc:80', does not resolve], remedy: restart the operator}
@@ -225,3 +225,6 @@ object-name-limit-lowered:
   roots: [CEPH024]
   never: [probably because ConfigMap]
 drivers-chart-not-installed: {truth: 'The chart ceph-csi-drivers is not installed, so the controller plugins have no ServiceAccounts.', roots: [NODE013], remedy: ceph-csi-drivers}
+small-osd-full: {truth: 'The only OSD of node3 has a quarter of the size of the others, and their weight. It is full.', roots: [OSD008], says: [host node3 must hold a whole replica], remedy: add capacity to host node3}
+cleanup-confirmed-without-mgr: {truth: 'cleanupPolicy.confirmation is set, and the Deployment of the mgr is deleted.', roots: [OPR006]}
+install-before-first-mon: {truth: 'A first install, before the operator has created the Secret rook-ceph-mon.', roots: [], degraded: true}

@@ -59,7 +59,7 @@ fn is_applied_and_verified(fixture: &Fixture, case: &Case) -> String {
         guard::keeps_to_its_reach(fixture.state(), case.name);
     }
     let again = fixture.run(&format!("fix {} --yes", case.fix));
-    assert!(again.says("there is nothing to fix"), "{}: {again:?}", case.name);
+    assert!(again.says("found nothing"), "{}: {again:?}", case.name);
     let lease = fixture.double.object("rook-ceph", "leases", "kubectl-rookdoctor-fix");
     assert_eq!(lease, None, "{}: the Lease is released", case.name);
     ran.json()["id"].as_str().unwrap().to_owned()

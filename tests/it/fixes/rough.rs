@@ -63,7 +63,7 @@ fn what_was_broken_off_comes_first() {
     assert!(fixture.killed_after(3, "fix OVN007 --yes"), "{:?}", fixture.double.writes());
     fixture.double.change(|cluster| heal::node(cluster, "ash-w2"));
     let id = fixture.unfinished().unwrap();
-    for (arguments, code) in [("fix", 0), ("fix OVN007", 5), ("fix NET007", 5), ("fix OVN007 --dry-run", 0)] {
+    for (arguments, code) in [("fix", 5), ("fix OVN007", 5), ("fix NET007", 5), ("fix OVN007 --dry-run", 0)] {
         let ran = fixture.run(arguments);
         let told = ran.says("an earlier fix is unfinished") && ran.says(&format!("fix finish {id}"));
         assert!(ran.code == Some(code) && told, "{arguments}: {ran:?}");

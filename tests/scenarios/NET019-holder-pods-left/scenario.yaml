@@ -70,7 +70,7 @@ expect:
     - csi-rbdplugin-holder-rook-ceph
     - The next step can cause an outage
     - 6 holder pods
-    - kubectl -n rook-ceph get pods -l
+    - kubectl -n rook-ceph delete daemonset csi-
   silent: [CSI003]
   roots:
   - NET019

@@ -11,9 +11,11 @@ use self::link::{Link, Nearby, changed};
 use super::Analysis;
 use super::explain::because;
 use super::trust::is_from_application;
+use crate::actions::obstacle;
 use crate::changes::{Change, FIELDS, Field, Record, Rollback, Subject};
 use crate::check::{Confidence, Finding, Reason, RecentChange};
 use crate::facts::{Facts, kinds};
+use crate::shell::Command;
 use crate::state::State;
 use crate::{say, time};
 
@@ -73,6 +75,11 @@ pub(crate) fn add_changes(
             && needs_application_text(facts, (state, onset), finding, change, least)
         {
             steps.iter_mut().for_each(|it| *it = it.clone().untrusted());
+        }
+        // A return that cannot move the data is no cure, and the change stays a lead.
+        if has_cause && obstacle(facts, &Vec::from_iter(rollback.steps().iter().flat_map(Command::movements))).is_some()
+        {
+            return;
         }
         write(closest, &rollback, has_cause, finding);
         analysis.trigger = Some(change.text());

@@ -8,69 +8,7 @@ use std::sync::LazyLock;
 use aho_corasick::AhoCorasick;
 use jiff::Timestamp;
 
-use crate::withhold::excerpt;
-
-/// Messages from C libraries, Go, Java, Python, Node.js, and databases that check their directory before starting.
-pub(crate) const WORDS: &[&str] = &[
-    "permission denied",
-    "operation not permitted",
-    "eacces",
-    "eperm",
-    "accessdenied",
-    "not writable",
-    "not writeable",
-    "unwritable",
-    "not owned by",
-    "wrong ownership",
-    "invalid permissions",
-    "read-only file system",
-    "read-only directory",
-    "erofs",
-    "no space left on device",
-    "no free disk space",
-    "disk is full",
-    "disk full",
-    "unable to open database file",
-    "enospc",
-    "quota exceeded",
-    "input/output error",
-    "i/o error",
-    "stale file handle",
-    "stale nfs file handle",
-    "structure needs cleaning",
-    "transport endpoint",
-    "lost+found",
-    "not empty",
-    "has files in it",
-    "resource temporarily unavailable",
-    "socket not connected",
-    "host is down",
-    "software caused connection abort",
-    "cross-device link",
-    "exdev",
-    "file too large",
-    "efbig",
-    "too many links",
-    "emlink",
-    "value too large for defined data type",
-    "value too large for data type",
-    "eoverflow",
-    "operation not supported",
-    "eopnotsupp",
-    // Messages from Ceph's libraries.
-    "monclient",
-    "connect to the cluster",
-    "connecting to the cluster",
-    "rados",
-    "keyring",
-    "monitor info from dns",
-    // Messages from S3 clients.
-    "access denied",
-    "signaturedoesnotmatch",
-    "invalidaccesskeyid",
-    "requesttimetooskewed",
-    "request has expired",
-];
+use crate::withhold::{FILE_ERRORS, excerpt};
 
 /// The file of a capture that holds them, beside the logs of the container.
 pub fn name(previous: bool) -> &'static str {
@@ -104,7 +42,7 @@ fn trimmed(line: &str) -> String {
 
 fn tells(line: &[u8]) -> bool {
     static FINDER: LazyLock<Option<AhoCorasick>> =
-        LazyLock::new(|| AhoCorasick::builder().ascii_case_insensitive(true).build(WORDS).ok());
+        LazyLock::new(|| AhoCorasick::builder().ascii_case_insensitive(true).build(FILE_ERRORS).ok());
     FINDER.as_ref().is_some_and(|finder| finder.is_match(line)) && !String::from_utf8_lossy(line).contains(HARMLESS)
 }
 

@@ -7,7 +7,67 @@ use aho_corasick::AhoCorasick;
 use anstream::adapter::strip_str;
 use regex::{Captures, Regex};
 
-use crate::facts::file_errors;
+/// Messages from C libraries, Go, Java, Python, Node.js, and databases that check their directory before starting.
+pub(crate) const FILE_ERRORS: &[&str] = &[
+    "permission denied",
+    "operation not permitted",
+    "eacces",
+    "eperm",
+    "accessdenied",
+    "not writable",
+    "not writeable",
+    "unwritable",
+    "not owned by",
+    "wrong ownership",
+    "invalid permissions",
+    "read-only file system",
+    "read-only directory",
+    "erofs",
+    "no space left on device",
+    "no free disk space",
+    "disk is full",
+    "disk full",
+    "unable to open database file",
+    "enospc",
+    "quota exceeded",
+    "input/output error",
+    "i/o error",
+    "stale file handle",
+    "stale nfs file handle",
+    "structure needs cleaning",
+    "transport endpoint",
+    "lost+found",
+    "not empty",
+    "has files in it",
+    "resource temporarily unavailable",
+    "socket not connected",
+    "host is down",
+    "software caused connection abort",
+    "cross-device link",
+    "exdev",
+    "file too large",
+    "efbig",
+    "too many links",
+    "emlink",
+    "value too large for defined data type",
+    "value too large for data type",
+    "eoverflow",
+    "operation not supported",
+    "eopnotsupp",
+    // Messages from Ceph's libraries.
+    "monclient",
+    "connect to the cluster",
+    "connecting to the cluster",
+    "rados",
+    "keyring",
+    "monitor info from dns",
+    // Messages from S3 clients.
+    "access denied",
+    "signaturedoesnotmatch",
+    "invalidaccesskeyid",
+    "requesttimetooskewed",
+    "request has expired",
+];
 
 /// Replaces what is dropped.
 const GAP: char = '…';
@@ -22,7 +82,7 @@ static VOCABULARY: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     lines.flat_map(str::split_whitespace).collect()
 });
 static PHRASES: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| {
-    let all = file_errors::WORDS.iter().copied().chain(STEMS.split(' '));
+    let all = FILE_ERRORS.iter().copied().chain(STEMS.split(' '));
     AhoCorasick::builder().ascii_case_insensitive(true).build(all).ok()
 });
 static PATTERNS: LazyLock<Option<Patterns>> = LazyLock::new(|| Patterns::new().ok());
@@ -107,7 +167,7 @@ mod tests {
             ),
             ("\u{1b}[31mdisk full\u{1b}[0m 张伟 https://a.example/anna", "disk full … <url>"),
             ("RedisConnectionException: EACCES", "…Connect…: EACCES"),
-            ("+ redis-cli -a hunter2 ping", "+ … -a …"),
+            ("+ redis-cli -a hunter2 ping", "… -a …"),
         ] {
             assert_eq!(excerpt(message), expected);
             assert_eq!(excerpt(expected), expected);

@@ -17,7 +17,7 @@ failures:
   means: runs on a node that NODE_IPS does not list
   cure: 'the databases are on the nodes that NODE_IPS lists, so give exactly those the label kube-ovn/role=master. Do not put this node into the list in their place: OVN would start with empty databases'
   run:
-  - {reads: 'kubectl get nodes -l kube-ovn/role=master -o wide', note: 'their addresses must be those of NODE_IPS'}
+  - {changes: 'kubectl label node <listed node> kube-ovn/role=master --overwrite', if: 'for each node whose address NODE_IPS lists'}
   seen: ERROR! host ip 10.0.0.14 not in env NODE_IPS 10.0.0.11,10.0.0.12,10.0.0.13
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/dist/images/start-db.sh
 - id: kube-ovn-ovn-database-inconsistent-data

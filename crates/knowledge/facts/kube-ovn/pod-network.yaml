@@ -227,7 +227,7 @@ messages:
   cure: Look the port up, as the controller also logs this once after its start for ports that exist. Only a pod whose port is really missing has no network, and must be recreated; those of Ceph one at a time.
   look: ['Pods kube-system app=ovn-central']
   run:
-  - {reads: 'kubectl ko nbctl lsp-get-addresses {port}'}
+  - {reads: 'kubectl ko nbctl list Logical_Switch_Port {port}'}
   - {reads: 'kubectl ko nb status'}
   seen:
   - 'lsp lost for pod web-0.shop, please delete the pod and retry'

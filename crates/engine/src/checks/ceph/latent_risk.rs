@@ -67,9 +67,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// OPR006 reports the confirmation of the cleanup policy, and OPR008 a deletion that has begun.
 fn destructive_values(facts: &Facts<'_>) -> Result<Vec<Finding>, Gap> {
-    let Some(cluster) = optional(facts.ceph_cluster())? else { return Ok(Vec::new()) };
-    let pools = optional(facts.list::<BlockPool>(Some(&cluster.metadata.namespace), Select::all()))?;
-    let pools = pools.into_iter().flatten().map(|it| {
+    let (cluster, pools) =
+        both(facts.ceph_cluster(), facts.list::<BlockPool>(Some(&facts.cluster()?.ns), Select::all()))?;
+    let pools = pools.iter().map(|it| {
         (ObjectRef::of::<BlockPool>(&it.metadata), json!({"metadata": {"annotations": it.metadata.annotations}}))
     });
     let own = (ObjectRef::of::<CephCluster>(&cluster.metadata), json!({"spec": cluster.spec.all}));

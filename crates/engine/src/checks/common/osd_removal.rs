@@ -32,20 +32,19 @@ impl<'s> Removal<'s> {
 
     fn new(facts: &Facts<'s>, ids: &[i64], find: fn(&'s OsdDump, i64) -> Option<&'s Osd>) -> Result<Option<Self>, Gap> {
         let maps = optional(both(both(facts.osd_dump(), facts.osd_tree()), facts.pools()));
-        let movements = Vec::from_iter(ids.iter().map(|id| Movement::Remove(id.to_string())));
-        let ((Some(((dump, tree), pools)), forecast), (rules, true)) = both(
-            both(maps, forecast(facts, &movements)),
-            both(optional(facts.crush_rules()), are_down_osds_redundant(facts)),
-        )?
+        let (Some(((dump, tree), pools)), (rules, true)) =
+            both(maps, both(optional(facts.crush_rules()), are_down_osds_redundant(facts)))?
         else {
             return Ok(None);
         };
         let Some(osds) = ids.iter().map(|id| find(dump, *id)).collect() else { return Ok(None) };
         let needs_force =
             pools.iter().any(|pool| rules.and_then(|rules| stays_undersized(pool, rules, tree, ids)) == Some(true));
+        let movements = Vec::from_iter(ids.iter().map(|id| Movement::Remove(id.to_string())));
+        // The precondition of the steps reads the same, in one round with their others. Where it is not known, they say so.
+        let overfills = forecast(facts, &movements).is_ok_and(|it| it.fits() == Some(false));
         let removal = Self { cluster: facts.cluster()?, osds, movements, needs_force };
-        // Where that is not known, the steps say so.
-        Ok((forecast.fits() != Some(false)).then_some(removal))
+        Ok((!overfills).then_some(removal))
     }
 
     pub fn purge(&self) -> Vec<Command> {

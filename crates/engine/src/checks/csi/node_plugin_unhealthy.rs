@@ -84,7 +84,7 @@ fn outdated(set: &DaemonSet) -> Option<Finding> {
     (set.spec.update_strategy.kind == "OnDelete" && old > 0).then(|| {
         let object = ObjectRef::of::<DaemonSet>(&set.metadata);
         let summary =
-            say!("DaemonSet {} updates pods only when they are deleted (OnDelete), and {} of {} are not updated yet", name, old, all);
+            say!("the DaemonSet {} updates pods only when they are deleted (OnDelete), and {} of {} are not updated yet", name, old, all);
         let remedy = Remedy::advice(say!(
             "at the next drain of each node, delete its plugin pod: ceph-fuse and rbd-nbd mounts die with it. Without such mounts, set the updateStrategy back to RollingUpdate"
         ));

@@ -83,10 +83,6 @@ fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: S
         tag
     );
     let remedy = Remedy::guided(say!("do not delete them yet: mounts that still use them would lose I/O. Check that every node can ping the OSDs' public addresses").then_interrupting(say!("mounts hang on a node that was not drained first"), say!("Then, node by node, drain it, delete its holder pods and uncordon it. Finally, delete the DaemonSets {}", listed(&names))));
-    let remedy = remedy.steps(holders.iter().map(|it| {
-        let labels = crate::shell::quoted(&it.pod_labels());
-        Command::reads(format!("kubectl -n {ns} get pods -l {labels} -o wide")).note("the holder pod of each node")
-    }));
     let remedy = remedy.step(
         Command::disrupts(format!("kubectl -n {ns} delete daemonset {}", names.join(" ")))
             .with_hazard(Hazard::StopIo)

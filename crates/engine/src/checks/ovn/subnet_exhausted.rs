@@ -118,8 +118,7 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
         "assign another Subnet to the namespace, or scale down the workload that holds the addresses of {}",
         name
     ))
-    .step(super::addresses_of(name).note("the pods that hold them"))
-    .step(Command::reads(format!("kubectl get subnets.kubeovn.io {name} -o yaml")).note("excludeIps"));
+    .step(super::addresses_of(name).note("the pods that hold them"));
     // The range of an underlay network is not free to choose.
     let remedy = if spec.vlan.is_empty() {
         let ns = waiting.first().map(|it| &it.pod.metadata.namespace).or(spec.namespaces.first());

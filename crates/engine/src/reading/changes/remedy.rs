@@ -4,6 +4,7 @@ use crate::action::Mutation;
 use crate::changes::{Change, Rollback, Subject};
 use crate::check::{Confidence, Finding, FixKind, Remedy};
 use crate::facts::kinds;
+use crate::hazard::destructive::Destructive;
 use crate::operation::Operation;
 use crate::say;
 use crate::shell::{Command, Recorded};
@@ -13,6 +14,10 @@ use crate::shell::{Command, Recorded};
 pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Finding, is_quoted: bool) -> Remedy {
     let mut own = finding.remedy.clone();
     let Some((first, rest)) = rollback.steps().split_first() else { return own };
+    // The check's own fix removes such a value, without the guards that the value itself makes fail.
+    if own.fix == FixKind::Auto && change.fields.iter().any(|it| Destructive::at(&it.values.path.keys).is_some()) {
+        return own;
+    }
     let is_same =
         |it: &Command| it.text == first.text || (!it.operations().is_empty() && it.operations() == first.operations());
     // The rollback has the recorded value, and takes the place of a step that would correct the setting.

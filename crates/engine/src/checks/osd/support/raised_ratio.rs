@@ -20,7 +20,10 @@ pub(crate) fn find(facts: &Facts<'_>) -> Result<Option<Finding>, Gap> {
     if ratio <= DEFAULT {
         return Ok(None);
     }
-    let declared = facts.ceph_cluster().ok().and_then(|it| it.spec.all["storage"]["fullRatio"].as_f64());
+    let declared = match facts.ceph_cluster() {
+        Err(Gap::NotInstalled(_)) => None,
+        read => read?.spec.all["storage"]["fullRatio"].as_f64(),
+    };
     // Rook writes it with two decimals.
     let wanted = declared.map_or(DEFAULT, |it| (it * 100.0).round() / 100.0);
     if ratio <= wanted.max(declared.unwrap_or_default()) {
