@@ -100,7 +100,11 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
     let is_server = matches!(cli.command, Some(Command::Mcp));
     let served = |flag: &str| is_server && !["--wait", "--timeline", "--fail-on"].contains(&flag);
     let guards = matches!(cli.command, Some(Command::Guard(_)));
-    let answered = |flag: &str| answers && ["--example", "--fail-on", "--no-exec"].contains(&flag);
+    let judges_state = matches!(&cli.command, Some(Command::Preflight(it)) if !it.node.is_empty() || !it.to.is_empty());
+    let answered = |flag: &str| {
+        (answers && ["--example", "--fail-on", "--no-exec"].contains(&flag))
+            || (judges_state && flag == "--suppressions")
+    };
     let belongs = |flag: &&str| {
         diagnoses
             || answered(flag)

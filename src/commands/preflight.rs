@@ -5,6 +5,7 @@ use std::time::Instant;
 use super::diagnose::has_directory;
 use super::opening::{interruptible, open, scope, target};
 use super::output::{deliver, sarif_text};
+use super::question::suppressions;
 use crate::cli::{Cli, Format, Preflight};
 use crate::diagnosis::Scope;
 use crate::exit::{Exit, Failed};
@@ -33,6 +34,7 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
     let is_install = flags.node.is_empty() && !has_files && flags.to.is_empty();
     let (nodes, aim) = (flags.node.clone(), Aim::of(&flags.to));
     let target = if flags.alone { None } else { Some(target(cli)?) };
+    let entries = cli.choice.suppressions.as_deref().map_or_else(|| Ok(Vec::new()), suppressions)?;
     let work = async move {
         let started = Instant::now();
         let Some(target) = target else { return Ok(manifests::ask(&files, None, &scope).await) };
@@ -43,9 +45,9 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
         }
         let scope = Scope { timeout: scope.timeout.saturating_sub(started.elapsed()), ..scope };
         match nodes.as_slice() {
-            [_, ..] => node::ask_nodes(opened.source(), &scope, &nodes).await.map_err(Failed::unseen),
+            [_, ..] => node::ask_nodes(opened.source(), &scope, &nodes, &entries).await.map_err(Failed::unseen),
             [] if is_install => Ok(ask_install(opened.source(), &scope).await),
-            [] if !has_files => Ok(ask_upgrade(opened.source(), &scope, &aim).await),
+            [] if !has_files => Ok(ask_upgrade(opened.source(), &scope, &aim, &entries).await),
             [] => Ok(manifests::ask(&files, Some(opened.source()), &scope).await),
         }
     };

@@ -14,8 +14,8 @@ pub(crate) const GOAL: &str = "goal";
 
 /// Every command in the plan, each after the guards that a shell can check; other guards become comments. It succeeds only if
 /// the whole cluster is healthy afterwards.
-pub fn script(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
-    format!("{}kubectl rookdoctor diagnose -n {} --quiet\n", steps(finding, plan, cluster), cluster.ns)
+pub fn script(finding: &str, plan: &Plan, cluster: &Cluster, kubeconfig: Option<&str>) -> String {
+    format!("{}kubectl rookdoctor diagnose -n {} --quiet\n", steps(finding, plan, cluster, kubeconfig), cluster.ns)
 }
 
 /// The same, but it succeeds when the goal is seen.
@@ -23,17 +23,21 @@ pub(crate) fn script_with_goal(
     finding: &str,
     plan: &Plan,
     cluster: &Cluster,
+    kubeconfig: Option<&str>,
     goal: &Goal,
     aim: &Aim,
 ) -> serde_json::Result<String> {
     let verify = format!("kubectl rookdoctor fix {} -n {}", quoted(finding), cluster.ns);
-    let script =
-        format!("{}# Changes nothing: waits for the goal of the fix.\n{verify}", steps(finding, plan, cluster));
+    let script = format!(
+        "{}# Changes nothing: waits for the goal of the fix.\n{verify}",
+        steps(finding, plan, cluster, kubeconfig)
+    );
     let goal = quoted(&format!("{GOAL}={}", serde_json::to_string(goal)?));
     Ok(format!("{} --set {goal}\n", aim.aimed(&script)))
 }
 
-fn steps(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
+/// `kubeconfig` is the value of `KUBECONFIG`: the same name of a context can be another cluster in another file.
+fn steps(finding: &str, plan: &Plan, cluster: &Cluster, kubeconfig: Option<&str>) -> String {
     let mut lines: Vec<String> = vec!["#!/usr/bin/env bash".into()];
     let comment = |lines: &mut Vec<String>, text: &str| lines.push(format!("# {}", clean(text, clean::SENTENCE)));
     comment(&mut lines, &format!("{finding}: {}", plan.does.english()));
@@ -45,6 +49,7 @@ fn steps(finding: &str, plan: &Plan, cluster: &Cluster) -> String {
         comment(&mut lines, &format!("! {}", text.english()));
     }
     lines.push("set -euo pipefail".into());
+    lines.extend(kubeconfig.map(|it| format!("export KUBECONFIG={}", quoted(it))));
     for (at, step) in plan.steps.iter().enumerate() {
         lines.push(String::new());
         comment(&mut lines, &format!("{}. {}", at + 1, step.does.english()));

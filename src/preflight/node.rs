@@ -16,7 +16,7 @@ use crate::checks::common::budgets;
 use crate::checks::common::commands::ceph;
 use crate::checks::csi::{
     mount_failing, mount_hangs, operation_pending, provisioning_failing, snapshot_failing, volume_operation_failing,
-    volume_stuck_attached,
+    volume_stuck_attached, volume_unusable,
 };
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::node::{drain_blocked, node_not_ready};
@@ -32,6 +32,7 @@ use crate::objects::kube::{DisruptionBudget, Pod};
 use crate::operation::CephChange;
 use crate::report::Report;
 use crate::shell::Command;
+use crate::suppress::Entry;
 use crate::trace::human::{hanging_io, stopping_pools};
 use crate::trace::{Asking, Effect, Loss, Trace, trace_nodes};
 use crate::{plural, say};
@@ -62,8 +63,16 @@ pub(super) static REQUESTS: &[&Check] = &[
 /// Their findings are about I/O that hangs, and with it an unmount, on whichever node.
 static HANGING: &[&Check] = &[&mount_hangs::CHECK, &osd_slow_ops::CHECK];
 
+/// Their findings are about mounts that fail on a node.
+static MOUNTS: &[&Check] = &[&mount_failing::CHECK, &volume_unusable::CHECK];
+
 /// Judges the nodes as down together. An error names what there is, where no node is called so.
-pub async fn ask_nodes(source: &dyn Source, scope: &Scope, nodes: &[String]) -> anyhow::Result<Answer> {
+pub async fn ask_nodes(
+    source: &dyn Source,
+    scope: &Scope,
+    nodes: &[String],
+    suppressions: &[Entry],
+) -> anyhow::Result<Answer> {
     let kept = Kept::new(source);
     let mut known = BTreeSet::new();
     let nodes: &[String] = &Vec::from_iter(nodes.iter().filter(|it| known.insert(*it)).cloned());
@@ -84,7 +93,7 @@ pub async fn ask_nodes(source: &dyn Source, scope: &Scope, nodes: &[String]) -> 
         match trace_nodes(&diagnosis.facts(), nodes) {
             Ok(Trace::Loss(loss)) => {
                 is_anywhere = true;
-                let report = Report::for_verdict(&diagnosis, source.now(), &[], Lang::English);
+                let report = Report::for_verdict(&diagnosis, source.now(), suppressions, Lang::English);
                 let ready = readiness(&diagnosis, &report, nodes);
                 answer.reasons.extend(ready.reasons);
                 answer.blind.extend(ready.blind);
@@ -131,17 +140,28 @@ pub(crate) fn readiness(diagnosis: &Diagnosis, report: &Report, nodes: &[String]
     let counts = |at: &usize| report.findings[*at].counts() && !diagnosis.findings[*at].check.about_sight;
     for &at in &diagnosis.roots {
         let root = &diagnosis.findings[at];
-        let tree = diagnosis.below(at).into_iter().chain([at]).filter(counts).map(|at| &diagnosis.findings[at]);
+        let tree = Vec::from_iter(
+            diagnosis.below(at).into_iter().chain([at]).filter(counts).map(|at| &diagnosis.findings[at]),
+        );
         let objects = |it: &&Placed| {
             let is_serious = it.finding.severity == Severity::Critical || REQUESTS.contains(&it.check);
             HANGING.contains(&it.check) || (is_serious && !own(&root) && !own(it))
         };
         let is_listed = BEFORE.contains(&root.check) && !own(&root);
-        match tree.filter(objects).map(|it| it.finding.severity).max() {
+        let has_broken_mount = tree.iter().any(|it| MOUNTS.contains(&it.check) && own(it));
+        match tree.into_iter().filter(objects).map(|it| it.finding.severity).max() {
             Some(severity) if !is_listed => {
                 answer.reasons.push(Reason { severity, ..Reason::found(root.check, &root.finding) })
             }
-            None if !is_listed && counts(&at) && !own(&root) => {
+            None if has_broken_mount => {
+                let found = Reason::found(root.check, &root.finding);
+                let summary = say!(
+                    "{}. A drain can hang at these mounts: if the node must restart, power it off when the drain stalls",
+                    found.summary
+                );
+                answer.reasons.push(Reason { severity: Severity::Warning, summary, ..found });
+            }
+            None if !is_listed && counts(&at) => {
                 answer.reasons.push(Reason { severity: Severity::Info, ..Reason::found(root.check, &root.finding) });
             }
             _ => {}

@@ -10,8 +10,7 @@ use super::installation::Installation;
 use super::order::{Stage, Start, dotted_minor, order};
 use super::{About, Answer, Reason, Step};
 use crate::check::{Check, ObjectRef, Severity, Text};
-use crate::checks::ceph::{insecure_auth, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable};
-use crate::checks::ceph::{mds_down, pool_full};
+use crate::checks::ceph::{insecure_auth, mds_down, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable, pool_full};
 use crate::checks::common::operator::operator;
 use crate::checks::csi::ceph_classes;
 use crate::checks::img::toolbox_stale::toolbox;
@@ -19,8 +18,8 @@ use crate::checks::img::{running, upgrade_blocked};
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::net::holder_pods_left;
 use crate::checks::node::{kernel_too_old, node_not_ready};
-use crate::checks::opr::operator_down;
 use crate::checks::opr::version_unsupported::{self, is_older, needs, too_new};
+use crate::checks::opr::{do_not_reconcile_left, operator_down, operator_rights_or_crds_stale};
 use crate::checks::osd::osd_down;
 use crate::checks::osd::{osd_capacity, osd_flags_left};
 use crate::diagnosis::{Scope, ask, diagnose};
@@ -35,6 +34,7 @@ use crate::products::version::minor;
 use crate::products::version::{Minor, Version, dotted, parse_version};
 use crate::report::Report;
 use crate::shell::Command;
+use crate::suppress::Entry;
 use crate::trace::Asking;
 use crate::{plural, say};
 
@@ -54,14 +54,17 @@ static HEALTH: &[&Check] = &[
     &upgrade_blocked::CHECK,
 ];
 
+/// With any of their faults the operator would leave out all of the upgrade, or a part.
+static OPERATOR: &[&Check] = &[&do_not_reconcile_left::CHECK, &operator_rights_or_crds_stale::CHECK];
+
 /// Their critical findings mean that I/O hangs.
 static BLOCKED_IO: &[&Check] = &[&osd_capacity::CHECK, &osd_flags_left::CHECK, &pool_full::CHECK, &mds_down::CHECK];
 
-pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim) -> Answer {
+pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim, suppressions: &[Entry]) -> Answer {
     let kept = Kept::new(source);
     let scope = Scope { as_written: true, ..scope.clone() };
     let mut answer = Answer::new(About::Upgrade);
-    let checks = [HEALTH, super::node::REQUESTS, BLOCKED_IO].concat();
+    let checks = [HEALTH, OPERATOR, super::node::REQUESTS, BLOCKED_IO].concat();
     for diagnosis in diagnose(&kept, &checks, &scope, &|_, _| {}).await {
         let Some(cluster) = &diagnosis.cluster else {
             let reason = diagnosis.outcomes.iter().find_map(|outcome| outcome.reason.clone());
@@ -69,7 +72,7 @@ pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim) -> Answe
             continue;
         };
         let aim = &aim.in_repository_of(diagnosis.object.as_ref().map_or("", |it| &it.spec.ceph_version.image));
-        let report = Report::for_verdict(&diagnosis, source.now(), &[], Lang::English);
+        let report = Report::for_verdict(&diagnosis, source.now(), suppressions, Lang::English);
         let objecting = diagnosis.findings.iter().zip(&report.findings).filter(|(placed, it)| {
             HEALTH.contains(&placed.check)
                 || (it.counts() && (it.severity == Severity::Critical || !BLOCKED_IO.contains(&placed.check)))

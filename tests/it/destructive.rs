@@ -153,7 +153,7 @@ fn no_fact_advises_such_a_value() {
 #[test]
 fn screen_of_a_confirmed_cleanup_points_to_its_fix() {
     let ran = Fixture::serve(capture("cleanup-confirmed-without-mgr")).run("diagnose");
-    assert!(ran.says("Next  kubectl rookdoctor fix OPR006") && !ran.says("would refuse"), "{ran:?}");
+    assert!(ran.says("Next kubectl rookdoctor fix OPR006") && !ran.says("would refuse"), "{ran:?}");
 }
 
 #[test]

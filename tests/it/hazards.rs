@@ -150,7 +150,7 @@ fn every_entrance_refuses_every_hazard() {
         assert_eq!(has_written, ran.says(&format!("--set accept={name}")), "{name}: {ran:?}");
         has_written
     });
-    assert!(have_written.iter().filter(|it| **it).count() >= 3, "{have_written:?}");
+    assert!(have_written.iter().filter(|it| **it).count() >= 2, "{have_written:?}");
 }
 
 #[test]

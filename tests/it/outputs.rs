@@ -184,7 +184,7 @@ fn each_of_several_contexts_has_its_own_commands() {
 #[test]
 fn script_names_the_context_that_was_current() {
     let ran = Fixture::of("story5-kubeovn-after-reboot").run("fix OVN007 --script");
-    assert!(ran.says("set -euo pipefail"), "{ran:?}");
+    assert!(ran.says("set -euo pipefail") && ran.says("export KUBECONFIG=/"), "{ran:?}");
     assert_eq!(without_flags(&ran.stdout, "--context double"), [""; 0]);
 }
 

@@ -300,7 +300,7 @@ fn bad_files_say_what_is_wrong() {
 fn node(tree: Tree, name: &str) -> anyhow::Result<Answer> {
     let bundle = support::bundle(tree);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-    runtime.block_on(rookdoctor::preflight::node::ask_nodes(&bundle, &Scope::default(), &[name.to_owned()]))
+    runtime.block_on(rookdoctor::preflight::node::ask_nodes(&bundle, &Scope::default(), &[name.to_owned()], &[]))
 }
 
 fn codes(answer: &Answer) -> Vec<&'static str> {
@@ -379,7 +379,7 @@ fn upgrade(tree: Tree, to: &[&str]) -> Answer {
     let bundle = support::bundle(tree);
     let to: Vec<To> = to.iter().map(|to| to.parse().unwrap()).collect();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-    runtime.block_on(ask_upgrade(&bundle, &Scope::default(), &Aim::of(&to)))
+    runtime.block_on(ask_upgrade(&bundle, &Scope::default(), &Aim::of(&to), &[]))
 }
 
 /// The steps without their commands.

@@ -96,6 +96,31 @@ fn node_may_not_go_down_if_a_pool_stops_or_writes_hang() {
 }
 
 #[test]
+fn node_with_a_dead_mount_gets_no_bare_yes() {
+    let ran = Fixture::serve(capture("vm-stale-kernel-cephfs-mount")).run("preflight --node node4");
+    assert!(matches!(ran.code, Some(1 | 2)) && ran.says("A drain can hang"), "{ran:?}");
+}
+
+#[test]
+fn upgrade_may_not_start_while_the_operator_would_leave_it_out() {
+    for (name, code) in [("cleanup-confirmed-without-mgr", "OPR006"), ("operator-crd-missing", "OPR012")] {
+        let ran = Fixture::serve(capture(name)).run("preflight --to ceph=20.2.5");
+        assert!(matches!(ran.code, Some(1 | 2)) && ran.says(code), "{ran:?}");
+    }
+}
+
+#[test]
+fn suppressed_request_does_not_hold_a_drain() {
+    let fixture = Fixture::of("CSI028-new-pvc");
+    let item = json!({"code": "CSI028", "object": "**", "reason": "known", "expires": "never"});
+    let file = fixture.state().join("suppressions.yaml");
+    let text = json!({"apiVersion": "rookdoctor.dev/v1", "kind": "Suppressions", "items": [item]});
+    std::fs::write(&file, text.to_string()).unwrap();
+    let ran = fixture.run(&format!("preflight --node birch-w1 --suppressions {}", file.display()));
+    assert_eq!(ran.code, Some(0), "{ran:?}");
+}
+
+#[test]
 fn nodes_are_judged_together() {
     let fixture = Fixture::of("healthy-classic-podnet");
     assert_eq!(["birch-w1", "birch-w2"].map(|it| fixture.run(&format!("preflight --node {it}")).code), [Some(0); 2]);
@@ -107,7 +132,7 @@ fn nodes_are_judged_together() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn first_install_is_not_told_to_restore_its_secret() {
     let waiting = |name: &str| {
-        let verbs = json!([{"missing": {"what": "Secret/rook-ceph-mon", "pod": "rook-ceph-tools-*", "since": "50s"}}]);
+        let verbs = json!([{"missing": {"what": "Secret/rook-ceph-mon", "pod": "rook-ceph-tools-*", "since": "150s"}}]);
         Fixture::serve(after(capture(name), verbs))
     };
     let is_alarmed = |ran: &Ran| ran.says("from a backup") || ran.says("Do not start the operator");

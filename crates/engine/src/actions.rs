@@ -11,7 +11,6 @@ pub mod reverted;
 use serde_json::Value;
 
 pub use self::preconditions::holds;
-pub(crate) use self::reconcile::clusters;
 pub use self::reconcile::operator_can_start;
 use crate::action::{self, CephShell, Movement, Mutation, Precondition, State};
 use crate::check::{FixKind, Remedy, Text};

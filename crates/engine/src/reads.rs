@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::check::outcome::{Outcome, Status};
 use crate::facts::{CephCommand, Each, Fact, Gap, Kind, Unknown, Why, kinds, optional};
 
 pub(crate) const COMMAND_NOT_FOUND: i32 = 127;
@@ -43,6 +44,14 @@ pub(crate) fn is_unrecorded(Unknown { fact, why }: &Unknown) -> bool {
         _ => matches!(fact, Fact::Discovery | Fact::Rows { .. } | Fact::Ceph { command: CephCommand::Status, .. }),
     };
     *why == Why::NotCaptured && !is_overview
+}
+
+impl Outcome {
+    /// Whether a read has failed that might have shown a fault, or a further one.
+    pub fn lacks_data(&self) -> bool {
+        // CEPH025 has only notes.
+        self.check.code != "CEPH025" && (self.status == Status::Unknown || self.blind.iter().any(has_failed))
+    }
 }
 
 /// Whether a read has failed, unlike one that the image, an older bundle or the sample leaves out.

@@ -42,16 +42,22 @@ const KUBECTL: &str = "adm annotate api-resources api-versions apply attach auth
 const PLUGINS: [&str; 2] = ["rookdoctor", "rook-ceph"];
 /// The commands and flags of this program that read no cluster.
 const OFFLINE: &str = "checks completion examples explain schema serve suppress --alone --bundle --example";
-const HELM_FLAGS: [(&str, &str); 8] = [
+/// Helm has no flag for basic authentication: its own `--username` and `--password` go to a chart repository.
+const HELM_FLAGS: [(&str, &str); 10] = [
     ("--as", "--kube-as-user"),
     ("--as-group", "--kube-as-group"),
     ("--certificate-authority", "--kube-ca-file"),
     ("--context", "--kube-context"),
     ("--insecure-skip-tls-verify", "--kube-insecure-skip-tls-verify"),
+    ("--password", "--kube-password"),
     ("--server", "--kube-apiserver"),
     ("--tls-server-name", "--kube-tls-server-name"),
     ("--token", "--kube-token"),
+    ("--username", "--kube-username"),
 ];
+
+/// `kubectl create rolebinding`, whose own `--user` would get the role.
+const BINDING: &str = "binding";
 
 /// A program's name, or JSON in quotes, which is data.
 static PROGRAM: LazyLock<Option<Regex>> = LazyLock::new(|| {
@@ -96,7 +102,12 @@ impl Aim {
         let (mut aimed, mut end) = (String::with_capacity(text.len()), 0);
         for program in programs.captures_iter(text).filter_map(|it| it.get(1)) {
             if let Some(at) = self.place(program.as_str(), &text[program.end()..]) {
-                aimed.extend([&text[end..program.end() + at], &self.flags_of(program.as_str())]);
+                let command = text[program.end()..].split(['\n', '&', '|']).next().unwrap_or_default();
+                let binds = ["create rolebinding", "create clusterrolebinding"].iter().any(|it| command.contains(it));
+                aimed.extend([
+                    &text[end..program.end() + at],
+                    &self.flags_of(if binds { BINDING } else { program.as_str() }),
+                ]);
                 end = program.end() + at;
             }
         }
@@ -134,6 +145,9 @@ fn next_word(text: &str) -> Option<(&str, usize)> {
 
 /// A program's name for a flag of kubectl.
 fn flag_of<'f>(program: &str, flag: &'f str) -> &'f str {
+    if program == BINDING && flag == "--user" {
+        return "--kubeconfig-user";
+    }
     HELM_FLAGS.iter().find(|(name, _)| program == "helm" && *name == flag).map_or(flag, |(_, own)| own)
 }
 
@@ -181,5 +195,15 @@ mod tests {
             assert_eq!(aim.aimed(&told), told);
             assert_eq!(Aim::default().aimed(text), text);
         }
+    }
+
+    #[test]
+    fn flag_with_another_meaning_makes_the_command_fail() {
+        let aim = Aim::new([("--user", "ann".to_owned()), ("--username", "bob".to_owned())]);
+        assert_eq!(
+            aim.aimed("kubectl create rolebinding a"),
+            "kubectl --kubeconfig-user ann --username bob create rolebinding a"
+        );
+        assert_eq!(aim.aimed("helm upgrade a"), "helm --user ann --kube-username bob upgrade a");
     }
 }

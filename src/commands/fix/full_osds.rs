@@ -114,16 +114,20 @@ async fn raise_and_restore(
         stopped => return Ok(Some(stopped)),
     }
     let below = format!("{:.3}", ratio - MARGIN);
-    tell(session, &say!("Now delete data. Waiting until every OSD is less full than {}.", below));
-    tell(
-        session,
-        &say!(
-            "Ctrl-C stops waiting, and sets the ratio back if there is room. If it stays at {}, this step does:",
-            raised
-        ),
-    );
-    show(session, &session.context(diagnosis, placed), restore.number, &restore.command);
-    if let Err(gap) = or_terminate(async { Ok(wait_for_room(session, cluster, below).await) }).await? {
+    // It is announced only once Ctrl-C is caught.
+    let waiting = async {
+        tell(session, &say!("Now delete data. Waiting until every OSD is less full than {}.", below));
+        tell(
+            session,
+            &say!(
+                "Ctrl-C stops waiting, and sets the ratio back if there is room. If it stays at {}, this step does:",
+                raised
+            ),
+        );
+        show(session, &session.context(diagnosis, placed), restore.number, &restore.command);
+        Ok(wait_for_room(session, cluster, below).await)
+    };
+    if let Err(gap) = or_terminate(waiting).await? {
         tell(session, &say!("the use of the OSDs cannot be read, so the ratio stays at {}: {}", raised, unseen(&gap)));
         return Ok(Some(Went::Stopped(Exit::FixFailed)));
     }

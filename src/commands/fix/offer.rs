@@ -1,6 +1,7 @@
 //! Shows a plan and, with the user's consent, applies it.
 
 use std::collections::BTreeSet;
+use std::{env, path};
 
 use futures::future::join_all;
 
@@ -152,13 +153,16 @@ async fn write_script(
     }
     if refusals.is_empty() {
         // A script may run after the current context has changed.
-        let context = session.opened.live().and_then(|_| chosen(&session.cli.source.options()).1);
+        let (paths, context) = session.opened.live().map(|_| chosen(&session.cli.source.options())).unwrap_or_default();
+        let is_of_variable = session.cli.source.connection.kubeconfig.is_none() && env::var_os("KUBECONFIG").is_some();
+        let paths = env::join_paths(paths.iter().filter_map(|it| path::absolute(it).ok())).unwrap_or_default();
+        let kubeconfig = paths.to_str().filter(|it| is_of_variable && !it.is_empty());
         let aim = session.cli.source.connection.in_context(context).aim();
         session.screen.write(&match extent {
             Extent::Whole(Some(goal)) => {
-                script_with_goal(&placed.id, plan, cluster, &goal.clone().with_plan(plan), &aim)?
+                script_with_goal(&placed.id, plan, cluster, kubeconfig, &goal.clone().with_plan(plan), &aim)?
             }
-            _ => aim.aimed(&script(&placed.id, plan, cluster)),
+            _ => aim.aimed(&script(&placed.id, plan, cluster, kubeconfig)),
         })?;
         return Ok(Went::Fixed);
     }

@@ -81,7 +81,7 @@ oom-without-limit: {codes: [NODE009], says: [node ran out of memory], never: [pr
 oom-with-limit: {codes: [NODE009], never: [node ran out of memory]}
 output-gives-another-reason: {codes: [NODE019], says: [reports something new], never: [probably because]}
 network-pod-gets-no-fix-for-rook: {codes: [NODE017, NODE019], says: [read-only], never: [dataDirHostPath]}
-kube-ovn-in-its-own-namespace: {codes: [NODE017], says: [-n sdn delete pod], never: [-n kube-system]}
+kube-ovn-in-its-own-namespace: {codes: [NODE017], says: [-n sdn rollout restart], never: [-n kube-system]}
 mon-status-failed-over: {codes: [MON001], says: [it was removed]}
 mon-status-one-outside: {codes: [MON001], says: [mon.c is out of quorum]}
 empty-error-in-json: {codes: []}

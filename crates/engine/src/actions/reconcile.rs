@@ -1,6 +1,7 @@
 //! Whether a reconcile would destroy a cluster. The operator reconciles every CephCluster, not only the diagnosed one.
 
 use crate::checks::common::operator::operator;
+use crate::components::operator::clusters;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::objects::kube::{ConfigMap, Pod};
 use crate::objects::object_bucket::BucketClaim;
@@ -56,10 +57,6 @@ fn may_delete_data(facts: &Facts<'_>) -> Result<bool, Gap> {
         &read => read.clone(),
     })?;
     Ok(!read.blind.is_empty() || read.seen.iter().any(|(_, is_deleted)| *is_deleted))
-}
-
-pub(crate) fn clusters<'s>(facts: &Facts<'s>) -> Result<&'s [CephCluster], Gap> {
-    optional(facts.list(None, Select::all()))?.map_or_else(|| facts.ceph_clusters(), Ok)
 }
 
 fn is_deleted(cluster: &CephCluster) -> bool {

@@ -20,13 +20,6 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    /// Whether a read has failed that might have shown a fault, or a further one.
-    pub fn lacks_data(&self) -> bool {
-        // CEPH025 has only notes.
-        self.check.code != "CEPH025"
-            && (self.status == Status::Unknown || self.blind.iter().any(crate::reads::has_failed))
-    }
-
     /// The reason in English.
     pub fn why(&self) -> String {
         self.reason.as_ref().map(Text::english).unwrap_or_default()

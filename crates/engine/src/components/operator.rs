@@ -6,8 +6,9 @@ use crate::action::{Mutation, Object, Upgrade};
 use crate::check::ObjectRef;
 use crate::facts::Settled;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log, kinds};
+use crate::facts::{Facts, Gap, Log, Select, kinds, optional};
 use crate::objects::kube::{ConfigMap, Deployment};
+use crate::objects::rook::CephCluster;
 use crate::operation::Resource;
 use crate::products::version::{Version, image_version, parse_version};
 use crate::shell::Command;
@@ -92,4 +93,9 @@ pub(crate) fn chart_version(operator: &Deployment) -> Option<Version> {
 /// The command that sets keys of the operator's ConfigMap: `{"CSI_ENABLE_CSIADDONS": "false"}`.
 pub(crate) fn configure(ns: &str, data: Value) -> Command {
     Mutation::patch(Object::of(Resource::ConfigMap, ns, OPERATOR_CONFIG), json!({"data": data})).into()
+}
+
+/// The CephClusters of all namespaces, or else those that the diagnosis has seen.
+pub(crate) fn clusters<'s>(facts: &Facts<'s>) -> Result<&'s [CephCluster], Gap> {
+    optional(facts.list(None, Select::all()))?.map_or_else(|| facts.ceph_clusters(), Ok)
 }

@@ -77,8 +77,8 @@ impl Spread<'_> {
         self.changed.keys().copied().filter(|osd| self.gain(*osd) > EPSILON)
     }
 
-    fn loses_replica(&self) -> bool {
-        self.changed.values().sum::<f64>() < self.unchanged.values().sum::<f64>() - 0.5
+    fn replicas_gained(&self) -> f64 {
+        self.changed.values().sum::<f64>() - self.unchanged.values().sum::<f64>()
     }
 }
 
@@ -162,7 +162,7 @@ impl<'s> Layout<'s> {
         for &osd in &changed.lowered {
             let holding = || spreads.iter().filter(move |it| share(&it.unchanged, osd) > 0.0);
             let is_futile = holding().all(|it| it.gain(osd) > -EPSILON);
-            if let Some(stuck) = holding().find(|it| is_futile || it.loses_replica()) {
+            if let Some(stuck) = holding().find(|it| is_futile || it.replicas_gained() < -0.5) {
                 let kind = shares::failure_domain(stuck.rule).filter(|it| *it != "osd").unwrap_or("host");
                 return Some(Forecast::CannotMove {
                     pool: stuck.pool.pool_name.clone(),
@@ -181,6 +181,9 @@ impl<'s> Layout<'s> {
         // Ceph reports no size for an OSD that is out.
         let out = self.tree.osds().filter(|it| it.reweight == 0.0 && it.crush_weight > 0.0);
         let nominal = BTreeMap::from_iter(out.map(|it| (it.id, it.crush_weight * TIB)));
+        // A replica that has no other place is worth the margin.
+        let regains_replica = changed.sizes.is_empty() && spreads.iter().any(|it| it.replicas_gained() > 0.5);
+        let limit = if regains_replica { self.limit + super::MARGIN } else { self.limit };
         let mut overfilled = Vec::new();
         for osd in receivers {
             let (size, used) = (*sizes.get(&osd).or(nominal.get(&osd))?, share(&used, osd));
@@ -191,7 +194,7 @@ impl<'s> Layout<'s> {
             // It keeps its deviation from the average, unless it has yet to get its data.
             let deviation = if now > 0.0 { used - now } else { 0.0 };
             let after = (then + if self.is_settled { deviation } else { deviation.max(0.0) }) / size;
-            overfilled.extend((after > self.limit && after > used / size + NEGLIGIBLE).then_some((osd, after)));
+            overfilled.extend((after > limit && after > used / size + NEGLIGIBLE).then_some((osd, after)));
         }
         Some(match overfilled.into_iter().max_by(|one, other| one.1.total_cmp(&other.1)) {
             Some((osd, used)) => Forecast::Overfills { osd, used, domain: self.confining(&spreads, osd) },

@@ -103,6 +103,17 @@ fn another_replica_needs_its_space() {
 }
 
 #[test]
+fn only_osd_of_a_needed_host_may_come_in_up_to_the_backfillfull_ratio() {
+    let after = |used| {
+        let mut cluster = Cluster::replicated(&even(3, 1, used));
+        cluster.tree.nodes[0].reweight = 0.0;
+        cluster.usage.nodes[0].kb = 0.0;
+        cluster.after(Movement::Reweight { osd: "0".into(), weight: "1".into() })
+    };
+    assert!(after(0.88) == "Fits" && after(0.92).contains("92 % full"));
+}
+
+#[test]
 fn missing_input_never_fits() {
     let mut cluster = Cluster::replicated(&even(4, 2, 0.1));
     assert_eq!([cluster.after(out("<id>")), cluster.after(Movement::Unpredictable)], ["Unknown", "Unknown"]);

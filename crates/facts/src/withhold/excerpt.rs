@@ -103,12 +103,15 @@ impl Patterns {
         let kept = [
             r#"(?:^|[ \t\n'"`,;()=\[\]])(\.{0,2}/[^ \t\n'"`,;()=\[\]{}<>?&\\|]*)"#,
             r#"(?:file|directory) ['"`]([A-Za-z0-9_./-]+)['"`]"#,
-            r"(?:(?i-u:errno|error|code|status)[ =:]*|\()(-?[0-9]{1,3})(?:$|[ :,)\]])",
+            r"(?:(?i-u:\b(?:errno|error|code|status|statuscode))[ =:]*|\()(-?[0-9]{1,3})(?:$|[ :,)\]])",
             r" ([0-9]+) bytes: ",
             r"dial tcp ([0-9a-f.:\[\]]+)",
         ];
         Ok(Self {
-            request: Regex::new(r#"[A-Za-z][A-Za-z0-9+]*://[^ \t\n'"`]*|[A-Z]{3,7} /[^ ]* HTTP/[0-9.]+"#)?,
+            request: Regex::new(concat!(
+                r#"[A-Za-z][A-Za-z0-9+]*://[^ \t\n'"`]*|"#,
+                r#"(?-u:\b)(?:GET|HEAD|POST|PUT|PATCH|DELETE|(?i-u:uri|url|route))[ "'=:|]+/[^ \t\n'"`]*(?: HTTP/[0-9.]+)?"#
+            ))?,
             kept: kept.into_iter().map(Regex::new).collect::<Result<_, _>>()?,
             word: Regex::new(r"[A-Za-z0-9_./+@~%\-[^\x00-\x7f]]+")?,
             part: Regex::new(r"[A-Z]?[a-z]+|[A-Z]+|[^./_-]")?,
@@ -166,6 +169,8 @@ mod tests {
                 r#"open() "/srv/a" failed (13: Permission denied), client: …""#,
             ),
             ("\u{1b}[31mdisk full\u{1b}[0m 张伟 https://a.example/anna", "disk full … <url>"),
+            (r#"POST "/cards/4111" write /data/a: disk full cvv_code=737"#, r#"…" write /data/a: disk full …"#),
+            ("uri=/patients/anna write /data/a: disk full", "… write /data/a: disk full"),
             ("RedisConnectionException: EACCES", "…Connect…: EACCES"),
             ("+ redis-cli -a hunter2 ping", "… -a …"),
         ] {

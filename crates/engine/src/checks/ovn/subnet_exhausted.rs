@@ -8,7 +8,6 @@ use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::{Event, Pod};
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
-use crate::shell::Command;
 
 check! {
     /// # What it finds

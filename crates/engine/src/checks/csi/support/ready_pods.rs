@@ -15,7 +15,7 @@ use crate::time;
 /// A diagnosis reads the logs of at most this many pods.
 const PODS: usize = 96;
 /// Words by which an error is that of another machine. The excerpt of a line has `<url>` for any URL.
-const REMOTE: [&str; 6] = ["<url>", "remote", "upload ", "sftp", "ssh", "[receiver]"];
+const REMOTE: [&str; 4] = ["<url>", " remote ", " sftp", " ssh"];
 const SOURCE_FILES: [&str; 8] = [".go", ".java", ".js", ".php", ".py", ".rb", ".rs", ".ts"];
 /// An error counts if it was logged in two different seconds of [`time::WRITE_REPEAT`], or this often.
 const BURST: usize = 10;
@@ -125,12 +125,10 @@ fn storage_fault(line: &str, is_on_volume: impl Fn(&str) -> bool) -> Option<Faul
     let mut paths = paths.map(|(_, word)| *word).peekable();
     // inotify reports its limit with ENOSPC.
     let is_of_watch = ["inotify", "watcher", "to watch"].iter().any(|word| line.contains(word));
-    // What precedes the error says where the write went. A URL after it is that of a client's request.
-    let action = REMOTE
-        .iter()
-        .filter_map(|it| line.to_lowercase().find(it))
-        .min()
-        .map_or(line, |at| line.get(..at).unwrap_or(line));
+    // A target between the last path and the error is where the write went. A URL elsewhere is that of a client's request.
+    let end = paths.clone().last().and_then(|it| Some(line.rfind(it)? + it.len())).unwrap_or(line.len());
+    let target = REMOTE.iter().filter_map(|it| line[end..].find(it)).min();
+    let action = if line.contains("[receiver]") { "" } else { target.map_or(line, |at| &line[..end + at]) };
     Fault::of(action)
         .filter(|&fault| (fault == Fault::Full && !is_of_watch) || (fault == Fault::Damaged && fault.is_of_files(line)))
         .filter(|_| paths.peek().is_some() && paths.all(&is_on_volume))
@@ -157,6 +155,9 @@ mod tests {
             ("failed to watch /data/a: inotify_add_watch: no space left on device", None),
             ("open /data/17:57:15.json: no space left on device", Some(Fault::Full)),
             (r#"open() "/data/a" failed (28: No space left on device), request: "PUT /a HTTP/1.1""#, Some(Fault::Full)),
+            ("read /data/remote_write/1: input/output error", Some(Fault::Damaged)),
+            ("failed to save upload to /data/ssh/a: no space left on device", Some(Fault::Full)),
+            ("POST https://shop.example/order: write /data/a: no space left on device", Some(Fault::Full)),
             ("cp /data/a /tmp/a: No space left on device", None),
             ("write failed: No space left on device", None),
             ("find: '/data/lost+found': Permission denied", None),
