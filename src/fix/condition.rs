@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 
 use super::consumers::{self, Consumer};
 use crate::check::Text;
-use crate::checks::common::commands::ceph_command;
 use crate::checks::csi::list_processes;
+use crate::cure::commands::ceph_command;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::Pod;

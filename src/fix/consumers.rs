@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use super::condition::Held;
 use crate::check::{Area, Finding, Text};
-use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::csi::support::pending_pvcs::unprovisioned;
 use crate::checks::opr::do_not_reconcile_left::{self, image_of};
 use crate::checks::osd::osds_not_deployed;
+use crate::cluster::csi::pending_pvcs::unprovisioned;
+use crate::cluster::kube::namespaces::system_namespaces;
 use crate::diagnosis::Placed;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, Deployment, Pod, StorageClass};

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::{Act, Condition, Step};
-use crate::checks::common::operator::OPERATOR;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::kinds;
 use crate::operation::CephChange;
 

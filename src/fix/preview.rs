@@ -13,7 +13,7 @@ use super::hazard::Hazard;
 use super::plans::of_operations::is_request;
 use super::{Act, Condition, Object, Plan, Risk, Step};
 use crate::check::Text;
-use crate::checks::common::commands::{ceph_command, ceph_shell};
+use crate::cure::commands::{ceph_command, ceph_shell};
 use crate::diagnosis::owners::is_set_by_hand;
 use crate::facts::{Cluster, kinds};
 use crate::lang::Lang;

@@ -19,7 +19,7 @@ use self::defaults::is_default;
 use self::places::{Form, Place};
 use self::yaml_edit::{Edit, at};
 use super::{Act, Object, Plan, pause};
-use crate::checks::common::quantity::text;
+use crate::cluster::kube::quantity::text;
 use crate::lang::Text;
 use crate::operation::fields::{Changed, changes, renamed};
 use crate::products::charts::values_for;

@@ -11,7 +11,7 @@ use super::propose::Origin;
 use super::restart::reconcile_warnings;
 use super::{Act, Condition, Object, Plan, Proposal, Step};
 use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};
-use crate::checks::common::operator::OPERATOR;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Cluster, Facts, Gap, kinds, optional};
 use crate::lang::listed;
 use crate::operation::{CephChange, RemedyStep};

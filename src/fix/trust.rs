@@ -9,12 +9,11 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::Timestamp;
-
 use serde_json::Value;
 
 use super::{Act, Plan};
 use crate::check::{Answered, Finding, Text};
-use crate::checks::common::namespaces::system_namespaces;
+use crate::cluster::kube::namespaces::system_namespaces;
 use crate::diagnosis::{Placed, ask, id};
 use crate::facts::{Answer, Cluster, Cost, Fact, Facts, Gap, Reading, Source, Why, kinds};
 use crate::operation::RemedyStep;

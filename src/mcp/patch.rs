@@ -13,7 +13,7 @@ use super::evidence::{cluster, kind, only_one};
 use super::tools::Arguments;
 use crate::capture::single::Reader;
 use crate::check::Remedy;
-use crate::checks::common::quantity;
+use crate::cluster::kube::quantity;
 use crate::diagnosis::{Scope, ask};
 use crate::facts::{Cluster, Cost, Fact, Facts, Reading, Source, Why, both, kinds, optional};
 use crate::fix::gate::{Consent, unaccepted};

@@ -7,7 +7,7 @@ use futures::future::{join, join_all};
 use rookdoctor_facts::withhold::{Scrubber, Withheld};
 
 use crate::capture::Relevance;
-use crate::checks::common::operator::operator_log;
+use crate::cluster::rook::operator::operator_log;
 use crate::diagnosis::{Scope, ask_each};
 use crate::facts::query::{SettingChange, SettingKind};
 use crate::facts::redacted::Redacted;

@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use crate::checks::img::tag;
+use crate::cluster::rook::images::tag;
 use crate::products::version::{Version, dotted, image_version, parse_version};
 use crate::products::{ceph, charts, rook};
 

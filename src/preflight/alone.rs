@@ -8,7 +8,7 @@ use super::fields::is_open;
 use super::files::Manifest;
 use super::spelling::is_typo_of;
 use crate::check::Severity;
-use crate::checks::common::quantity::{bytes, text};
+use crate::cluster::kube::quantity::{bytes, text};
 use crate::say;
 
 /// The keys of `spec.resources` and `spec.placement`.

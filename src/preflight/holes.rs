@@ -7,7 +7,7 @@ use super::fields::{at, is_open};
 use super::files::{Files, Manifest};
 use super::manifests::name;
 use crate::check::{Finding, Text};
-use crate::checks::img::tag;
+use crate::cluster::rook::images::tag;
 use crate::facts::{Kind, kinds};
 use crate::lang::listed;
 use crate::objects::address::is_masked;

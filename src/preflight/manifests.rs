@@ -12,8 +12,8 @@ use super::{
     drivers_chart, gateway_ports, planned, references, storage_class,
 };
 use crate::check::{Check, Finding, Severity};
-use crate::checks::common::operator::OPERATOR;
 use crate::checks::{csi, img, mon, net, node, opr, osd};
+use crate::cluster::rook::operator::OPERATOR;
 use crate::diagnosis::{Diagnosis, Outcome, Scope, Status, diagnose, id};
 use crate::facts::overlay::{Kept, Nowhere, Overlay};
 use crate::facts::{Fact, Kind, Source, kinds};

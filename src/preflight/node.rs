@@ -12,16 +12,18 @@ use crate::checks;
 use crate::checks::ceph::{
     bucket_claim_pending, gateway_down, mds_down, pgs_damaged, pgs_degraded, pgs_unavailable, rgw_down,
 };
-use crate::checks::common::budgets;
-use crate::checks::common::commands::ceph;
 use crate::checks::csi::{
     mount_failing, mount_hangs, operation_pending, provisioning_failing, snapshot_failing, volume_operation_failing,
     volume_stuck_attached, volume_unusable,
 };
 use crate::checks::mon::{all_mons_down, mon_out_of_quorum, quorum_lost};
 use crate::checks::node::{drain_blocked, node_not_ready};
-use crate::checks::osd::{is_crush_host, osd_down, osd_slow_ops};
-use crate::checks::ovn::{central, namespace, ovn_central_down};
+use crate::checks::osd::{osd_down, osd_slow_ops};
+use crate::checks::ovn::ovn_central_down;
+use crate::cluster::node::budgets;
+use crate::cluster::osd::osds::is_crush_host;
+use crate::cluster::ovn::{central, namespace};
+use crate::cure::commands::ceph;
 use crate::diagnosis::{Also, Diagnosis, Placed, Scope, ask, diagnose};
 use crate::facts::overlay::Kept;
 use crate::facts::tables::PodRow;

@@ -4,7 +4,7 @@ use super::Reason;
 use super::files::Manifest;
 use super::releases::Release;
 use crate::check::{Check, Severity, Text};
-use crate::checks::common::operator::OPERATOR;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::products::charts::{Chart, has_ceph_image};
 use crate::products::rook::newest_patch;
 use crate::products::version::{Minor, Version, image_version, minor, parse_version};

@@ -6,14 +6,15 @@ use std::collections::BTreeSet;
 use regex::Regex;
 
 use crate::check::{Answered, Check, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::operator::operator;
 use crate::checks::csi::host_port_conflict;
-use crate::checks::csi::support::ports::takers;
-use crate::checks::img;
-use crate::checks::net::{StorageNetwork, nad_host_local_shared, nad_missing, nad_range_exhausted, storage_networks};
+use crate::checks::csi::host_port_conflict::ports::takers;
+use crate::checks::net::{nad_host_local_shared, nad_missing, nad_range_exhausted};
 use crate::checks::opr::version_unsupported;
 use crate::checks::osd::storage_selection_empty;
-use crate::checks::osd::support::prepare_log::parse;
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
+use crate::cluster::osd::prepare_log::parse;
+use crate::cluster::rook::images::tag;
+use crate::cluster::rook::operator::operator;
 use crate::facts::{Facts, Gap, Row, both};
 use crate::objects::rook::{CephCluster, Storage};
 use crate::say;
@@ -176,7 +177,7 @@ fn ceph_release(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, operator) = both(facts.ceph_cluster(), operator(facts))?;
     let rook = operator.and_then(|operator| operator.image_tag());
     let image = &cluster.spec.ceph_version.image;
-    let (Some(rook), Some(ceph)) = (rook, img::tag(image)) else { return Ok(Answered::passed()) };
+    let (Some(rook), Some(ceph)) = (rook, tag(image)) else { return Ok(Answered::passed()) };
     let needed = version_unsupported::needs(rook).map(|(_, ceph)| ceph);
     let Some(needed) = needed.filter(|needed| version_unsupported::is_older(ceph, *needed)) else {
         return Ok(Answered::passed());

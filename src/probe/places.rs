@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, SocketAddr};
 
 use super::{Asker, Link, Network, Party, Target};
-use crate::checks::csi::{Plugin, plugins};
-use crate::checks::mon::{ENDPOINTS, mons};
-use crate::checks::net::{StorageNetwork, storage_networks};
-use crate::checks::osd::{by_osd, nodes_by_osd};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::mon::{ENDPOINTS, mons};
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
+use crate::cluster::osd::{by_osd, nodes_by_osd};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::ceph::{Addresses, OsdDump};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Area, Source};
-use crate::checks::common::operator::OPERATOR;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::diagnosis::{Diagnosis, Outcome, Status};
 use crate::facts::pieces::Pieces;
 use crate::facts::{CephCommand, Cluster, Fact, Kind, Row, Why, kinds};

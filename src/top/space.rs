@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::{Gaps, Request, SortBy};
-use crate::checks::common::host_loss::{HostLoss, host_loss};
-use crate::checks::common::node_mounts::{NODES, on_node};
+use crate::cluster::ceph::host_loss::{HostLoss, host_loss};
+use crate::cluster::csi::node_mounts::{NODES, on_node};
 use crate::facts::query::MountState;
 use crate::facts::query::usage::{DfPool, SpaceSample, VolumeKind};
 use crate::facts::{Facts, Gap, both};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::chain::BROKEN;
 use super::sight::{Asking, Sight};
 use super::{Link, Part, State, Volume, data};
-use crate::checks::ceph::support::gateways::{clients, ready_gateway, store_of};
+use crate::cluster::ceph::gateways::{clients, ready_gateway, store_of};
 use crate::facts::Facts;
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;

@@ -7,7 +7,7 @@ use super::sight::{Asking, Known, Sight};
 use super::{Link, Part, State, groups};
 use crate::check::{Place, Text};
 use crate::checks::ceph::pool_unplaceable::room;
-use crate::checks::osd::is_crush_host;
+use crate::cluster::osd::osds::is_crush_host;
 use crate::facts::Facts;
 use crate::facts::tables::PodRow;
 use crate::objects::ceph::{FsDump, FsEntry, OsdTree, Pool, TreeNode};

@@ -2,7 +2,7 @@
 
 use super::sight::{Asking, Sight};
 use crate::check::Text;
-use crate::checks::osd::crush_name;
+use crate::cluster::osd::osds::crush_name;
 use crate::facts::{Facts, Select};
 use crate::lookup;
 use crate::objects::kube::{Claim, PersistentVolume, Pod};

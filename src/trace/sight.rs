@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::Text;
-use crate::checks::csi::{Plugin, plugins};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
 use crate::facts::tables::{AttachmentRow, NodeRow, PodRow};
 use crate::facts::{Cluster, Fact, Facts, Gap, Unknown, Why};
 use crate::lang::phrase;

@@ -9,8 +9,9 @@ use super::stage::{
     State, all, told,
 };
 use super::{Journey, Trip};
-use crate::checks::csi::{ceph_classes, is_plugin};
-use crate::checks::osd::by_osd;
+use crate::cluster::csi::ceph_classes;
+use crate::cluster::csi::csi_plugins::is_plugin;
+use crate::cluster::osd::by_osd;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, View, both, kinds};
 use crate::lang::listed;

@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::checks::img::DAEMONS;
+use crate::cluster::rook::images::DAEMONS;
 use crate::facts::pieces::age;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};

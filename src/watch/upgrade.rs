@@ -8,7 +8,7 @@ use super::deployment::{operator, status};
 use super::stage::{DAEMONS_OF, OPERATOR, Stage, State, told};
 use super::{Journey, Trip};
 use crate::checks::img::rook_versions_mixed::{LABEL, expected};
-use crate::checks::img::{DAEMONS, tag};
+use crate::cluster::rook::images::{DAEMONS, tag};
 use crate::facts::tables::DeploymentRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Deployment;

@@ -6,11 +6,12 @@ use super::events::warnings;
 use super::find::{Found, label};
 use crate::check::Severity;
 use crate::check::Text;
-use crate::checks::ceph::support::gateways::{ready_gateway, store_of};
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable};
-use crate::checks::common::inspections::is_unavailable;
-use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::csi::support::mounts;
+use crate::checks::csi::mount_hangs::mounts;
+use crate::cluster::ceph::gateways::{ready_gateway, store_of};
+use crate::cluster::csi::node_mounts::on_node;
+use crate::cluster::kube::namespaces::system_namespaces;
+use crate::cluster::unread::is_unavailable;
 use crate::facts::{Facts, Gap, Select, Unknown, both, kinds, optional};
 use crate::lang::phrase;
 use crate::needs::needs;
@@ -200,7 +201,7 @@ fn of_volume(facts: &Facts<'_>, pod: &Pod, name: &str) -> Result<Conclusion, Gap
     if node.is_empty() || pod.status.phase == "Succeeded" {
         return concluded(Outcome::Works, say!("PVC {}/{} is Bound", ns, name));
     }
-    let (read, logged) = (mounts::on_node(facts, node), logged_error(facts, pod, name));
+    let (read, logged) = (on_node(facts, node), logged_error(facts, pod, name));
     let events = warnings(facts, kinds::POD.kind, &pod.metadata);
     let ((mounts, error), events) = both(both(optional(read.clone()), optional(logged.clone())), events)?;
     let mount = mounts.and_then(|all| all.iter().find(|it| it.pod_uid == pod.metadata.uid && it.volume == *volume));

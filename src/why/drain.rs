@@ -1,7 +1,7 @@
 //! The PodDisruptionBudgets that block the drain of a cordoned node.
 
 use crate::check::Text;
-use crate::checks::common::budgets::{covers, pods_on, tight};
+use crate::cluster::node::budgets::{covers, pods_on, tight};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::DisruptionBudget;
 use crate::say;

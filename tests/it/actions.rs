@@ -147,7 +147,7 @@ pub fn passed(write: Mutation) -> Command {
 pub fn checked(tree: Tree, write: Mutation) -> String {
     let cluster =
         Cluster { ns: NS.into(), name: NS.into(), operator_ns: NS.into(), external: false, without_rook: false };
-    let step = Command::from(write).in_shell(rookdoctor::checks::common::commands::ceph_shell(&cluster));
+    let step = Command::from(write).in_shell(rookdoctor_engine::cure::commands::ceph_shell(&cluster));
     let bundle = support::bundle(tree);
     let asked = ask(&bundle, &cluster, Duration::from_secs(60), |facts| {
         let mut remedy = Remedy::guided(say!("x")).step(step.clone());

@@ -61,7 +61,7 @@ impl Faulty {
 /// What bundles of older versions and other tools lack, and have to be diagnosed without: see `docs/limits.md`.
 fn is_optional(fact: &Fact) -> bool {
     match fact {
-        _ if rookdoctor::checks::csi::support::ready_pods::is_of_sample(fact) => true,
+        _ if rookdoctor::checks::csi::volume_unusable::ready_pods::is_of_sample(fact) => true,
         Fact::Socket { command, .. } => query::command(command, "").is_some(),
         Fact::List { kind, .. } => {
             *kind == kinds::VOLUME_SNAPSHOT || (kind.group.contains("ceph") && *kind != kinds::CEPH_CLUSTER)

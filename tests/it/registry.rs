@@ -178,7 +178,9 @@ fn sources(below: &str) -> Vec<(String, String)> {
 #[test]
 fn gaps_are_not_swallowed() {
     let (mut wrong, wrapped) = (Vec::new(), Regex::new(r"\n\s*\.").unwrap());
-    for (path, code) in ["crates/engine/src/checks", "src/fix/plans", "src/fix/condition"].into_iter().flat_map(sources)
+    let engine = ["checks", "cluster", "cure", "findings"].map(|it| format!("crates/engine/src/{it}"));
+    for (path, code) in
+        engine.iter().map(String::as_str).chain(["src/fix/plans", "src/fix/condition"]).flat_map(sources)
     {
         // rustfmt wraps a chain of calls before each dot.
         for line in wrapped.replace_all(&code, ".").lines() {
@@ -280,8 +282,7 @@ fn findings_offer_what_there_is() {
 /// Each area may use those before it, so there is no cycle.
 #[test]
 fn areas_import_in_one_direction() {
-    const ORDER: [&str; 12] =
-        ["common", "node", "mon", "img", "ceph", "osd", "access", "opr", "csi", "ext", "net", "ovn"];
+    const ORDER: [&str; 11] = ["node", "mon", "img", "ceph", "osd", "access", "opr", "csi", "ext", "net", "ovn"];
     let checks = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/engine/src/checks");
     let import = regex::Regex::new(r"(?:checks|super)::(\{[^}]*\}|\w+)").unwrap();
     let mut open: Vec<_> = ORDER
@@ -301,5 +302,5 @@ fn areas_import_in_one_direction() {
             used.filter(|area| ORDER[rank + 1..].contains(area)).map(|area| format!("{} uses {area}", path.display())),
         );
     }
-    assert!(upward.is_empty(), "move what they share to checks/common: {upward:#?}");
+    assert!(upward.is_empty(), "move what they share to cluster, cure or findings: {upward:#?}");
 }

@@ -16,17 +16,17 @@ mod starting;
 
 use std::collections::BTreeSet;
 
-use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
-use crate::facts::{Facts, Gap, optional};
-use crate::say;
-use crate::status::message;
-
-pub(crate) use crate::components::rollout::{Replaced, is_rolling, progressing};
 pub(crate) use daemons::of_crashes;
 pub(crate) use events::{is_mount_error_over, is_reconciled_since, last_edit_or_success, of_event};
 pub(crate) use onset::predates;
 pub(crate) use operator_log::{OperatorLog, failed_resource, shape};
 pub(crate) use retries::still_retried;
+
+use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
+pub(crate) use crate::cluster::rook::rollout::{Replaced, is_rolling, progressing};
+use crate::facts::{Facts, Gap, optional};
+use crate::say;
+use crate::status::message;
 
 /// Runs a check, and marks the findings that are not current. These become information: they explain nothing, and count
 /// for neither verdict nor exit status.

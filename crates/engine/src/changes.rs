@@ -14,11 +14,15 @@ mod secrets;
 
 use std::cmp::Reverse;
 
+pub(crate) use fields::Field;
 use jiff::Timestamp;
+pub(crate) use objects::removed_fields;
+pub use revisions::safe_previous_template;
+pub(crate) use rollback::{Rollback, default_ratio};
 
 use crate::check::{Evidence, ObjectRef, RecentChange, Text};
 use crate::clean::clean;
-use crate::components::operator::OPERATOR;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, Gap, Kind, LogLine, Unknown};
 use crate::lang::listed;
@@ -26,11 +30,6 @@ use crate::objects::kube::Meta;
 use crate::reads::Reads;
 use crate::say;
 use crate::subject::metadata::is_controller;
-
-pub(crate) use fields::Field;
-pub(crate) use objects::removed_fields;
-pub use revisions::safe_previous_template;
-pub(crate) use rollback::{Rollback, default_ratio};
 
 /// In a write of more fields, as in an upgrade, none stands out.
 pub(crate) const FIELDS: usize = 3;

@@ -2,7 +2,6 @@
 
 pub mod access;
 pub mod ceph;
-pub mod common;
 pub mod csi;
 pub mod ext;
 pub mod img;

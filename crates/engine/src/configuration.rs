@@ -16,7 +16,7 @@ use crate::changes::fields::{Path, differences};
 use crate::changes::{Field, Subject};
 use crate::check::ObjectRef;
 use crate::clean::sentence;
-use crate::components::operator::OPERATOR_CONFIG;
+use crate::cluster::rook::operator::OPERATOR_CONFIG;
 use crate::facts::query::SettingKind;
 use crate::facts::{Answer, Cluster, Fact, Kind, Select, Source, Why, kinds};
 use crate::redact::REDACTED;

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::action::Mutation;
 use crate::check::Remedy;
-use crate::checks::common::inspections::is_unavailable;
+use crate::cluster::unread::is_unavailable;
 use crate::facts::{Facts, Gap, kinds};
 use crate::hazard::Replaced;
 use crate::objects::rook::{CephCluster, Storage};

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::checks::common::node_access::{Access, find};
+use crate::cluster::node::node_access::{Access, find};
 use crate::facts::inspect::node::{NodeOutput, Signature};
 use crate::facts::{Facts, Gap, Inspection};
 

@@ -9,7 +9,7 @@
 //! - `time`: the deadlines and cadences that all checks share.
 //! - `reads`: independent reads, of which some may fail.
 //! - `movement`: where data goes after a change, and whether it fits.
-//! - `components`: finds the operator, Ceph's daemons and the CSI drivers.
+//! - [`cluster`]: views of the operator, Ceph's daemons, the CSI drivers, the nodes and the networks.
 //! - `spec_diffs`: the edits of Rook's resources that the operator has logged.
 //! - `references`: what names what, and the names that resolve to nothing.
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
@@ -17,7 +17,9 @@
 //! - [`status`]: whether a subject is current, in progress or failed.
 //! - [`usage`]: who owns the space, and which OSD is slow.
 //! - `activity`: whether a finding is current, recovering or over.
-//! - [`checks`]: one file a check, below its area, and the list of all.
+//! - [`cure`]: the commands and remedies that several checks offer.
+//! - [`findings`]: the findings that the checks of several areas report in the same way.
+//! - [`checks`]: one file a check, below its area and above its own parts, and the list of all.
 //! - [`lifecycle`]: how far a mon, an OSD or a disk has got.
 //! - [`inspect`]: one inspection of a node, on request.
 //! - [`lookup`]: finds checks by name.
@@ -42,10 +44,12 @@ pub mod causes;
 mod changes;
 pub mod check;
 pub mod checks;
-mod components;
+pub mod cluster;
 pub mod configuration;
+pub mod cure;
 pub mod degraded;
 pub mod diagnosis;
+pub mod findings;
 pub mod hazards;
 #[doc(hidden)]
 pub mod inspect;

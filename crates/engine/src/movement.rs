@@ -3,7 +3,7 @@
 //! [`Layout::forecast`] is pure. It spreads each pool over the OSDs as its CRUSH rule does on average, before and after the
 //! change, and adds the difference to what each OSD holds now.
 
-mod forecast;
+pub(crate) mod forecast;
 mod shares;
 #[cfg(test)]
 mod tests;

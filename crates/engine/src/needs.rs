@@ -2,17 +2,17 @@
 //!
 //! An edge that cannot be read is listed as unknown, and the others still hold.
 
-mod services;
-mod settings;
+pub(crate) mod services;
+pub(crate) mod settings;
 
 use std::collections::BTreeSet;
+
+pub(crate) use services::services;
+pub(crate) use settings::settings;
 
 use crate::facts::{Facts, Gap, Unknown};
 use crate::reads::Reads;
 use crate::subject::Subject;
-
-pub(crate) use services::services;
-pub(crate) use settings::settings;
 
 /// A path is followed from at most this many subjects of one kind.
 const ALIKE: usize = 8;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use crate::check::Text;
-use crate::checks::common::taints::is_tolerated;
-use crate::checks::node::unplaced;
-use crate::components::hostnames::node_of;
-use crate::components::pods::{bound_to, meant_for, unschedulable};
+use crate::cluster::kube::pods::{bound_to, meant_for, unschedulable};
+use crate::cluster::node::hostnames::node_of;
+use crate::cluster::node::placement::is_tolerated;
+use crate::cluster::node::unplaced;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::{Node, Pod, Taint};
 use crate::say;

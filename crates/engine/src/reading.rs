@@ -46,21 +46,10 @@ mod scope;
 mod search;
 mod silence;
 mod stale_token;
-mod tailor;
+pub(crate) mod tailor;
 mod trust;
 
 use std::collections::BTreeSet;
-
-use crate::actions;
-use crate::check::confidence::is_looked_for;
-use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, RuledOut, Severity, Support};
-use crate::checks::common::error_lines::innermost;
-use crate::facts::{Fact, Facts, Gap, both};
-use crate::needs;
-use crate::reads::Reads;
-use crate::shell::Command;
-use crate::state::State;
-use crate::subject::of_finding::subjects;
 
 pub(crate) use candidate::Candidate;
 pub(crate) use changes::add_changes;
@@ -73,6 +62,17 @@ pub(crate) use onset::date;
 pub(crate) use origin::narrow_to_origin;
 pub(crate) use redundant::drop_redundant_steps;
 pub(crate) use tailor::tailor;
+
+use crate::actions;
+use crate::check::confidence::is_looked_for;
+use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, RuledOut, Severity, Support};
+use crate::cluster::error_lines::innermost;
+use crate::facts::{Fact, Facts, Gap, both};
+use crate::needs;
+use crate::reads::Reads;
+use crate::shell::Command;
+use crate::state::State;
+use crate::subject::of_finding::subjects;
 
 /// The objects of at most this many findings are searched: the first, as checks order them from the ground up.
 const AT_MOST: usize = 12;

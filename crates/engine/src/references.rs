@@ -2,7 +2,7 @@
 
 mod backends;
 mod classes;
-mod wrong;
+pub(crate) mod wrong;
 
 use serde_json::Value;
 

@@ -14,24 +14,23 @@ mod volumes;
 mod waits;
 mod workloads;
 
+pub(crate) use buckets::refused_clients;
+pub(crate) use ceph::repeated_starts;
+pub(crate) use error::is_driver_error;
 use jiff::{SignedDuration, Timestamp};
+pub(crate) use resources::{READY, only_fails_over, reconcile};
+pub(crate) use volumes::{is_expanding, pvc_events};
+pub(crate) use waits::{Obstacle, PVC_PROTECTION};
 
 use self::error::Error;
 use self::waits::Wait;
 use crate::check::{Evidence, Text};
-use crate::components::leases;
+use crate::cluster::kube::leases;
 use crate::facts::{Facts, Gap, Unknown, Why, kinds, optional};
 use crate::needs::{follow, path, services};
 use crate::reads::{Reads, is_unrecorded};
 use crate::subject::{Subject, metadata};
 use crate::{say, time};
-
-pub(crate) use buckets::refused_clients;
-pub(crate) use ceph::repeated_starts;
-pub(crate) use error::is_driver_error;
-pub(crate) use resources::{READY, only_fails_over, reconcile};
-pub(crate) use volumes::{is_expanding, pvc_events};
-pub(crate) use waits::{Obstacle, PVC_PROTECTION};
 
 /// From the best to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

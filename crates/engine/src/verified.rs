@@ -6,20 +6,21 @@ use crate::check::outcome::{Outcome, Placed};
 use crate::check::{Activity, Check, Severity};
 use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable, object_user_denied};
-use crate::checks::common::inspections::Incomplete;
-use crate::checks::common::node_mounts::nodes_with_mounts;
 use crate::checks::csi::mount_failing::mounting;
-use crate::checks::csi::support::events::pvcs_named;
-use crate::checks::csi::support::pending_pvcs::is_waiting;
-use crate::checks::csi::support::{mounts, ready_pods};
-use crate::components::csi_plugins::{Plugin, is_ceph_driver, plugins};
-use crate::components::daemons::rook_pods;
-use crate::components::gateway_logs::SAMPLE;
-use crate::components::leases;
-use crate::components::pods::is_lost;
+use crate::checks::csi::mount_hangs::mounts;
+use crate::checks::csi::volume_unusable::ready_pods;
+use crate::cluster::ceph::gateway_logs::SAMPLE;
+use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::cluster::csi::events::pvcs_named;
+use crate::cluster::csi::node_mounts::{NODES, nodes_with_mounts};
+use crate::cluster::csi::pending_pvcs::is_waiting;
+use crate::cluster::kube::leases;
+use crate::cluster::kube::pods::is_lost;
+use crate::cluster::rook::daemons::rook_pods;
 use crate::degraded::Degraded;
 use crate::facts::tables::{ClaimRow, PodRow};
 use crate::facts::{Facts, Gap, Kind, Select, kinds};
+use crate::findings::inspections::Incomplete;
 use crate::objects::kube::Claim;
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::{ObjectStore, StoreUser};
@@ -74,7 +75,7 @@ pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Plac
     let ns = facts.cluster().ok().map(|it| it.ns.as_str());
     let (obcs, users) = (facts.list::<BucketClaim>(None, Select::all()), facts.list::<StoreUser>(ns, Select::all()));
     Verified {
-        nodes: Share::at_most(mounts::NODES, nodes_with_mounts(facts).map(|it| it.len())),
+        nodes: Share::at_most(NODES, nodes_with_mounts(facts).map(|it| it.len())),
         logs: ready_pods::coverage(facts).map(|(seen, of)| Share { seen, of }).unwrap_or_default(),
         stores: Share::at_most(SAMPLE, facts.list::<ObjectStore>(ns, Select::all()).map(<[_]>::len)),
         quotas: Share::at_most(
@@ -140,6 +141,6 @@ fn waits_for_consumer(facts: &Facts<'_>, row: &ClaimRow) -> Result<bool, Gap> {
 }
 
 fn do_mounts_work(facts: &Facts<'_>) -> Result<bool, Gap> {
-    let sample = mounts::sample(facts)?;
+    let sample = crate::cluster::csi::node_mounts::sample(facts)?;
     Ok(mounting(facts)?.is_empty() && sample.seen.iter().flat_map(|(_, all)| *all).all(mounts::works))
 }

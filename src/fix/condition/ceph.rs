@@ -3,7 +3,7 @@
 use jiff::SignedDuration;
 
 use super::Held;
-use crate::checks::ceph::support::held::held;
+use crate::cluster::ceph::held::held;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::ceph::QuorumStatus;
 use crate::objects::kube::Pod;

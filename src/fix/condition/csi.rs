@@ -2,7 +2,7 @@
 
 use super::Held;
 use crate::checks::csi::cluster_config_stale::entries as entries_of;
-use crate::checks::csi::support::ports::{host_ports, takers};
+use crate::checks::csi::host_port_conflict::ports::{host_ports, takers};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{ConfigMap, Deployment};
 use crate::say;
@@ -65,8 +65,9 @@ pub(super) fn entries_command(ns: &str, config: &str, key: &str, ids: &[String])
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn a_roll_out_is_over_when_no_old_pod_is_left() {

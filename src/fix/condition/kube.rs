@@ -7,10 +7,10 @@ use crate::activity;
 use crate::check::Activity;
 use crate::check::Answered;
 use crate::checks::net::address_leak::{leaks, sight};
-use crate::checks::net::storage_networks;
-use crate::checks::node::boots;
 use crate::checks::ovn::kube_ovn_controller_unhealthy::LEADERLESS;
-use crate::checks::ovn::{self, ovn_central_down};
+use crate::checks::ovn::ovn_central_down;
+use crate::cluster::net::networks::storage_networks;
+use crate::cluster::node::boots::boots;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::fix::restart::OPERATOR_LABEL;
@@ -150,7 +150,7 @@ pub(super) fn operator_runs(facts: &Facts<'_>) -> Result<Held, Gap> {
 }
 
 pub(super) fn ovn_leads(facts: &Facts<'_>) -> Result<Held, Gap> {
-    let faults = ovn_central_down::faults(ovn::central(facts, ovn::namespace(facts)?)?);
+    let faults = ovn_central_down::faults(crate::cluster::ovn::central(facts, crate::cluster::ovn::namespace(facts)?)?);
     Ok(Held::when(faults.is_empty(), || {
         say!("ovn-central has {}", clauses(faults.into_iter().map(|(what, shown)| say!("{} ({})", what, shown))))
     }))

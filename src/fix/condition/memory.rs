@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::Held;
-use crate::checks::common::quantity::{bytes, text};
+use crate::cluster::kube::quantity::{bytes, text};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::fix::scheduling::{has_finished, request};
 use crate::objects::kube::{Meta, Node, Pod};
@@ -94,8 +94,9 @@ pub(super) fn limit(facts: &Facts<'_>, ns: &str, label: &str, container: &str, l
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn a_pod_asks_for_what_the_scheduler_counts() {

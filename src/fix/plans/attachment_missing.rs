@@ -7,7 +7,7 @@
 
 use crate::check::ObjectRef;
 use crate::checks::net::attachment_missing::lacking;
-use crate::checks::net::multus_daemon_sets;
+use crate::cluster::net::multus::multus_daemon_sets;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::fix::condition::Held;
 use crate::fix::reach::{Reach, Where};

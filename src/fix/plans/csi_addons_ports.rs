@@ -10,11 +10,11 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use crate::check::Text;
-use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG};
 use crate::checks::csi::csi_addons_port_conflict::{knows_ports, port_key};
-use crate::checks::csi::support::clash::Clash;
-use crate::checks::csi::support::ports::{Taker, clashes, free, takers};
-use crate::checks::csi::{Plugin, plugins, rook_version};
+use crate::checks::csi::host_port_conflict::clash::Clash;
+use crate::checks::csi::host_port_conflict::ports::{Taker, clashes, free, takers};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::rook::operator::{OPERATOR, OPERATOR_CONFIG, rook_version};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::fix::reach::Reach;
 use crate::fix::restart::{OPERATOR_LABEL, operator_steps, reconcile_warnings};

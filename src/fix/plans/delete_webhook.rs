@@ -5,7 +5,7 @@
 //! from elsewhere, a person decides.
 
 use crate::checks::access::configurations;
-use crate::checks::access::webhook_dead::service;
+use crate::cluster::kube::webhooks::service;
 use crate::facts::Gap;
 use crate::fix::reach::Reach;
 use crate::fix::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step};

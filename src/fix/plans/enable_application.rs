@@ -3,7 +3,7 @@
 //! Nothing but the name is added. The wrong one is not repaired by adding the right one, so one is enabled only where
 //! everything that might use the pool could be read and agrees, and never beside another.
 
-use crate::checks::ceph::support::pool_users::users;
+use crate::cure::pool_users::users;
 use crate::facts::Gap;
 use crate::fix::reach::Reach;
 use crate::fix::{Case, Condition, Plan, Proposal, Risk, Step};

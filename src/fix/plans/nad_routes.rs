@@ -10,8 +10,8 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::attachment_missing::{multus_on, not_shared};
-use crate::checks::net::support::default_route::{repair, repaired};
-use crate::checks::net::{StorageNetwork, storage_networks};
+use crate::checks::net::nad_default_route::default_route::{repair, repaired};
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::fix::hazard::Accept;
 use crate::fix::reach::Reach;

@@ -4,7 +4,7 @@ use rookdoctor_knowledge::action::CephTask;
 use serde_json::json;
 
 use super::of_operations::{Steps, edited};
-use crate::checks::ceph::support::pool_users::users;
+use crate::cure::pool_users::users;
 use crate::diagnosis::owners::in_ceph_config;
 use crate::facts::{Facts, Gap, kinds};
 use crate::fix::hazard::Accept;

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{of_ceph_change, of_restart, raise_memory_limit, remove_shim, roll_back_daemon, roll_back_operator};
 use crate::check::{Check, Finding, Text};
-use crate::checks::common::operator::{DO_NOT_RECONCILE, OPERATOR};
+use crate::cluster::rook::operator::{DO_NOT_RECONCILE, OPERATOR};
 use crate::facts::{Facts, Gap, Kind, kinds};
 use crate::fix::hazard::{Accept, Source};
 use crate::fix::restart::{OPERATOR_LABEL, READY_WITHIN};

@@ -3,8 +3,8 @@
 use rookdoctor_knowledge::action::Pods;
 
 use super::of_operations::{Steps, missing};
-use crate::checks::common::operator::OPERATOR;
-use crate::checks::common::placement::barred;
+use crate::cluster::node::placement::barred;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Facts, Gap, Select};
 use crate::fix::consumers::selector;
 use crate::fix::pause::{Pause, in_effect};

@@ -9,8 +9,8 @@ use rookdoctor_knowledge::action::Mutation;
 use serde_json::Value;
 
 use crate::check::{Finding, FixKind, Text};
-use crate::checks::common::quantity::{bytes, text};
 use crate::checks::node::memory_limit_too_small::Setting;
+use crate::cluster::kube::quantity::{bytes, text};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::fix::reach::Reach;
 use crate::fix::restart::reconcile_warnings;

@@ -6,8 +6,8 @@
 use serde_json::Value;
 
 use crate::check::Text;
-use crate::checks::common::operator::{DO_NOT_RECONCILE, operator};
 use crate::checks::opr::do_not_reconcile_left::{image_of, is_cleanup_policy, runs_newer, waits};
+use crate::cluster::rook::operator::{DO_NOT_RECONCILE, operator};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::fix::reach::Reach;
 use crate::fix::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step};
@@ -140,8 +140,9 @@ fn without_label(object: &Value) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     fn deployment(change: &Value) -> Deployment {
         let mut object = json!({"metadata": {"name": "rook-ceph-osd-1", "labels": {"ceph-version": "19.2.3-0"},

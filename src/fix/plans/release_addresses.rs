@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use crate::checks::net::address_leak::{Leaks, leaks, reservation_of, sight};
-use crate::checks::net::storage_networks;
-use crate::checks::net::support::whereabouts::Given;
+use crate::checks::net::address_leak::whereabouts::{Given, reservation_of};
+use crate::checks::net::address_leak::{Leaks, leaks, sight};
+use crate::cluster::net::networks::storage_networks;
 use crate::facts::{Gap, kinds};
 use crate::fix::reach::{Reach, Where};
 use crate::fix::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step};

@@ -4,7 +4,7 @@
 //! that there are none.
 
 use crate::check::FixKind;
-use crate::checks::csi::plugins;
+use crate::cluster::csi::csi_plugins::plugins;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::fix::condition::Held;
 use crate::fix::reach::{Reach, Where};

@@ -7,8 +7,8 @@
 use rookdoctor_engine::hazards::takes_blank_disks;
 
 use crate::check::Text;
-use crate::checks::common::operator::{OPERATOR, operator_pod};
 use crate::checks::opr::do_not_reconcile_left::waits;
+use crate::cluster::rook::operator::{OPERATOR, operator_pod};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::fix::reach::{Reach, Where};
 use crate::fix::restart::{take_away, wait_for_successor};

@@ -9,10 +9,10 @@ use std::collections::BTreeSet;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::check::{Finding, Place, Text};
-use crate::checks::common::multus::multus_daemon_sets;
-use crate::checks::common::operator::operator_log;
-use crate::checks::mon::mons;
-use crate::checks::osd::by_osd;
+use crate::cluster::mon::mons;
+use crate::cluster::net::multus::multus_daemon_sets;
+use crate::cluster::osd::by_osd;
+use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
 use crate::fix::condition::Held;
 use crate::fix::reach::{Reach, Where};

@@ -8,10 +8,8 @@
 use std::collections::BTreeSet;
 
 use super::of_restart;
-use crate::checks::csi::cluster_config_stale::{
-    CLASSIC, ENDPOINTS, Layout, addresses, can_be_rewritten, entries, writer,
-};
-use crate::checks::csi::plugins;
+use crate::checks::csi::cluster_config_stale::{CLASSIC, Layout, addresses, can_be_rewritten, entries, writer};
+use crate::cluster::csi::csi_plugins::plugins;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::fix::consumers::pending_pvcs;
 use crate::fix::reach::{Reach, Where};
@@ -20,6 +18,7 @@ use crate::fix::{Case, Condition, Plan, Proposal, Risk, Step};
 use crate::objects::ceph_csi::ClientProfile;
 use crate::objects::kube::ConfigMap;
 use crate::operation::{Resource, Target};
+use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 use crate::say;
 
 /// The pods of the ceph-csi-operator.

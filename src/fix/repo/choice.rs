@@ -6,7 +6,7 @@ use super::defaults::is_default;
 use super::places::{self, Doubt, Form, Found, Place, Span};
 use super::yaml_edit::at;
 use super::{Checkout, Refusal, Setting, Subject, shared};
-use crate::checks::common::quantity::text;
+use crate::cluster::kube::quantity::text;
 use crate::lang::Text;
 use crate::operation::fields::Changed;
 use crate::products::charts::values_for;

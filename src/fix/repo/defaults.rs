@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::Setting;
 use super::places::Form;
-use crate::checks::common::quantity::text;
+use crate::cluster::kube::quantity::text;
 use crate::products::charts::Chart;
 
 /// `None` if the default is not known, as that of an image, which depends on the chart's version.

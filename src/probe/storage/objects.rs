@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::checks::csi::{ceph_classes, plugins};
+use crate::cluster::csi::ceph_classes;
+use crate::cluster::csi::csi_plugins::plugins;
 use crate::facts::{Facts, Gap, Kind, both, kinds};
 use crate::objects::kube::StorageClass;
 use crate::probe::{LABEL, OWNER};

@@ -1,7 +1,7 @@
 //! Whether a proposed ratio or quota is above what is in use. `None` if the number or the use is not known.
 
-use crate::checks::common::osds::fullest;
-use crate::checks::common::quantity;
+use crate::cluster::kube::quantity;
+use crate::cluster::osd::osds::fullest;
 use crate::facts::{Facts, Gap, both};
 
 pub(super) fn is_above_osd_use(facts: &Facts<'_>, ratio: &str) -> Result<Option<bool>, Gap> {

@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::checks::csi::client_fenced::contains;
 use crate::checks::node::drain_blocked::OUT_OF_SERVICE;
-use crate::components::boots::boots;
+use crate::cluster::node::boots::boots;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::csi_addons::NetworkFence;

@@ -1,7 +1,7 @@
 //! Decides the conditions of steps that name how Rook was installed.
 
 use crate::check::Remedy;
-use crate::checks::common::operator::{operator, rook_version};
+use crate::cluster::rook::operator::{operator, rook_version};
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::Meta;
 use crate::products::gitops::Owner;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::check::Text;
 use crate::checks::node::kernel_too_old::QUOTAS;
-use crate::components::csi_plugins::plugins;
+use crate::cluster::csi::csi_plugins::plugins;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::objects::kube::{CsiNode, PersistentVolume, Pod, PodSpec, StorageClass};
@@ -173,8 +173,9 @@ fn without_kernel_client(
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::{Value, json};
+
+    use super::*;
 
     fn volume(attributes: Value) -> PersistentVolume {
         let csi = json!({"driver": "rook-ceph.rbd.csi.ceph.com", "volumeAttributes": attributes});

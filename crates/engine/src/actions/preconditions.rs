@@ -7,15 +7,14 @@ use super::fencing::has_rebooted;
 use super::mounts::{self, Mounts};
 use super::reconcile::{mons_are_known, operator_can_start};
 use crate::action::{Kind, Object, Precondition, Scope};
-use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
-use crate::checks::common::health::failing_disks;
-use crate::checks::common::namespaces::system_namespaces;
-use crate::checks::common::operator::{chart_version, operator};
-use crate::checks::common::osd_ids;
-use crate::checks::csi::support::kubelet_directory::socket;
-use crate::checks::opr::support::missing_crds;
+use crate::checks::opr::operator_rights_or_crds_stale::missing_crds;
 use crate::checks::ovn;
-use crate::components::operator::clusters;
+use crate::cluster::ceph::health::failing_disks;
+use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::cluster::kube::namespaces::system_namespaces;
+use crate::cluster::osd::osd_ids;
+use crate::cluster::rook::operator::{chart_version, clusters, operator};
+use crate::cure::kubelet_directory::socket;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::movement;
@@ -98,7 +97,7 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
         Precondition::KeepsVolumes(pod) => keeps_volumes(facts, pod),
         Precondition::IsNotInMaintenance(name) => is_not_in_maintenance(facts, name),
         Precondition::OvnHasLeaders => {
-            let central = ovn::central(facts, ovn::namespace(facts)?)?;
+            let central = crate::cluster::ovn::central(facts, crate::cluster::ovn::namespace(facts)?)?;
             Ok((!central.is_empty()).then(|| ovn::ovn_central_down::faults(central).is_empty()))
         }
         Precondition::NoDriverIsRegistered => {

@@ -1,7 +1,6 @@
 //! Whether a reconcile would destroy a cluster. The operator reconciles every CephCluster, not only the diagnosed one.
 
-use crate::checks::common::operator::operator;
-use crate::components::operator::clusters;
+use crate::cluster::rook::operator::{clusters, operator};
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::objects::kube::{ConfigMap, Pod};
 use crate::objects::object_bucket::BucketClaim;

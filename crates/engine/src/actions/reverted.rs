@@ -4,9 +4,9 @@ use serde_json::Value;
 
 use crate::action::{Kind, Mutation};
 use crate::check::Text;
-use crate::checks::ceph::support::pool_users::users;
-use crate::checks::common::operator::rook_version;
-use crate::checks::common::quantity;
+use crate::cluster::kube::quantity;
+use crate::cluster::rook::operator::rook_version;
+use crate::cure::pool_users::users;
 use crate::facts::{self, Fact, Facts, Gap, Select, both, kinds, optional};
 use crate::lang::listed;
 use crate::objects::ceph::Pool;

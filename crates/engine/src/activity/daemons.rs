@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::{goal, retries};
 use crate::check::{Activity, Finding, Place};
-use crate::components::daemons::pods_of_daemon;
+use crate::cluster::rook::daemons::pods_of_daemon;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::Pod;

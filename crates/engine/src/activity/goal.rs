@@ -2,12 +2,13 @@
 
 mod reconcile;
 
+pub use reconcile::{OperatorRun, unobserved};
 use serde::{Deserialize, Serialize};
 
 use crate::activity::OperatorLog;
 use crate::check::{Finding, Source, Text};
-use crate::components::csi_plugins::{Plugin, plugins};
-use crate::components::operator::{OPERATOR, operator_log};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, kinds};
 use crate::objects::kube::Pod;
 use crate::reads::Reads;
@@ -15,8 +16,6 @@ use crate::state::State;
 use crate::status::{Phase, status};
 use crate::subject::{Subject, of_finding};
 use crate::{say, time};
-
-pub use reconcile::{OperatorRun, unobserved};
 
 /// The phases of a subject whose fault has ended.
 const ENDED: [Phase; 2] = [Phase::Current, Phase::NotFound];

@@ -7,8 +7,8 @@ use jiff::Timestamp;
 
 use super::{events, repaired, retries};
 use crate::check::Activity;
-use crate::components::refusal::{granted, refusal};
-use crate::components::rollout::{RECONCILE_ENDS, is_only_cluster};
+use crate::cluster::kube::refusal::{granted, refusal};
+use crate::cluster::rook::rollout::{RECONCILE_ENDS, is_only_cluster};
 use crate::facts::{Facts, Gap, Log, LogLine, optional};
 use crate::status::message;
 

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::goal;
 use super::operator_log::logged_resource;
-use crate::components::refusal::{granted, refusal};
+use crate::cluster::kube::refusal::{granted, refusal};
 use crate::facts::{Facts, Gap, kinds};
 use crate::subject::{Subject, of_message};
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, HashMap};
 
 use crate::check::{Finding, ObjectRef, Place};
-use crate::checks::common::workloads::memory;
-use crate::checks::node::daemon_of;
+use crate::cluster::rook::daemons::daemon_of;
+use crate::cure::workloads::memory;
 use crate::facts::Facts;
 use crate::facts::tables::PodRow;
 use crate::lang::Text;

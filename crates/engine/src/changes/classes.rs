@@ -6,9 +6,9 @@ use super::fields::{Path, differences};
 use super::objects::OPENED;
 use super::{Change, FIELDS, Field, Reads, Record, Rollback, Subject, UNSET};
 use crate::check::ObjectRef;
-use crate::checks::csi::support::pv_parameters::former;
-use crate::checks::csi::{ceph_classes, recreate_class};
-
+use crate::cluster::csi::ceph_classes;
+use crate::cluster::csi::pv_parameters::former;
+use crate::cure::storage_class::recreate_class;
 use crate::facts::{Facts, Gap, kinds};
 use crate::objects::kube::StorageClass;
 use crate::time::{OLDEST_CHANGE, older};

@@ -7,7 +7,7 @@ use super::objects::content;
 use super::rewind::rewind;
 use super::{Change, Field, Reads, Record, Subject};
 use crate::check::ObjectRef;
-use crate::components::operator::operator_log;
+use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Kind};
 use crate::objects::kube::Meta;
 use crate::products::rook_fields;

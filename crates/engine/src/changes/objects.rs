@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::fields::Path;
 use super::{Change, FIELDS, Field, Reads, Record, Subject, UNSET, fields, revisions};
 use crate::check::ObjectRef;
-use crate::checks::common::namespaces::system_namespaces;
+use crate::cluster::kube::namespaces::system_namespaces;
 use crate::facts::{Facts, Gap, Kind, Select, View, kinds};
 use crate::objects::ceph_csi::{CephConnection, ClientProfile, Driver};
 use crate::objects::kube::{

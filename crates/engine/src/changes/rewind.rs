@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 
 use super::Field;
 use super::fields::{Path, differences};
-use crate::checks::common::quantity::bytes;
+use crate::cluster::kube::quantity::bytes;
 use crate::spec_diffs::go_cmp::{Go, NIL};
 
 /// Embedded structs, whose fields are those of their parent in JSON.

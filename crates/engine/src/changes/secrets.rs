@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::checks::common::known::is_name;
+use crate::cluster::names::is_name;
 
 /// The endings of fields that hold the name of a Secret.
 const REFERENCES: [&str; 6] =

@@ -24,20 +24,17 @@ pub mod pool_unplaceable;
 pub mod recent_crash;
 pub mod rgw_certificate_invalid;
 pub mod rgw_down;
-pub mod support;
 pub mod warning_muted;
 
 use std::collections::BTreeMap;
 
-use jiff::{SignedDuration, Timestamp};
-
-use self::support::mds_trouble;
+use self::mds_down::mds_trouble;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::health::{quoted_codes, worst};
-use crate::checks::common::slow_ops::is_slow_ops_code;
+use crate::cluster::ceph::health::{quoted_codes, worst};
+use crate::cluster::ceph::is_new;
+use crate::cluster::ceph::slow_ops::is_slow_ops_code;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why};
 use crate::objects::ceph::{HealthCheck, Pool, Status};
-use crate::objects::rook::CephCluster;
 use crate::say;
 
 /// The check that reports this health code; none if it is CEPH001's. Only checks that exist may own a code, or
@@ -101,12 +98,6 @@ fn pg_states(status: &Status) -> Evidence {
     Evidence::ceph("status", states.collect::<Vec<_>>().join(", "))
 }
 
-/// A cluster this new is still being created.
-pub(crate) fn is_new(cluster: &CephCluster, now: Timestamp) -> bool {
-    let created = cluster.metadata.creation_timestamp;
-    created.is_some_and(|created| now.duration_since(created) < SignedDuration::from_mins(15))
-}
-
 /// Whether the cluster is still being created. One of unknown age does not count as new.
 fn is_being_made(facts: &Facts<'_>) -> Result<bool, Gap> {
     Ok(facts.ceph_cluster().settled()?.is_ok_and(|cluster| is_new(cluster, facts.now())))
@@ -154,7 +145,7 @@ fn old_pg_states(facts: &Facts<'_>, status: &Status) -> Result<Option<Unknown>, 
 mod tests {
     use super::*;
     use crate::checks;
-    use crate::checks::common::health::{acting, daemons};
+    use crate::cluster::ceph::health::{acting, daemons};
 
     #[test]
     fn owners_exist() {

@@ -27,34 +27,12 @@ pub mod network_policy_blocks;
 pub mod node_cut_off;
 pub mod pod_address_wrong;
 pub mod sandbox_failing;
-pub mod support;
 
-pub use crate::checks::common::multus::multus_daemon_sets;
-#[doc(hidden)]
-pub use crate::checks::common::networks::StorageNetwork;
-#[doc(hidden)]
-#[doc(hidden)]
-pub use crate::checks::common::networks::storage_networks;
-use ipnet::IpNet;
-
-use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both};
-
-pub(crate) fn overlap(one: &IpNet, other: &IpNet) -> bool {
-    one.contains(other) || other.contains(one)
-}
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
+use crate::facts::{Facts, Gap};
 
 /// The storage networks, for a question that does not arise without them.
 fn multus_networks<'s>(facts: &Facts<'s>) -> Result<Vec<StorageNetwork<'s>>, Gap> {
     let networks = Some(storage_networks(facts)?).filter(|networks| !networks.is_empty());
     networks.ok_or_else(|| Gap::NotOffered("the cluster's network provider is not Multus".into()))
-}
-
-/// The pods of the Ceph daemons that Rook puts on the storage networks.
-pub(crate) fn daemon_rows<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap> {
-    let (mons, mgrs) = (facts.mon_pods(), facts.mgr_pods());
-    let (mds, rgw) = (facts.mds_pods(), facts.rgw_pods());
-    let (few, osds) = both(both(both(mons, mgrs), both(mds, rgw)), facts.osd_pods())?;
-    let ((mons, mgrs), (mds, rgw)) = few;
-    Ok([mons, mgrs, mds, rgw, osds].into_iter().flatten().filter(|row| !row.is_done()).collect())
 }

@@ -20,23 +20,3 @@ pub mod pod_failing;
 pub mod pods_not_created;
 pub mod restarts_repeatedly;
 pub mod service_proxy_down;
-pub(crate) mod support;
-
-pub use crate::components::boots::{Boot, Boots, boots};
-pub(crate) use crate::components::boots::{SERVICE_PROXIES, restarted_lately};
-use crate::components::daemons::all_pods;
-pub(crate) use crate::components::daemons::{
-    DAEMONS, VERSION_JOBS, daemon_of, daemon_of_pod, is_of_rook, other_pods, rook_pods,
-};
-use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap};
-use crate::objects::kube::Pod;
-
-/// Rook's pods that no node was found for, in full.
-pub(crate) fn unplaced<'s>(facts: &Facts<'s>) -> Result<Each<&'s PodRow, &'s Pod>, Gap> {
-    let pods = all_pods(facts)?;
-    let pending = pods.rows.into_iter().filter(|row| row.is_pending() && row.node.is_empty());
-    let mut opened = facts.each(pending, |facts, row| facts.pod(&row.ns, &row.name))?;
-    opened.blind.extend(pods.blind);
-    Ok(opened)
-}

@@ -16,6 +16,5 @@ pub mod reconcile_failing;
 pub mod reconcile_stalled;
 pub mod reference_dangling;
 pub mod resource_forgotten;
-pub(crate) mod support;
 pub mod two_operators;
 pub mod version_unsupported;

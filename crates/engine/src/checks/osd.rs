@@ -18,78 +18,20 @@ pub mod osd_unheard;
 pub mod osd_without_data;
 pub mod osds_not_deployed;
 pub mod storage_selection_empty;
-pub mod support;
 
 use crate::action::{Mutation, Object};
-use crate::checks::common::ceph_commands::mark_out;
-use crate::checks::common::commands::ceph;
-use crate::checks::common::osds::id_of;
-#[doc(hidden)]
-pub use crate::checks::common::osds::{crush_name, is_crush_host};
-use crate::operation::CephChange;
-use std::collections::{BTreeMap, BTreeSet};
-
 use crate::check::{Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::facts::tables::{DeploymentRow, PodRow};
-use crate::facts::{Cluster, Facts, Gap, Settled, kinds};
-use crate::objects::kube::Pod;
+use crate::cluster::kube::limit_range::too_small;
+use crate::cluster::osd::deployment;
+use crate::cluster::rook::daemons::pods_of_daemon;
+use crate::cure::ceph_commands::mark_out;
+use crate::cure::commands::ceph;
+use crate::facts::{Cluster, Facts, Gap, Settled};
 use crate::objects::multus::selections;
+use crate::operation::CephChange;
 use crate::shell::Command;
-
-/// The pods of one OSD: usually one; while a node is lost, the old one and its replacement.
-#[derive(Clone)]
-pub struct OsdPods<'r> {
-    pub id: i64,
-    pub rows: Vec<&'r PodRow>,
-}
-
-impl<'r> OsdPods<'r> {
-    /// Whether one of them runs with every container ready.
-    pub fn is_well(&self) -> bool {
-        self.rows.iter().any(|row| row.status == "Running" && row.is_well())
-    }
-
-    /// Where the OSD runs, or ran: the old pod of a lost node still says so.
-    pub fn node(&self) -> Option<&'r str> {
-        self.rows.iter().map(|row| row.node.as_str()).find(|node| !node.is_empty())
-    }
-}
-
-/// OSD pods by OSD.
-pub fn by_osd(rows: &[PodRow]) -> BTreeMap<i64, OsdPods<'_>> {
-    let mut osds: BTreeMap<i64, OsdPods<'_>> = BTreeMap::new();
-    for row in rows {
-        let Some(id) = id_of(row) else { continue };
-        osds.entry(id).or_insert_with(|| OsdPods { id, rows: Vec::new() }).rows.push(row);
-    }
-    osds
-}
-
-/// Where each OSD runs, or ran.
-pub fn nodes_by_osd(rows: &[PodRow]) -> BTreeMap<i64, &str> {
-    by_osd(rows).into_iter().filter_map(|(id, osd)| Some((id, osd.node()?))).collect()
-}
-
-/// The Deployment that Rook creates for an OSD.
-pub(crate) fn deployment(ns: &str, osd: i64) -> ObjectRef {
-    ObjectRef::new(kinds::DEPLOYMENT, ns, &format!("rook-ceph-osd-{osd}"))
-}
-
-/// The OSD that a Deployment of this name runs.
-pub(crate) fn osd_of_deployment(name: &str) -> Option<i64> {
-    name.strip_prefix("rook-ceph-osd-")?.parse().ok()
-}
-
-/// The OSDs that have a Deployment.
-fn deployed(rows: &[DeploymentRow]) -> BTreeSet<i64> {
-    rows.iter().filter_map(|row| osd_of_deployment(&row.name)).collect()
-}
-
-/// A variable that Rook gives the pod of an OSD.
-pub(crate) fn env_of<'p>(pod: &'p Pod, name: &str) -> Option<&'p str> {
-    let mut all = pod.spec.containers.iter().flat_map(|container| &container.env);
-    all.find(|env| env.name == name).map(|env| env.value.as_str())
-}
+use crate::status;
+use crate::subject::Subject;
 
 /// A finding about these OSDs and their Deployments; about the cluster where none is known.
 fn of_osds(
@@ -143,4 +85,15 @@ fn meanwhile(remedy: Remedy, cluster: &Cluster, id: i64) -> Remedy {
                 .when("if it will be back within the hour, so that no data moves (unset-group undoes this)"),
         )
         .step(mark_out(cluster, &osd).when("if it takes longer, and the other OSDs have room for its data"))
+}
+
+/// Whether an OSD is in progress, in a pod that has the memory to start.
+pub(crate) fn is_osd_starting(facts: &Facts<'_>, id: i64) -> Result<bool, Gap> {
+    let facts = &facts.fresh();
+    if !status::is_in_progress(facts, &Subject::daemon("osd", id))? {
+        return Ok(false);
+    }
+    let pods =
+        facts.each(pods_of_daemon(facts, "osd", &id.to_string())?, |facts, row| facts.pod(&row.ns, &row.name))?;
+    Ok(pods.seen.iter().all(|(_, pod)| too_small(pod).is_none()))
 }

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::{Comparison, Delta};
 use crate::changes::{Change, Field, Record, Rollback, Subject, ceph};
-use crate::checks::csi::recreate_class;
+use crate::cure::storage_class::recreate_class;
 use crate::facts::{Facts, kinds};
 use crate::redact::REDACTED;
 

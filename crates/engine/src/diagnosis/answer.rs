@@ -1,16 +1,15 @@
 //! One check's result, and how complete its data was.
 
+use super::rounds::ROUNDS;
+use super::{Outcome, Status};
 use crate::activity;
 use crate::check::{Answered, Area, Check, Finding, Severity};
-use crate::checks::common::standalone_csi::installations;
+use crate::cluster::csi::standalone_csi::installations;
 use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why};
 use crate::lang::{Text, phrase};
 use crate::objects::rook::CephCluster;
 use crate::reads::has_failed;
 use crate::say;
-
-use super::rounds::ROUNDS;
-use super::{Outcome, Status};
 
 /// Without a CephCluster the checks of access, nodes, Multus and Kube-OVN apply: a broken network blocks Rook's
 /// installation. If only the CSI drivers are present, theirs apply too.

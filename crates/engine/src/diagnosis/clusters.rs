@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Scope;
 use super::rounds::Reader;
-use crate::checks::common::standalone_csi::installations;
+use crate::cluster::csi::standalone_csi::installations;
 use crate::facts::{Cluster, Fact, Facts, Gap, Row, Select, Unknown, Why, kinds};
 use crate::objects::kube::Deployment;
 

@@ -2,8 +2,8 @@
 //! could have had one was left out by `--only` or `--skip`.
 
 use crate::check::{Activity, Check, Finding, ObjectRef, Place, Severity};
-use crate::checks::common::failed;
 use crate::checks::csi::operation_pending::OVERDUE;
+use crate::findings::failed;
 use crate::state::{Reach, State};
 
 type Found = (&'static Check, Finding);

@@ -15,7 +15,7 @@ use super::answer::applies;
 use super::asked::Answers;
 use super::clusters::discover;
 use crate::check::Check;
-use crate::components::operator::OPERATOR;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Cluster, Fact, Facts, Gap, Reading, Row, Source, Store, Unknown, Why};
 
 /// A path and the search for a cause are at most this deep; a check that still wants something then is unknown.

@@ -2,11 +2,12 @@
 
 use super::{Lifecycle, Outcome};
 use crate::checks::osd::osd_missing::expected_on;
+use crate::checks::osd::osd_missing::skipped_node::{host_osds, refusal};
 use crate::checks::osd::osd_prepare_failed::failure;
-use crate::checks::osd::support::prepare_jobs::{is_of, job_of};
-use crate::checks::osd::support::prepare_log::{CONTAINER, Verdict, parse};
-use crate::checks::osd::support::skipped_node::{host_osds, refusal};
-use crate::checks::osd::support::{node_names, prepare_error};
+use crate::checks::osd::osd_prepare_failed::prepare_jobs::{is_of, job_of};
+use crate::checks::osd::storage_selection_empty::node_names;
+use crate::cluster::osd::prepare_error;
+use crate::cluster::osd::prepare_log::{CONTAINER, Verdict, parse};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::Node;

@@ -1,11 +1,12 @@
 //! The life of a mon.
 
 use super::{Lifecycle, Outcome};
+use crate::checks::mon::mon_endpoints_mismatch::service;
+use crate::checks::mon::mon_not_running::exits::failed;
+use crate::checks::mon::mon_out_of_quorum::flapping;
 use crate::checks::mon::mon_unschedulable::unscheduled;
-use crate::checks::mon::support::exits::failed;
-use crate::checks::mon::support::{flapping, service};
-use crate::checks::mon::{ENDPOINTS, PREFIX, Quorum, mons, quorum};
-use crate::components::pods::is_lost;
+use crate::cluster::kube::pods::is_lost;
+use crate::cluster::mon::{ENDPOINTS, PREFIX, Quorum, mons, quorum};
 use crate::facts::{Facts, Gap, MonPod, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;

@@ -2,13 +2,13 @@
 
 use super::{Lifecycle, Outcome};
 use crate::check::{Finding, Severity};
-use crate::checks::common::health::osds_of;
-use crate::checks::common::operator::operator_log;
 use crate::checks::img::upgrade_blocked::{held, refused_osds};
 use crate::checks::opr::reconcile_failing::error_of_cluster;
-use crate::checks::osd::by_osd;
-use crate::checks::osd::support::walk::{self, Stop};
-use crate::components::pods::is_lost;
+use crate::cluster::ceph::health::osds_of;
+use crate::cluster::kube::pods::is_lost;
+use crate::cluster::osd::walk::Stop;
+use crate::cluster::osd::{by_osd, walk};
+use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::say;
 use crate::subject::Subject;

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
-use crate::components::csi_plugins::{Plugin, is_ceph_driver, plugins};
-use crate::components::daemons::{daemon_of, deployment_name, pods_of_daemon, pods_of_type};
-use crate::components::hostnames::bound_node;
-use crate::components::operator::OPERATOR;
-use crate::components::pods::is_lost;
+use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::cluster::kube::pods::is_lost;
+use crate::cluster::node::hostnames::bound_node;
+use crate::cluster::rook::daemons::{daemon_of, deployment_name, pods_of_daemon, pods_of_type};
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, Deployment, PersistentVolume, Pod};

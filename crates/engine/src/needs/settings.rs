@@ -1,8 +1,8 @@
 //! Where a subject's fields, options and credentials come from.
 
-use crate::components::csi_plugins::plugins;
-use crate::components::daemons::deployment_name;
-use crate::components::operator::{OPERATOR, OPERATOR_CONFIG};
+use crate::cluster::csi::csi_plugins::plugins;
+use crate::cluster::rook::daemons::deployment_name;
+use crate::cluster::rook::operator::{OPERATOR, OPERATOR_CONFIG};
 use crate::facts::{Cluster, Facts, Gap, Kind, Select, both, kinds};
 use crate::objects::kube::{self, Claim, ClusterRoleBinding, Pod, RoleBinding};
 use crate::objects::rook::BlockPool;

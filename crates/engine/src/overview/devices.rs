@@ -8,8 +8,9 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 use super::{Listing, Overview};
-use crate::checks::osd::support::prepare_log::{PrepareLog, Verdict, parse};
-use crate::checks::osd::{OsdPods, by_osd, device_skipped};
+use crate::checks::osd::device_skipped;
+use crate::cluster::osd::prepare_log::{PrepareLog, Verdict, parse};
+use crate::cluster::osd::{OsdPods, by_osd};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Row, Select, Settled, Unknown, both, known};
 use crate::lang::Text;
@@ -168,8 +169,9 @@ fn by_absence(verdicts: &mut Verdicts, storage: &Storage, prepare: &[PodRow]) {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn the_surest_witness_is_believed() {

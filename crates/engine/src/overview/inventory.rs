@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 
 use super::{Listing, Overview};
-use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
-use crate::checks::common::operator::{operator, rook_version};
 use crate::checks::opr::reconcile_stalled;
-use crate::checks::osd::osd_of_deployment;
+use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::cluster::osd::osd_of_deployment;
+use crate::cluster::rook::operator::{operator, rook_version};
 use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Facts, Gap, PodRowTable, Row, Select, Settled, Unknown, both};
 use crate::lang::Text;
@@ -309,11 +309,12 @@ fn csi(facts: &Facts<'_>) -> Result<Vec<Item>, Gap> {
 
 #[cfg(test)]
 mod tests {
+    use rookdoctor_facts::examples;
+
     use super::*;
     use crate::facts::archive::Tree;
     use crate::facts::bundle::Bundle;
     use crate::facts::{Cluster, Fact, Source, Store, kinds};
-    use rookdoctor_facts::examples;
 
     /// The inventory of a bundle, each fact read as it is wanted.
     fn take(example: &str, (operator_ns, ns, name): (&str, &str, &str), without: &[&str]) -> Vec<Item> {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Listing, Overview};
 use crate::checks::csi::host_port_conflict;
-use crate::checks::csi::support::ports::{Listener, map};
+use crate::checks::csi::host_port_conflict::ports::{Listener, map};
 use crate::facts::{Facts, Gap, Row, Settled, both, kinds};
 use crate::objects::kube::{Container, Deployment};
 use crate::say;

@@ -4,8 +4,9 @@ use std::borrow::Cow;
 
 use super::names;
 use crate::check::{Evidence, Finding, ObjectRef, Source, Text};
-use crate::checks::common::known;
-use crate::checks::common::known::{Whole, is_name, is_withheld, quoted_field};
+use crate::cluster::names::is_name;
+use crate::cure::known;
+use crate::cure::known::{Whole, is_withheld, quoted_field};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
 use crate::knowledge::{Condition, Meaning, Product, Refutation, Subject, Words, filled};
 use crate::objects::kube::Pod;

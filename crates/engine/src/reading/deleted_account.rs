@@ -4,8 +4,8 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Source, Text};
-use crate::checks::common::known::is_name;
-use crate::checks::common::namespaces::system_namespaces;
+use crate::cluster::kube::namespaces::system_namespaces;
+use crate::cluster::names::is_name;
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::kube::{ClusterRoleBinding, RoleBinding, ServiceAccount, Subject};
 use crate::say;

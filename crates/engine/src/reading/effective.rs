@@ -3,10 +3,11 @@
 use super::candidate::{Candidate, Cause, Proximity};
 use crate::action::{Mutation, Object};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::known::is_name;
-use crate::checks::common::limit_range::{self, DefaultLimit, default_limit, too_small};
-use crate::checks::common::options::removal;
-use crate::checks::common::pods::delete;
+use crate::cluster::kube::limit_range;
+use crate::cluster::kube::limit_range::{DefaultLimit, default_limit, too_small};
+use crate::cluster::kube::pods::delete;
+use crate::cluster::names::is_name;
+use crate::cure::options::removal;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::Pod;
 use crate::say;

@@ -1,15 +1,14 @@
 //! Writes the chosen candidate into a finding: the cause, its evidence, its remedy and how sure that is.
 
 use super::candidate::{Candidate, Cause, Specificity};
-
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, only_looks, other_program};
 use crate::action::{Mutation, Object};
 use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
-use crate::checks::common::commands::{ceph, cluster_object};
-use crate::checks::common::known::{NOT_SET, remedy_by};
-use crate::checks::common::refusal::refusal;
 use crate::checks::node::pasted_error;
+use crate::cluster::kube::refusal::refusal;
+use crate::cure::commands::{ceph, cluster_object};
+use crate::cure::known::{NOT_SET, remedy_by};
 use crate::facts::{Cluster, Facts};
 use crate::knowledge::{Change, Subject};
 use crate::lang::Text;

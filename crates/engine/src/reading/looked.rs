@@ -5,8 +5,9 @@ use serde_json::Value;
 use super::decided;
 use super::observations::{PODS, of_pod};
 use crate::check::{Evidence, Finding};
-use crate::checks::common::known::{is_name, quoted_field};
-use crate::checks::common::log_levels::is_fault;
+use crate::cluster::log_levels::is_fault;
+use crate::cluster::names::is_name;
+use crate::cure::known::quoted_field;
 use crate::facts::{Facts, Gap};
 use crate::knowledge::{Condition, Look, Message, Subject, Words, filled};
 

@@ -4,7 +4,7 @@ use super::candidate::{Candidate, Cause, Proximity};
 use super::observations::Observation;
 use super::{Analysis, names};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, RuledOut};
-use crate::checks::common::known::is_name;
+use crate::cluster::names::is_name;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::PersistentVolume;
 use crate::say;

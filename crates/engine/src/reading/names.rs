@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place};
-use crate::checks::common::known::named_by;
-use crate::components::daemons::daemon_of_pod;
+use crate::cluster::rook::daemons::daemon_of_pod;
+use crate::cure::known::named_by;
 use crate::facts::Facts;
 use crate::facts::kinds;
 use crate::knowledge::Words;

@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Cause, Proximity};
 use super::{Found, names};
 use crate::check::{Confidence, Evidence};
-use crate::checks::common::known::shown;
+use crate::cure::known::shown;
 use crate::facts::{Facts, Gap};
 use crate::knowledge::{self, Versions};
 

@@ -2,7 +2,7 @@
 
 use super::changes::has_word;
 use crate::check::{Finding, Remedy, Text};
-use crate::checks::common::options::removal;
+use crate::cure::options::removal;
 use crate::facts::Facts;
 use crate::operation::{Operation, Resource};
 use crate::say;

@@ -1,7 +1,7 @@
 //! Interprets pasted messages when too little was pasted for a check.
 
 use crate::check::Source;
-use crate::checks::common::log_levels::is_fault;
+use crate::cluster::log_levels::is_fault;
 use crate::facts::Cluster;
 use crate::facts::pieces::Said;
 use crate::knowledge::{self, Versions, Words};

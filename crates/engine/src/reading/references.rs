@@ -6,7 +6,7 @@ use super::candidate::{Candidate, Cause, Proximity, Specificity};
 use super::changes::has_word;
 use crate::action::{Mutation, Object};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::csi::recreate_class;
+use crate::cure::storage_class::recreate_class;
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
 use crate::operation::Edit;
 use crate::references::{self, Dangling};

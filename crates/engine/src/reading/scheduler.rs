@@ -1,8 +1,8 @@
 //! The scheduler counts a reason for every node. Only some of them are about a node that the pod was meant for.
 
 use super::observations::Observation;
-use crate::checks::common::hostnames::bound_node;
-use crate::checks::common::taints;
+use crate::cluster::node::hostnames::bound_node;
+use crate::cure::taints;
 use crate::facts::{Facts, Gap, optional};
 
 const BEGINS: &str = "nodes are available: ";

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::candidate::{Candidate, Cause};
 use super::{Analysis, Found};
 use crate::check::{Finding, Place, RuledOut, Text};
-use crate::checks::node::daemon_of;
+use crate::cluster::rook::daemons::daemon_of;
 use crate::facts::Facts;
 use crate::knowledge::Scope;
 use crate::lang::listed;

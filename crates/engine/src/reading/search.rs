@@ -10,10 +10,10 @@ use super::{
     only_looks, own_volumes, peers, references, rejected, removed, scheduler, silence, stale_token, state,
 };
 use crate::check::{Confidence, Evidence, Finding, RuledOut, Source};
-use crate::checks::common::known::running;
-use crate::checks::common::workloads::component::sidecar_key;
-use crate::checks::osd::support::replacement;
-use crate::components::daemons::daemon_of_pod;
+use crate::checks::osd::osd_crashing::replacement;
+use crate::cluster::rook::daemons::daemon_of_pod;
+use crate::cure::known::running;
+use crate::cure::workloads::component::sidecar_key;
 use crate::facts::{Facts, Gap, both};
 use crate::knowledge::Versions;
 use crate::objects::kube::Pod;

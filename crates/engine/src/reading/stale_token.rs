@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Cause, Proximity};
 use super::changes::has_word;
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy, Source};
-use crate::checks::common::pods::delete;
+use crate::cluster::kube::pods::delete;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::ServiceAccount;
 use crate::say;

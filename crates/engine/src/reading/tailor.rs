@@ -3,10 +3,10 @@
 use super::names;
 use crate::action::{CephTask, Mutation};
 use crate::check::Finding;
-use crate::checks::common::commands::disable_module;
-use crate::checks::common::csi_plugins::plugins;
-use crate::checks::common::known::running;
-use crate::checks::common::quantity::doubled;
+use crate::cluster::csi::csi_plugins::plugins;
+use crate::cluster::kube::quantity::doubled;
+use crate::cure::commands::disable_module;
+use crate::cure::known::running;
 use crate::facts::query::newest_user;
 use crate::facts::{Facts, kinds};
 use crate::knowledge::{Product, Words};

@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Cause};
 use super::names;
 use crate::check::{Evidence, Finding, Remedy, Source};
-use crate::checks::common::namespaces::system_namespaces;
+use crate::cluster::kube::namespaces::system_namespaces;
 use crate::facts::Facts;
 use crate::knowledge::steps;
 use crate::objects::kube::Event;

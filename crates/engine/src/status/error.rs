@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use crate::check::Evidence;
-use crate::components::failures::CONFLICT;
+use crate::cluster::rook::failures::CONFLICT;
 use crate::facts::Facts;
 use crate::objects::kube::{Event, Meta};
 use crate::time;

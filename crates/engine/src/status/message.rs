@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::{Phase, alone, resources};
 use crate::check::Activity;
-use crate::components::operator::operator_log;
+use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::reads::Reads;
 use crate::subject::{Subject, metadata, of_message};

@@ -3,9 +3,9 @@
 use super::error::Error;
 use super::{OfPart, Phase, Status, message, worst_part};
 use crate::check::{Activity, Evidence};
-use crate::components::failures::still_failing;
-use crate::components::operator::operator_log;
-use crate::components::rollout::{RECONCILE_ENDS, Replaced, is_rolling, progressing};
+use crate::cluster::rook::failures::still_failing;
+use crate::cluster::rook::operator::operator_log;
+use crate::cluster::rook::rollout::{RECONCILE_ENDS, Replaced, is_rolling, progressing};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
 use crate::needs::settings;
 use crate::objects::kube::Meta;

@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::error::{Error, is_copying, reports_progress};
 use super::{Phase, Status};
 use crate::check::{Evidence, ObjectRef};
-use crate::components::quantity;
+use crate::cluster::kube::quantity;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, both, kinds, optional};
 use crate::objects::kube::{Claim, Event, Meta, PersistentVolume, Pod, VolumeAttachment, condition};

@@ -1,8 +1,8 @@
 //! Who works on an unfinished subject, or the standing fact for which nobody ever will.
 
 use crate::check::{Evidence, ObjectRef};
-use crate::components::csi_plugins::{is_ceph_driver, plugins};
-use crate::components::operator::OPERATOR;
+use crate::cluster::csi::csi_plugins::{is_ceph_driver, plugins};
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Facts, Gap, Kind, Select, Settled, Unknown, Why, both, kinds, optional};
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::{Claim, Deployment, Meta, Pod, VolumeAttachment};

@@ -3,8 +3,8 @@
 use super::error::Error;
 use super::{OfPart, Phase, Status, worst_part};
 use crate::check::{Evidence, ObjectRef};
-use crate::components::boots::boots;
-use crate::components::leases;
+use crate::cluster::kube::leases;
+use crate::cluster::node::boots::boots;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, View, both, optional};
 use crate::objects::kube::{Condition, DaemonSet, Deployment, Job, Lease, Meta, condition};

@@ -2,7 +2,7 @@
 
 use super::Subject;
 use crate::check::Finding;
-use crate::components::daemons::deployment_name;
+use crate::cluster::rook::daemons::deployment_name;
 use crate::facts::kinds;
 use crate::state::State::{self, *};
 

@@ -2,7 +2,7 @@
 
 use super::Subject;
 use crate::check::named;
-use crate::components::operator::OPERATOR;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Cluster, kinds};
 
 /// How a Ceph command fails without a quorum, and how the operator reports a mon that is away.

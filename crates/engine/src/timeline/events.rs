@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::sources::Sources;
 use super::{MarkKind, Moment};
 use crate::check::{ObjectRef, Place, Text};
-use crate::checks::common::failures::CONFLICT;
+use crate::cluster::rook::failures::CONFLICT;
 use crate::facts::kinds;
 use crate::objects::kube::{Event, Involved};
 use crate::say;
@@ -117,8 +117,9 @@ fn object(about: &Involved) -> ObjectRef {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::{Value, json};
+
+    use super::*;
 
     fn event(value: Value) -> Event {
         serde_json::from_value(value).unwrap()

@@ -6,10 +6,10 @@ use super::order::shape;
 use super::sources::Sources;
 use super::{MarkKind, Moment};
 use crate::check::{ObjectRef, Text};
-use crate::checks::common::operator::OPERATOR;
 use crate::checks::mon::mon_failover_off::BLOCKED;
 use crate::checks::opr::operator_cannot_reach_mons::{FAILURES, REFUSED, SUCCESSES, TIMEOUT};
 use crate::checks::opr::reconcile_stalled::STEPS;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Log, LogLine, kinds};
 use crate::say;
 

@@ -6,10 +6,10 @@ use jiff::SignedDuration;
 
 use crate::check::ObjectRef;
 use crate::check::Place;
-use crate::checks::common::multus::{multus_daemon_sets, multus_pods};
-use crate::checks::common::operator::operator_log;
-use crate::checks::node::{Boots, boots, daemon_of, restarted_lately, rook_pods};
-use crate::checks::ovn;
+use crate::cluster::net::multus::{multus_daemon_sets, multus_pods};
+use crate::cluster::node::boots::{Boots, boots, restarted_lately};
+use crate::cluster::rook::daemons::{daemon_of, rook_pods};
+use crate::cluster::rook::operator::operator_log;
 use crate::diagnosis::Placed;
 use crate::facts::tables::PodRow;
 use crate::facts::{Fact, Facts, Gap, Kind, Log, OPEN_AT_MOST, Row, Select, Settled, Unknown, Why, kinds};
@@ -135,7 +135,7 @@ impl Taking {
         if let Ok(cluster) = facts.cluster() {
             all.extend([cluster.ns.clone(), cluster.operator_ns.clone()]);
         }
-        all.extend(self.take(ovn::namespace(facts)).map(str::to_owned));
+        all.extend(self.take(crate::cluster::ovn::namespace(facts)).map(str::to_owned));
         let multus = self.take(multus_daemon_sets(facts)).unwrap_or_default();
         all.extend(multus.iter().map(|daemon_set| daemon_set.metadata.namespace.clone()));
         all
@@ -165,7 +165,7 @@ impl Taking {
             rows.extend(pods.rows);
         }
         rows.extend(self.take(multus_pods(facts)).unwrap_or_default());
-        let agents = ovn::namespace(facts).and_then(|ns| facts.pods_where(ns, AGENTS));
+        let agents = crate::cluster::ovn::namespace(facts).and_then(|ns| facts.pods_where(ns, AGENTS));
         rows.extend(self.take(agents).unwrap_or_default());
         rows
     }

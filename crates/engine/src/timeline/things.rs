@@ -26,7 +26,7 @@ pub fn moments(sources: &Sources<'_>) -> Vec<Moment> {
 }
 
 fn boots(sources: &Sources<'_>) -> Vec<Moment> {
-    let boot = |(node, boot): (&String, &crate::checks::node::Boot)| {
+    let boot = |(node, boot): (&String, &crate::cluster::node::boots::Boot)| {
         let evidence = boot.evidence.iter().find(|evidence| evidence.at == Some(boot.at))?;
         let from = format!("{} {}", evidence.from, evidence.field).trim().to_owned();
         let what = say!("node {} booted", node);
@@ -191,8 +191,9 @@ fn crashes(health: &Health) -> Vec<Moment> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn a_container_tells_of_its_end_and_of_its_return() {

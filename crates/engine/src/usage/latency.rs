@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::check::Text;
-use crate::components::daemons::pods_of_daemon;
+use crate::cluster::rook::daemons::pods_of_daemon;
 use crate::facts::query::usage::OsdSample;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::ceph::OsdTree;

@@ -4,8 +4,8 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::activity::is_reconciled_since;
-use crate::components::operator::{DO_NOT_RECONCILE, operator_pod};
-use crate::components::rollout::CLOCK_SKEW;
+use crate::cluster::rook::operator::{DO_NOT_RECONCILE, operator_pod};
+use crate::cluster::rook::rollout::CLOCK_SKEW;
 use crate::facts::{Facts, Gap, kinds};
 use crate::objects::kube::Pod;
 use crate::status::{Phase, reconcile, status};

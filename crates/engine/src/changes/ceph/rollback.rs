@@ -6,9 +6,9 @@ use serde_json::Value;
 
 use crate::action::{CephTask, Mutation, Object};
 use crate::changes::Rollback;
-use crate::checks::common::commands::{ceph, ceph_call, ceph_task};
-use crate::checks::common::known::is_name;
-use crate::checks::csi::support::errors::restart_plugin;
+use crate::cluster::names::is_name;
+use crate::cure::commands::{ceph, ceph_call, ceph_task};
+use crate::cure::csi_errors::restart_plugin;
 use crate::facts::Cluster;
 use crate::facts::query::{SettingChange, SettingKind};
 use crate::hazard::Hazard;

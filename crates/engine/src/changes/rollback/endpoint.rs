@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::changes::fields::Values;
 use crate::changes::{Change, Field};
 use crate::check::ObjectRef;
-use crate::checks::ceph::support::head_request;
+use crate::cluster::ceph::head_request;
 use crate::facts::{Facts, Gap, Select, kinds, optional};
 use crate::objects::object_bucket::{BucketClaim, BucketEndpoint, ObjectBucket};
 use crate::objects::rook::ObjectStore;

@@ -1,7 +1,7 @@
 use super::api_server;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
-use crate::checks::common::standalone_csi::installations;
+use crate::cluster::csi::standalone_csi::installations;
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::lang::listed;
 use crate::objects::rook::CephCluster;

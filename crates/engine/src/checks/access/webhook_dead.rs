@@ -1,5 +1,3 @@
-#[doc(hidden)]
-pub use crate::checks::common::webhooks::service;
 use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
@@ -8,8 +6,8 @@ use super::{Configuration, configurations};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
-use crate::checks::common::operator::{OPERATOR, operator_log};
-use crate::checks::common::webhooks::{failed_webhook, webhook_object};
+use crate::cluster::kube::webhooks::{failed_webhook, service, webhook_object};
+use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, Settled, both, kinds};
 use crate::hazard::Hazard;
 use crate::objects::kube::{Event, Namespace, Service};
@@ -217,7 +215,7 @@ fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
 
 #[cfg(test)]
 mod tests {
-    use super::service;
+    use crate::cluster::kube::webhooks::service;
 
     #[test]
     fn a_service_is_read_from_the_call() {

@@ -5,13 +5,11 @@ use serde_json::json;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::operation::Resource;
-use crate::shell::Command;
-
-use crate::checks::common::failures::innermost;
-use crate::checks::common::findings::{class_objects, name_some};
-use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator_log, restart};
-use crate::checks::common::storage_class::recreate_class;
+use crate::cluster::ceph::gateways::is_of_cluster;
+use crate::cluster::names::{class_objects, name_some};
+use crate::cluster::rook::failures::innermost;
+use crate::cluster::rook::operator::{OPERATOR, OPERATOR_CONFIG, operator_log, restart};
+use crate::cure::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both, kinds};
 use crate::lang::cause;
@@ -19,8 +17,10 @@ use crate::objects::address::is_masked_name;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
+use crate::operation::Resource;
 use crate::references::{self, BUCKET_PROVISIONER as PROVISIONER, Flaw, Referent, Target, Wrong};
 use crate::say;
+use crate::shell::Command;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 use crate::time;
@@ -179,10 +179,6 @@ fn is_waiting(claim: &BucketClaim) -> bool {
     let meta = &claim.metadata;
     let waits = ["", "Pending", "Failed"].contains(&claim.status.phase.as_str());
     waits && meta.deletion_timestamp.is_none()
-}
-
-pub(crate) fn is_of_cluster(class: &StorageClass, ns: &str) -> bool {
-    class.parameters.get("objectStoreNamespace").map_or(class.provisioner.ends_with(PROVISIONER), |of| of == ns)
 }
 
 /// The cause and remedy if a class of Rook names a namespace that does not exist, so that no cluster serves it.

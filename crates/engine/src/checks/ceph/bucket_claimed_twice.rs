@@ -1,15 +1,16 @@
+mod bucket_owner;
+
 use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::support::bucket_owner;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::older;
-use crate::checks::common::operator::{OPERATOR, operator_log};
+use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, LogLine, Select, both, kinds, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
+use crate::time::older;
 
 check! {
     /// # What it finds

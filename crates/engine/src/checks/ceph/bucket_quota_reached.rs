@@ -1,13 +1,14 @@
 use serde_json::json;
 
-use super::support::gateways::{SAMPLE, ready_gateway, store_of};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::inspections;
-use crate::checks::common::known::is_name;
-use crate::checks::common::quantity::{bytes, text};
+use crate::cluster::ceph::gateway_logs::SAMPLE;
+use crate::cluster::ceph::gateways::{ready_gateway, store_of};
+use crate::cluster::kube::quantity::{bytes, text};
+use crate::cluster::names::is_name;
 use crate::facts::{Facts, Gap, Select};
+use crate::findings::inspections;
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
 

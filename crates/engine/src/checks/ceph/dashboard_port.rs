@@ -1,8 +1,9 @@
-use super::support::dashboard_services;
+mod dashboard_services;
+
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::ceph_commands::set_option;
-use crate::checks::common::operator;
+use crate::cluster::rook::operator;
+use crate::cure::ceph_commands::set_option;
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::kube::{Pod, Service};
 use crate::say;

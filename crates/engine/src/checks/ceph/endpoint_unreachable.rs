@@ -1,12 +1,18 @@
-use super::support::gateways::{SAMPLE, ready_gateway};
-use super::support::{dns_name, head_request, old_endpoint};
+mod dns_name;
+mod endpoint_history;
+mod old_endpoint;
+mod silent_clients;
+
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::inspections;
-use crate::checks::common::operator::restart;
-use crate::checks::node::daemon_of_pod;
+use crate::cluster::ceph::gateway_logs::SAMPLE;
+use crate::cluster::ceph::gateways::ready_gateway;
+use crate::cluster::ceph::head_request;
+use crate::cluster::rook::daemons::daemon_of_pod;
+use crate::cluster::rook::operator::restart;
 use crate::facts::{Facts, Gap, Select, both};
+use crate::findings::inspections;
 use crate::objects::kube::{Pod, Service};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;

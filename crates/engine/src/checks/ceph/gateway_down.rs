@@ -1,14 +1,14 @@
-use super::support::serving::{Serving, lettered, serving, without_pod};
 use super::{is_being_made, of_codes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::operator::operator_object;
+use crate::cluster::rook::operator::operator_object;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, kinds, known};
+use crate::findings::serving::{Serving, lettered, serving, without_pod};
 use crate::objects::ceph::HealthCheck;
 use crate::objects::rook::Nfs;
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,20 +1,21 @@
+mod trimming;
+
 use jiff::Timestamp;
 
 use super::owner;
-use super::support::trimming;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::changed_options;
-use crate::checks::common::health::daemons;
-use crate::checks::common::known::{named_by, remedy_by};
+use crate::cluster::ceph::health::daemons;
+use crate::cure::known::{named_by, remedy_by};
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Unknown, Why, kinds};
+use crate::findings::changed_options;
 use crate::knowledge::health_message;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

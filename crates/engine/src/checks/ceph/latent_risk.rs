@@ -4,9 +4,9 @@ use serde_json::json;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::ceph_commands::min_size_advice;
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::host_loss::{HostLoss, host_loss};
+use crate::cluster::ceph::host_loss::{HostLoss, host_loss};
+use crate::cure::ceph_commands::min_size_advice;
+use crate::cure::commands::ceph_call;
 use crate::facts::query::OsdMapSettings;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::hazard::Hazard;

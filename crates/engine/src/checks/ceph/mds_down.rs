@@ -1,19 +1,23 @@
+mod mds_absent;
+mod mds_standby;
+pub(crate) mod mds_trouble;
+mod mds_unowned;
+
 use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::support::mds_standby::{refused, restart};
-use super::support::mds_trouble::{NO_STANDBY, Trouble, by_pods, join_unnamed, laggy, raised};
-use super::support::{mds_absent, mds_unowned};
+use self::mds_standby::{refused, restart};
+use self::mds_trouble::{NO_STANDBY, Trouble, by_pods, join_unnamed, laggy, raised};
 use crate::action::CephTask;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::{ceph, ceph_task};
-use crate::checks::common::health::unless_muted;
-use crate::checks::common::workloads::scaled;
-use crate::components::daemons::deployment_name;
+use crate::cluster::ceph::health::unless_muted;
+use crate::cluster::rook::daemons::deployment_name;
+use crate::cure::commands::{ceph, ceph_task};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known};
+use crate::findings::scaled;
 use crate::objects::ceph::{FsDump, HealthCheck};
 use crate::objects::rook::Filesystem;
 use crate::operation::CephChange;
@@ -196,7 +200,7 @@ fn finding(
         let laggy = trouble
             .laggy
             .iter()
-            .filter_map(|laggy| crate::checks::common::health::daemons(laggy).next())
+            .filter_map(|laggy| crate::cluster::ceph::health::daemons(laggy).next())
             .filter(|_| !cluster.external);
         let remedy = Remedy::guided(say!("give each rank a responsive MDS, and the filesystem a standby"));
         laggy.fold(remedy, |remedy, (_, mds)| {

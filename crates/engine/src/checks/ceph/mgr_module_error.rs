@@ -1,12 +1,13 @@
+mod module_address;
+
 use std::collections::BTreeSet;
 
 use super::of_codes;
-use super::support::module_address;
 use crate::action::CephTask;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::commands::{ceph, ceph_task};
-use crate::checks::common::health::raised;
+use crate::cluster::ceph::health::raised;
+use crate::cure::commands::{ceph, ceph_task};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::HealthCheck;
 use crate::operation::CephChange;

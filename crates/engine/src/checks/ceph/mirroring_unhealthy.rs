@@ -1,9 +1,11 @@
-use super::support::mirror_status::{behind, failing};
-use super::support::serving::{Serving, serving};
+mod mirror_status;
+
+use self::mirror_status::{behind, failing};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Severity, quote};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both};
+use crate::findings::serving::{Serving, serving};
 use crate::objects::rook::{BlockPool, Filesystem};
 use crate::say;
 

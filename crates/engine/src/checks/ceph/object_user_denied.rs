@@ -1,25 +1,28 @@
+mod unsigned_headers;
+
 use std::collections::BTreeMap;
 
 use super::bucket_quota_reached::{USABLE, of_obc, sample};
-use super::support::gateways::{SAMPLE, ready_gateway, requests, store_of};
-use super::support::unsigned_headers;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::age::older;
-use crate::checks::common::commands::data_call;
-use crate::checks::common::failed;
-use crate::checks::common::known::is_name;
-use crate::checks::common::{gateway_logs, inspections};
+use crate::cluster::ceph::gateway_logs;
+use crate::cluster::ceph::gateway_logs::SAMPLE;
+use crate::cluster::ceph::gateways::{ready_gateway, requests, store_of};
+use crate::cluster::names::is_name;
+use crate::cluster::unread::failed;
+use crate::cure::commands::data_call;
 use crate::facts::query::{BucketUsage, ObjectUser, Quota};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, Why, both, kinds, known, optional};
+use crate::findings::{failed, inspections};
 use crate::hazard::Hazard;
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::StoreUser;
 use crate::shell::{Command, Effect};
 use crate::state::State;
 use crate::status::refused_clients;
+use crate::time::older;
 use crate::{say, time};
 
 check! {
@@ -74,7 +77,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     })?;
     let has_all_users = has_all_gateways && read.seen.len() + read.blind.len() == users.len();
     read.blind.retain(|it| !matches!(&it.why, Why::Failed { stderr, .. } if stderr.contains(NO_SUCH_USER)));
-    read.blind.extend(inspections::failed(gateway_logs::read(facts)?.blind));
+    read.blind.extend(failed(gateway_logs::read(facts)?.blind));
     let has_all_buckets = |uid, gateway| {
         facts.object_user(gateway, uid).is_ok_and(|user| user.buckets.iter().all(|it| it.bucket != TOTAL))
     };
@@ -91,7 +94,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let refused = known(refused, &mut read.blind).unwrap_or_default();
     let findings = read.seen.into_iter().filter_map(|(_, finding)| finding).chain(refused).collect();
     if !unread_clients.is_empty() {
-        return Ok(Answered::judged(findings).blind(unread_clients).blind(inspections::failed(read.blind)));
+        return Ok(Answered::judged(findings).blind(unread_clients).blind(failed(read.blind)));
     }
     Ok(inspections::result(findings, read.blind, is_complete, skipped))
 }

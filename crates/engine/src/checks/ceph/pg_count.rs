@@ -1,12 +1,14 @@
+pub(crate) mod overlapping_roots;
+pub(crate) mod pg_limit;
+
 use super::of_codes;
-use super::support::{overlapping_roots, pg_limit};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::failures::{Said, still_failing};
-use crate::checks::common::health::raised;
+use crate::cluster::ceph::health::raised;
+use crate::cluster::rook::failures::{Said, still_failing};
+use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known};
+use crate::findings::changed_options;
 use crate::objects::ceph::HealthCheck;
 use crate::say;
 use crate::shell::Effect;

@@ -1,13 +1,15 @@
+mod bad_replica;
+
 use std::collections::BTreeSet;
 
-use super::support::bad_replica::bad_copy;
+use self::bad_replica::bad_copy;
 use super::{of_codes, pg_of, places, pool_names, pools_of};
 use crate::action::{CephTask, Mutation};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
-use crate::checks::common::ceph_commands::mark_out;
-use crate::checks::common::commands::{ceph_call, ceph_task, data_call};
-use crate::checks::common::health::{acting, raised};
+use crate::cluster::ceph::health::{acting, raised};
+use crate::cure::ceph_commands::mark_out;
+use crate::cure::commands::{ceph_call, ceph_task, data_call};
 use crate::facts::{Facts, Gap, Settled, Unknown, known};
 use crate::lang::{Listed, clauses, listed};
 use crate::objects::ceph::{Health, HealthCheck, OsdTree};

@@ -1,19 +1,20 @@
+mod out_of_service;
+
 use std::collections::BTreeSet;
 
 use super::pool_unplaceable::{resize, room};
-use super::support::out_of_service;
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
 use crate::action::CephTask;
 use crate::check;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::changed_options;
-use crate::checks::common::commands::{ceph, ceph_task};
-use crate::checks::common::health::unless_muted;
-use crate::checks::common::maintenance::in_maintenance;
-use crate::checks::common::operator::restart;
-use crate::checks::common::osds::{crush_name, names};
+use crate::cluster::ceph::health::unless_muted;
+use crate::cluster::node::maintenance::in_maintenance;
+use crate::cluster::osd::osds::{crush_name, names};
+use crate::cluster::rook::operator::restart;
+use crate::cure::commands::{ceph, ceph_task};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
+use crate::findings::changed_options;
 use crate::objects::ceph::{HealthCheck, OsdTree, PgMap, Pool, Status};
 use crate::operation::CephChange;
 use crate::say;

@@ -1,12 +1,16 @@
-use super::support::{mgr_unreachable, one_host, peering_hangs, unreported};
+mod mgr_unreachable;
+mod one_host;
+mod peering_hangs;
+mod unreported;
+
 use super::{old_pg_states, pg_states, places, pool_names, pools_of};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::ceph_commands::min_size_advice;
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::health::{acting, unless_muted};
-use crate::checks::common::rules;
+use crate::cluster::ceph::health::{acting, unless_muted};
+use crate::cure::ceph_commands::min_size_advice;
+use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::findings::rules;
 use crate::objects::ceph::{HealthCheck, Pool};
 use crate::say;
 use crate::shell::{Effect, quoted};

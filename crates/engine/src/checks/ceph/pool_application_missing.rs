@@ -1,10 +1,10 @@
 use std::collections::BTreeMap;
 
-use super::support::pool_users::users;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::ceph;
-use crate::checks::common::health::unless_muted;
+use crate::cluster::ceph::health::unless_muted;
+use crate::cure::commands::ceph;
+use crate::cure::pool_users::users;
 use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;

@@ -2,9 +2,9 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::{ceph, ceph_call};
-use crate::checks::common::health::{osds_of, raised, unless_muted};
-use crate::checks::common::osds::CAPACITY_CODES;
+use crate::cluster::ceph::health::{osds_of, raised, unless_muted};
+use crate::cluster::osd::osds::CAPACITY_CODES;
+use crate::cure::commands::{ceph, ceph_call};
 use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::ceph::{Health, HealthCheck, Pool};

@@ -1,18 +1,19 @@
+mod crowded;
+mod low_weight;
+
 use std::collections::BTreeSet;
 
-use super::support::crowded::{buckets, crowded};
-use super::support::low_weight;
-use super::support::pool_users::users;
+use self::crowded::{buckets, crowded};
 use super::{is_being_made, of_codes};
 use crate::action::Movement;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::ceph_commands::{min_size_advice, set_pool};
-use crate::checks::common::commands::ceph_command;
-pub use crate::checks::common::crush::Room;
-use crate::checks::common::crush::room_on;
-use crate::checks::common::health::raised;
-use crate::checks::common::osds::is_crush_host;
+use crate::cluster::ceph::crush::{Room, room_on};
+use crate::cluster::ceph::health::raised;
+use crate::cluster::osd::osds::is_crush_host;
+use crate::cure::ceph_commands::{min_size_advice, set_pool};
+use crate::cure::commands::ceph_command;
+use crate::cure::pool_users::users;
 use crate::facts::tables::NodeRow;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known};
 use crate::hazard::Hazard;
@@ -370,8 +371,9 @@ fn finding(
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     fn tree() -> OsdTree {
         let osd = |id: i64, class: &str, reweight: f64| json!({"id": id, "name": format!("osd.{id}"), "type": "osd", "device_class": class, "reweight": reweight, "status": "up"});

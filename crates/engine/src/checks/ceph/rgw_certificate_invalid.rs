@@ -1,17 +1,17 @@
-use super::support::serving::lettered;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::ceph_commands::restart_gateway;
-use crate::checks::common::operator::{OPERATOR, operator_log};
+use crate::cluster::rook::operator::{OPERATOR, operator_log};
+use crate::cure::ceph_commands::restart_gateway;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, both, known};
+use crate::findings::serving::lettered;
 use crate::knowledge::Step;
 use crate::lang::cause;
 use crate::objects::kube::Event;
 use crate::objects::rook::ObjectStore;
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,16 +1,17 @@
+mod gateway_port;
+
 use serde_json::json;
 
 use super::is_being_made;
-use super::support::serving::{Serving, lettered, serving, without_pod};
-use super::support::{gateway_port, pg_limit};
+use super::pg_count::pg_limit;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::failures::failing_from;
-use crate::checks::common::operator::operator_object;
-use crate::checks::common::workloads::scaled::ScaledToZero;
+use crate::cluster::rook::failures::failing_from;
+use crate::cluster::rook::operator::operator_object;
 use crate::facts::{Facts, Gap, Select, Settled, both, kinds, known};
+use crate::findings::scaled::ScaledToZero;
+use crate::findings::serving::{Serving, lettered, serving, without_pod};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::{ObjectStore, ObjectZone};
 use crate::operation::Resource;
@@ -18,6 +19,7 @@ use crate::reads::if_offered;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

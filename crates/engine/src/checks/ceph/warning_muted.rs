@@ -2,7 +2,7 @@ use super::insecure_auth;
 use crate::action::CephTask;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::ceph_task;
+use crate::cure::commands::ceph_task;
 use crate::facts::{Facts, Gap};
 use crate::lang::clauses;
 use crate::objects::ceph::{Health, Mute};

@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
-use super::ceph_classes;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::csi::ceph_classes;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem};

@@ -2,15 +2,15 @@ use std::net::IpAddr;
 
 use serde_json::json;
 
-use super::support::errors::Cause;
-use super::support::events::{current, pod_of};
-use super::support::mounts::node_plugin;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph;
-use crate::checks::common::findings::grouped;
-use crate::checks::common::inspections;
+use crate::cluster::csi::events::{current, pod_of};
+use crate::cluster::csi::node_mounts::node_plugin;
+use crate::cluster::names::grouped;
+use crate::cluster::unread::failed;
+use crate::cure::commands::ceph;
+use crate::cure::csi_errors::Cause;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Select, both, kinds, optional};
 use crate::hazard::Hazard;
@@ -101,7 +101,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(by_blocklist(facts.cluster()?, &node.name, events, &own));
         }
     }
-    Ok(Answered::judged(findings).blind(pods.blind).blind(unread).blind(inspections::failed(addresses.blind)))
+    Ok(Answered::judged(findings).blind(pods.blind).blind(unread).blind(failed(addresses.blind)))
 }
 
 /// Nodes that are Ready and whose address the fence holds.

@@ -1,12 +1,12 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::support::failing_apps::{failing, last_run, unless_blind};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::findings::{grouped, name_some};
-use crate::checks::common::known::{named_by, remedy_by, running};
-use crate::checks::mon::ENDPOINTS;
+use crate::cluster::csi::failing_apps::{failing, last_run, unless_blind};
+use crate::cluster::mon::ENDPOINTS;
+use crate::cluster::names::{grouped, name_some};
+use crate::cure::commands::ceph_call;
+use crate::cure::known::{named_by, remedy_by, running};
 use crate::facts::{Facts, Gap, LogLine, Settled, Unknown, Why, both, optional};
 use crate::hazard::Hazard;
 use crate::knowledge;

@@ -1,28 +1,28 @@
+mod own_config;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
-
 use serde_json::json;
 
-use super::support::own_config;
-use super::{ceph_classes, driver_object};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::{about, class_objects, grouped};
 use crate::checks::csi::edit;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::{ceph_classes, driver_object};
+use crate::cluster::names::{class_objects, grouped};
 use crate::facts::{Facts, Gap, both, kinds, masked, optional};
+use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::address::is_masked;
 use crate::objects::ceph::host;
 use crate::objects::ceph_csi::CephConnection;
 use crate::objects::kube::{ConfigMap, StorageClass};
+use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
-
-pub use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
 
 check! {
     /// # What it finds
@@ -292,9 +292,9 @@ fn without_entry(
         } else {
             let change = json!({"parameters": {"clusterID": own}});
             let corrected = classes.iter().filter(|_| entries.iter().any(|entry| entry.id == own)).map(|class| {
-                super::recreate_class(&class.metadata.name, &change).when(format!("if it is meant for the cluster in {own}"))
+                crate::cure::storage_class::recreate_class(&class.metadata.name, &change).when(format!("if it is meant for the cluster in {own}"))
             });
-            let restart = crate::checks::common::operator::restart(&object.namespace).when("if the clusterID is correct");
+            let restart = crate::cluster::rook::operator::restart(&object.namespace).when("if the clusterID is correct");
             Remedy::guided(advice).steps(corrected).step(restart)
         };
         let seen = Evidence::field(object, format!("data.{}", layout.key), format!("clusterIDs: {}", known.english()));

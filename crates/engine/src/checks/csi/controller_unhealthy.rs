@@ -1,14 +1,14 @@
 use std::collections::BTreeSet;
 
-use super::support::refused_pods;
-use super::{driver_object, is_auxiliary, not_ready, not_ready_since};
+use super::node_plugin_unhealthy::refused_pods;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::pods::is_lost;
-use crate::checks::common::workloads::scaled;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::{driver_object, is_auxiliary, not_ready, not_ready_since};
+use crate::cluster::kube::pods::is_lost;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
+use crate::findings::scaled;
 use crate::lang::listed;
 use crate::objects::kube::{Lease, Pod};
 use crate::say;

@@ -2,18 +2,18 @@ use std::collections::BTreeMap;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::age::is_young;
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::about;
-use crate::checks::common::known::{named_by, remedy_of};
 use crate::checks::csi::delete_pods;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cure::known::{named_by, remedy_of};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, optional};
+use crate::findings::about;
 use crate::knowledge::Step;
 use crate::lang::{cause, listed};
 use crate::objects::csi_addons::CsiAddonsNode;
 use crate::objects::kube::Pod;
 use crate::say;
+use crate::time::is_young;
 
 check! {
     /// # What it finds

@@ -1,11 +1,11 @@
 use serde_json::json;
 
-use super::support::clash::Clash;
-use super::support::ports::{Clashes, clashes, free};
+use super::host_port_conflict::clash::Clash;
+use super::host_port_conflict::ports::{Clashes, clashes, free};
 use crate::check;
 use crate::check::{Answered, Remedy};
-use crate::checks::common::csi_plugins::Plugin;
-use crate::checks::common::operator::{configure, rook_version};
+use crate::cluster::csi::csi_plugins::Plugin;
+use crate::cluster::rook::operator::{configure, rook_version};
 use crate::facts::{Facts, Gap};
 use crate::hazard::Hazard;
 use crate::products::version::Version;

@@ -2,11 +2,10 @@ use crate::action::Mutation;
 use crate::activity::goal;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::age::older;
-use crate::checks::common::pods::status_evidence;
-use crate::checks::common::refusal::newest;
-use crate::checks::common::workloads::memory;
 use crate::checks::node::memory_limit_too_small::set_memory;
+use crate::cluster::kube::pods::status_evidence;
+use crate::cure::refusal::newest;
+use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, kinds};
 use crate::objects::ceph_csi::ClientProfile;
@@ -16,6 +15,7 @@ use crate::say;
 use crate::status;
 use crate::subject::Subject;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

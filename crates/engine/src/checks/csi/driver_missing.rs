@@ -1,16 +1,18 @@
+mod no_node_plugin;
+mod refused_driver;
+
 use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use super::support::no_node_plugin;
-use super::support::refused_driver::owner;
-use super::{ceph_classes, driver_object, maker};
+use self::refused_driver::owner;
+use super::maker;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::{class_objects, grouped};
-use crate::checks::common::operator::OPERATOR_CONFIG;
-use crate::checks::common::operator::{configure, rook_version};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::{ceph_classes, driver_object};
+use crate::cluster::names::{class_objects, grouped};
+use crate::cluster::rook::operator::{OPERATOR_CONFIG, configure, rook_version};
 use crate::facts::{Facts, Gap, Unknown, both, kinds};
 use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Event, StorageClass};

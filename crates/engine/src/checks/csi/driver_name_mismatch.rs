@@ -1,10 +1,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{ceph_classes, driver_object, recreate_class};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
-use crate::checks::common::findings::class_objects;
+use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::cluster::csi::{ceph_classes, driver_object};
+use crate::cluster::names::class_objects;
+use crate::cure::storage_class::recreate_class;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::listed;
 use crate::objects::kube::StorageClass;

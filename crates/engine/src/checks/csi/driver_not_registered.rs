@@ -1,16 +1,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::support::events::{current, newest_by};
-use super::support::kept_away::{Reason, awaited, reason, stranded};
-use super::support::kubelet_directory::{REGISTRAR, never_asked, of_peer, offered, socket, wanted};
-use super::{ceph_classes, driver_object, list_processes};
+use super::list_processes;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
-use crate::checks::common::csi_plugins::{Plugin, is_ceph_driver, plugins};
-use crate::checks::common::inspections::is_unavailable;
-use crate::checks::common::workloads::node_plugin;
-use crate::checks::common::workloads::setting::Field;
 use crate::checks::csi::delete_pods;
+use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::cluster::csi::events::{current, newest_by};
+use crate::cluster::csi::{ceph_classes, driver_object};
+use crate::cluster::unread::is_unavailable;
+use crate::cure::kept_away::{Reason, awaited, reason, stranded};
+use crate::cure::kubelet_directory::{REGISTRAR, never_asked, of_peer, offered, socket, wanted};
+use crate::cure::workloads::node_plugin;
+use crate::cure::workloads::setting::Field;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds};
 use crate::lang::listed;

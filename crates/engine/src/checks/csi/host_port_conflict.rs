@@ -1,10 +1,13 @@
+pub mod clash;
+pub mod ports;
+
 use serde_json::json;
 
-use super::support::clash::Clash;
-use super::support::ports::{Clashes, clashes, free};
+use self::clash::Clash;
+use self::ports::{Clashes, clashes, free};
 use crate::check;
 use crate::check::{Answered, Remedy};
-use crate::checks::common::operator::{configure, rook_version};
+use crate::cluster::rook::operator::{configure, rook_version};
 use crate::facts::{Facts, Gap};
 use crate::products::version::Version;
 use crate::say;

@@ -1,18 +1,24 @@
+pub(crate) mod by_hand;
+mod kernel_client;
+mod mount_options;
+mod old_address;
+pub(crate) mod rbd_image;
+pub(crate) mod way;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::support::errors::Cause;
-use super::support::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
-use super::support::{by_hand, kernel_client, mount_options, old_address, rbd_image, used_twice, way};
-use super::{ceph_classes, driver_object, filesystem};
+use super::volume_stuck_attached::used_twice;
 use crate::activity::is_mount_error_over;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Support};
-use crate::checks::common::csi_plugins::is_ceph_driver;
-use crate::checks::common::failed;
-use crate::checks::common::findings::{about, class_objects, grouped, name_some};
-use crate::checks::common::rules;
+use crate::cluster::csi::csi_plugins::is_ceph_driver;
+use crate::cluster::csi::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
+use crate::cluster::csi::{ceph_classes, driver_object, filesystem};
+use crate::cluster::names::{class_objects, grouped, name_some};
+use crate::cure::csi_errors::Cause;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, known, optional};
+use crate::findings::{about, failed, rules};
 use crate::knowledge::{self, Versions};
 use crate::lang;
 use crate::objects::kube::{Claim, CsiDriver, Event, Pod, StorageClass};

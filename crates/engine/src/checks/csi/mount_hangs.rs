@@ -1,13 +1,15 @@
+pub mod mounts;
+
 use std::collections::BTreeSet;
 
-use super::support::mounts;
-use super::{ceph_classes, claim_place};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::findings::name_some;
-use crate::checks::common::inspections;
+use crate::cluster::csi::node_mounts::{sample, sampled_nodes};
+use crate::cluster::csi::{ceph_classes, claim_place};
+use crate::cluster::names::name_some;
 use crate::facts::query::{Mount, MountState};
 use crate::facts::{Facts, Gap, kinds, optional};
+use crate::findings::inspections;
 use crate::objects::kube::Claim;
 use crate::say;
 use crate::shell::Command;
@@ -38,19 +40,19 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let nodes = mounts::sample(facts)?;
+    let nodes = sample(facts)?;
     let mut findings = Vec::new();
     for (node, mounts) in &nodes.seen {
         findings.extend(finding(facts, node, mounts)?);
     }
     let has_mounts = nodes.seen.iter().any(|(_, mounts)| !mounts.is_empty());
-    let is_complete = has_mounts && nodes.seen.len() == mounts::sampled_nodes(facts)?.len();
+    let is_complete = has_mounts && nodes.seen.len() == sampled_nodes(facts)?.len();
     let skipped = "no volume is mounted, or a node's mounts cannot be inspected";
     Ok(inspections::result(findings, nodes.blind, is_complete, skipped))
 }
 
 fn finding(facts: &Facts<'_>, node: &str, mounts: &[Mount]) -> Result<Option<Finding>, Gap> {
-    let hung = mounts.iter().filter(|it| mounts::hangs(it));
+    let hung = mounts.iter().filter(|it| crate::cluster::csi::node_mounts::hangs(it));
     let mut read = facts.each(hung, |facts, mount| mounts::consumer(facts, mount))?;
     let hung: Vec<_> = read.seen.into_iter().filter_map(|(mount, consumer)| Some((mount, consumer?))).collect();
     if hung.is_empty() {

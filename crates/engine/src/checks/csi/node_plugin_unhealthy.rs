@@ -1,11 +1,12 @@
-use super::support::refused_pods;
-use super::{is_auxiliary, not_ready, not_ready_since};
+pub(crate) mod refused_pods;
+
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::grouped;
-use crate::checks::common::pods::{is_lost, meant_for};
-use crate::checks::common::standalone_csi::beside_rook;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::standalone_csi::beside_rook;
+use crate::cluster::csi::{is_auxiliary, not_ready, not_ready_since};
+use crate::cluster::kube::pods::{is_lost, meant_for};
+use crate::cluster::names::grouped;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;

@@ -1,19 +1,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::mount_failing::mounting;
-use super::support::events::pvcs_named;
-use super::support::old_provisioner::FLEX;
-use super::support::pending_pvcs::is_waiting;
+use super::provisioning_failing::old_provisioner::FLEX;
+use super::snapshot_failing;
 use super::volume_operation_failing::expanding;
-use super::{ceph_classes, snapshot_failing};
 use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Check, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ceph::bucket_claim_pending::unbound;
-use crate::checks::common::findings::{about, name_some};
-use crate::checks::node::rook_pods;
 use crate::checks::opr::reconcile_failing::unfinished_resources;
+use crate::cluster::csi::ceph_classes;
+use crate::cluster::csi::events::pvcs_named;
+use crate::cluster::csi::pending_pvcs::is_waiting;
+use crate::cluster::names::name_some;
+use crate::cluster::rook::daemons::rook_pods;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, optional};
+use crate::findings::about;
 use crate::objects::kube::{Claim, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::reads::Reads;

@@ -1,6 +1,6 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
 use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::say;

@@ -1,12 +1,14 @@
-use super::claim_place;
-use super::support::caps::Need;
-use super::support::pending_pvcs::unprovisioned;
+mod caps;
+
+use self::caps::Need;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::ceph;
-use crate::checks::common::csi_plugins::plugins;
-use crate::checks::common::findings::grouped;
+use crate::cluster::csi::claim_place;
+use crate::cluster::csi::csi_plugins::plugins;
+use crate::cluster::csi::pending_pvcs::unprovisioned;
+use crate::cluster::names::grouped;
+use crate::cure::commands::ceph;
 use crate::facts::query::{CephUser, newest_user};
 use crate::facts::{Fact, Facts, Gap, Unknown, Why};
 use crate::objects::kube::{Claim, StorageClass};

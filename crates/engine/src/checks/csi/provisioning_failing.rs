@@ -1,19 +1,28 @@
+mod class_missing;
+mod class_unset;
+mod copied;
+pub(crate) mod old_provisioner;
+mod pool_tags;
+mod prebound;
+mod rejected_key;
+mod unfit_pvc;
+mod wrong_class;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::support::errors::{Cause, restart_plugin};
-use super::support::events::{is_of, pvcs_named};
-use super::support::pending_pvcs::{is_provisioner_denied, is_waiting};
-use super::support::{
-    class_missing, class_unset, copied, old_provisioner, pool_tags, prebound, rejected_key, unfit_pvc, way, wrong_class,
-};
-use super::{ceph_classes, claim_place, driver_object, filesystem};
+use super::mount_failing::way;
 use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::findings::{about, class_objects, name_some};
-use crate::checks::common::refusal::{granted, refusal, unbound};
-use crate::checks::common::rules;
+use crate::cluster::csi::events::{is_of, pvcs_named};
+use crate::cluster::csi::pending_pvcs::{is_provisioner_denied, is_waiting};
+use crate::cluster::csi::{ceph_classes, claim_place, driver_object, filesystem};
+use crate::cluster::kube::refusal::{granted, refusal};
+use crate::cluster::names::{class_objects, name_some};
+use crate::cure::csi_errors::{Cause, restart_plugin};
+use crate::cure::refusal::unbound;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both, optional};
+use crate::findings::{about, rules};
 use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::status::{Phase, pvc_events, status};

@@ -2,14 +2,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 
-use super::support::events::{current, pod_of, quoted_after, refused_pvcs, subject, volume_of};
-use super::support::pending_pvcs::{provisioner_line, unprovisioned};
-use super::{ceph_classes, recreate_class};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::import_again;
-use crate::checks::common::findings::{class_objects, grouped};
-use crate::checks::common::operator::{clusters, restart, rook_version};
+use crate::cluster::csi::ceph_classes;
+use crate::cluster::csi::events::{current, pod_of, quoted_after, refused_pvcs, subject, volume_of};
+use crate::cluster::csi::pending_pvcs::{provisioner_line, unprovisioned};
+use crate::cluster::names::{class_objects, grouped};
+use crate::cluster::rook::operator::{clusters, restart, rook_version};
+use crate::cure::commands::import_again;
+use crate::cure::storage_class::recreate_class;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::products::version::Version;

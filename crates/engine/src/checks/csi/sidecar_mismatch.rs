@@ -1,13 +1,12 @@
 use serde_json::json;
 
-use super::is_auxiliary;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::grouped;
-use crate::checks::common::operator::configure;
-use crate::checks::common::operator::{OPERATOR_CONFIG, restart};
-use crate::checks::common::pods::status_evidence;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::is_auxiliary;
+use crate::cluster::kube::pods::status_evidence;
+use crate::cluster::names::grouped;
+use crate::cluster::rook::operator::{OPERATOR_CONFIG, configure, restart};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::objects::kube::{ConfigMap, ContainerStatus, Pod};

@@ -1,12 +1,13 @@
 use std::collections::BTreeMap;
 
-use super::support::errors::Cause;
-use super::{ceph_classes, claim_place, driver_object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::findings::{about, name_some};
-use crate::checks::common::{failed, unrecorded};
+use crate::cluster::csi::{ceph_classes, claim_place, driver_object};
+use crate::cluster::kube::unrecorded;
+use crate::cluster::names::name_some;
+use crate::cure::csi_errors::Cause;
 use crate::facts::{Cluster, Facts, Gap, Select, both, kinds, optional};
+use crate::findings::{about, failed};
 use crate::lang;
 use crate::objects::snapshot::VolumeSnapshot;
 use crate::references::{self, Referent, Wrong};

@@ -1,22 +1,23 @@
-use crate::products::version::image_version;
+mod snapshots_unserved;
 
-use super::claim_place;
 use super::snapshot_failing::snapshots;
-use super::support::events::current;
-use super::support::snapshots_unserved;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::age::is_young;
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::{about, name_some};
-use crate::checks::common::pods::{crashing, last_words};
+use crate::cluster::csi::claim_place;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::events::current;
+use crate::cluster::kube::pods::{crashing, last_words};
+use crate::cluster::names::name_some;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, kinds, known};
+use crate::findings::about;
 use crate::objects::kube::{Event, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
+use crate::products::version::image_version;
 use crate::say;
 use crate::shell::Command;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
+use crate::time::is_young;
 
 check! {
     /// # What it finds

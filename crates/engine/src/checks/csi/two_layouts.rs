@@ -1,11 +1,11 @@
 use std::collections::BTreeMap;
 
-use super::driver_object;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::about;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::driver_object;
 use crate::facts::{Facts, Gap, both, kinds};
+use crate::findings::about;
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::Meta;

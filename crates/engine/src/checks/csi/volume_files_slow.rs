@@ -1,12 +1,13 @@
 use serde_json::{Value, json};
 
-use super::ceph_classes;
-use super::support::events::{current, newest_by, subject};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::findings::{about, grouped, name_some};
+use crate::cluster::csi::ceph_classes;
+use crate::cluster::csi::events::{current, newest_by, subject};
+use crate::cluster::names::{grouped, name_some};
 use crate::facts::{Facts, Gap, Select, both};
+use crate::findings::about;
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
 use crate::shell::{Command, quoted};

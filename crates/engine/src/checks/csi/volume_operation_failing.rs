@@ -1,14 +1,16 @@
-use super::support::errors::Cause;
-use super::support::events::{current, newest_by, pvcs_named, subject};
-use super::support::{by_hand, lingering_pvc, rbd_image};
-use super::{ceph_classes, driver_object};
+mod lingering_pvc;
+
+use super::mount_failing::{by_hand, rbd_image};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
-use crate::checks::common::failed;
-use crate::checks::common::findings::{about, class_objects, grouped, name_some};
+use crate::cluster::csi::events::{current, newest_by, pvcs_named, subject};
+use crate::cluster::csi::{ceph_classes, driver_object};
+use crate::cluster::names::{class_objects, grouped, name_some};
+use crate::cure::csi_errors::Cause;
 use crate::facts::Select;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, Unknown, both, kinds};
+use crate::findings::{about, failed};
 use crate::lang;
 use crate::objects::kube::VolumeAttachment;
 use crate::objects::kube::{Claim, Event, StorageClass, condition};

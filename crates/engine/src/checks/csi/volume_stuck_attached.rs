@@ -1,13 +1,15 @@
+mod kept_mount;
+pub(crate) mod used_twice;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 
-use super::driver_object;
-use super::support::events::{UNMOUNTED, current, pod_of, unmounted};
-use super::support::{kept_mount, used_twice};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::csi_plugins::is_ceph_driver;
+use crate::cluster::csi::csi_plugins::is_ceph_driver;
+use crate::cluster::csi::driver_object;
+use crate::cluster::csi::events::{UNMOUNTED, current, pod_of, unmounted};
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds, optional};
 use crate::hazard::Hazard;

@@ -1,26 +1,32 @@
+mod dead_mount;
+mod file_limits;
+pub mod ready_pods;
+mod volume_fault;
+
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::support::events::{newest_by, pod_of, subject};
-use super::support::failing_apps::{failing, last_run, unless_blind};
-use super::support::fault::Fault;
-use super::support::volume_fault::{Reason, Use};
-use super::support::{dead_mount, file_limits, mounts, ready_pods};
-use super::{ceph_classes, claim_place};
+use self::volume_fault::{Reason, Use};
+use super::mount_hangs::mounts;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::age::is_young;
-use crate::checks::common::applications::troubles;
-use crate::checks::common::findings::{about, grouped, name_some};
-use crate::checks::common::inspections;
-use crate::checks::common::workloads::node_plugin;
-use crate::checks::common::workloads::setting::Field;
+use crate::cluster::csi::applications::troubles;
+use crate::cluster::csi::events::{newest_by, pod_of, subject};
+use crate::cluster::csi::failing_apps::{failing, last_run, unless_blind};
+use crate::cluster::csi::fault::Fault;
+use crate::cluster::csi::node_mounts::NODES;
+use crate::cluster::csi::{ceph_classes, claim_place};
+use crate::cluster::names::{grouped, name_some};
+use crate::cure::workloads::node_plugin;
+use crate::cure::workloads::setting::Field;
 use crate::facts::query::Mount;
 use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
+use crate::findings::about;
 use crate::lang::cause;
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
+use crate::time::is_young;
 
 check! {
     /// # What it finds
@@ -175,7 +181,7 @@ fn unready<'s>(
     let mut events: Vec<&Event> =
         newest_by(troubles(facts, "Unhealthy")?.into_iter(), |it| Some(subject(it))).into_values().collect();
     events.sort_by_key(|it| std::cmp::Reverse(it.last_seen()));
-    let read = facts.each(events.into_iter().take(mounts::NODES), |facts, event| {
+    let read = facts.each(events.into_iter().take(NODES), |facts, event| {
         let Some(pod) = pod_of(facts, event)?.filter(|it| !it.is_ready()) else { return Ok(None) };
         let (ns, (pvcs, gaps)) = (&pod.metadata.namespace, claims(facts, pod, is_ceph)?);
         let Some(status) = pod.statuses().find(|it| !pvcs.is_empty() && !it.ready && it.state.running.is_some()) else {
@@ -196,7 +202,7 @@ fn unready<'s>(
             at,
         }))
     })?;
-    let failed = inspections::failed(read.blind).collect();
+    let failed = crate::cluster::unread::failed(read.blind).collect();
     Ok((read.seen.into_iter().filter_map(|(_, unusable)| unusable).collect(), failed))
 }
 

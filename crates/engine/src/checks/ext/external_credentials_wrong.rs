@@ -1,21 +1,20 @@
-use crate::state::State;
 use std::collections::BTreeMap;
 
 use super::{external, is_refusal};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::EXPORT;
-use crate::checks::common::commands::import_again;
-use crate::checks::common::operator::rook_version;
 use crate::checks::csi::secret_reference_broken::parameter;
-use crate::checks::csi::support::errors::Cause;
-use crate::checks::csi::support::events::refused_pvcs;
+use crate::cluster::csi::events::refused_pvcs;
+use crate::cluster::rook::operator::rook_version;
+use crate::cure::commands::{EXPORT, import_again};
+use crate::cure::csi_errors::Cause;
 use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::kube::{Event, StorageClass};
 use crate::objects::rook::CephCluster;
 use crate::products::version::Version;
 use crate::say;
 use crate::shell::{Command, quoted};
+use crate::state::State;
 
 check! {
     /// # What it finds

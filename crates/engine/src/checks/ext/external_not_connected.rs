@@ -1,8 +1,8 @@
 use super::external;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, quote};
-use crate::checks::common::commands::import_again;
-use crate::checks::mon::ENDPOINTS;
+use crate::cluster::mon::ENDPOINTS;
+use crate::cure::commands::import_again;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, condition};
 use crate::objects::rook::CephCluster;

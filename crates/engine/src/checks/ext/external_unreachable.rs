@@ -1,8 +1,8 @@
 use super::{external, is_refusal};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::commands::import_again;
-use crate::checks::mon::ENDPOINTS;
+use crate::cluster::mon::ENDPOINTS;
+use crate::cure::commands::import_again;
 use crate::facts::{Facts, Gap, Settled, Unknown, Why};
 use crate::objects::kube::ConfigMap;
 use crate::objects::rook::CephCluster;

@@ -2,9 +2,9 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::health::{raised, unless_muted};
-use crate::checks::mon::{list, majority};
+use crate::cluster::ceph::health::{raised, unless_muted};
+use crate::cluster::mon::{list, majority};
+use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::hazard::Hazard;
 use crate::objects::ceph::{Addresses, Health, HealthCheck, Osd, OsdDump, QuorumStatus, TimeSync};

@@ -4,8 +4,8 @@ use serde_json::json;
 
 use super::{dotted, image_of};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::operator::DO_NOT_RECONCILE;
+use crate::cluster::rook::operator::DO_NOT_RECONCILE;
+use crate::cure::commands::patch_spec;
 use crate::facts::{Facts, Gap, optional};
 use crate::objects::rook::CephCluster;
 use crate::products::charts::split_image;

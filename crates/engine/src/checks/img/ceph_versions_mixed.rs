@@ -1,12 +1,12 @@
-use crate::activity::is_rolling;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Other, others};
+use crate::activity::is_rolling;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::findings::{list, some_of};
-use crate::checks::common::health::is_muted;
-use crate::checks::common::operator::restart;
+use crate::cluster::ceph::health::is_muted;
+use crate::cluster::names::{list, some_of};
+use crate::cluster::rook::operator::restart;
 use crate::facts::{Facts, Gap, Settled, both, kinds, known};
 use crate::lang::clauses;
 use crate::objects::ceph::{HealthCheck, Versions, version_number};

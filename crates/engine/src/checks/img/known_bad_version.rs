@@ -1,13 +1,14 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{dotted, running};
+use super::dotted;
 use crate::action::{CephTask, Mutation, Upgrade};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::ceph_commands::set_option;
-use crate::checks::common::commands::{ceph_task, disable_module, patch_spec};
-use crate::checks::common::findings::list;
+use crate::cluster::names::list;
+use crate::cluster::rook::images::running;
+use crate::cure::ceph_commands::set_option;
+use crate::cure::commands::{ceph_task, disable_module, patch_spec};
 use crate::facts::{Cluster, Facts, Gap, Select, both};
 use crate::objects::ceph::Pool;
 use crate::objects::ceph_csi::CephConnection;

@@ -1,7 +1,7 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Severity};
-use crate::checks::common::known::{named_by, remedy_by, running, shown};
-use crate::checks::common::operator::operator;
+use crate::cluster::rook::operator::operator;
+use crate::cure::known::{named_by, remedy_by, running, shown};
 use crate::facts::{Facts, Gap, Settled, Unknown};
 use crate::knowledge::{self, Condition, Fault, Subject, Words};
 use crate::say;

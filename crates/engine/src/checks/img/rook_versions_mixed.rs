@@ -1,18 +1,19 @@
-use crate::activity::{is_rolling, progressing};
-use crate::time;
 use std::collections::BTreeSet;
 
-use super::DAEMONS;
+use crate::activity::{is_rolling, progressing};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::{ago, older};
-use crate::checks::common::findings::some_of;
-use crate::checks::common::operator::{operator, operator_pod, restart};
+use crate::cluster::age::ago;
+use crate::cluster::names::some_of;
+use crate::cluster::rook::images::DAEMONS;
+use crate::cluster::rook::operator::{operator, operator_pod, restart};
 use crate::facts::tables::DeploymentRow;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
+use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

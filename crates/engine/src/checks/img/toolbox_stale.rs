@@ -1,11 +1,12 @@
 use serde_json::json;
 
-use super::{dotted, image_of, running, tag};
+use super::{dotted, image_of};
 use crate::action::{Mutation, Object};
 use crate::activity::is_rolling;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::findings::list;
+use crate::cluster::names::list;
+use crate::cluster::rook::images::{running, tag};
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;

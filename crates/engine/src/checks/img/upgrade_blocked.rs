@@ -1,17 +1,18 @@
+mod unstoppable;
+
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
 use super::others;
-use super::support::unstoppable;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::{ago, older};
-use crate::checks::common::ceph_commands::mute_until_upgraded;
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::failures::still_failing;
-use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
-use crate::checks::common::osds::names;
+use crate::cluster::age::ago;
+use crate::cluster::osd::osds::names;
+use crate::cluster::rook::failures::still_failing;
+use crate::cluster::rook::operator::{OPERATOR, operator_log, operator_object};
+use crate::cure::ceph_commands::mute_until_upgraded;
+use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
 use crate::knowledge::Step;
 use crate::lang::{cause, clauses};
@@ -23,6 +24,7 @@ use crate::reads::if_offered;
 use crate::say;
 use crate::shell::Effect;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

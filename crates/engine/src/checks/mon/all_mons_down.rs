@@ -1,7 +1,7 @@
-use super::{Mon, assigned_nodes, daemon, existed, list, mons, own};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::pods::is_lost;
+use crate::cluster::kube::pods::is_lost;
+use crate::cluster::mon::{Mon, assigned_nodes, daemon, existed, list, mons, own};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;

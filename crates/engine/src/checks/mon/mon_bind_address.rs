@@ -1,14 +1,16 @@
 use serde_json::json;
 
-use super::support::exits::{Failed, failed};
-use super::{Mon, deployment, flag, list, mons, own, places, severity_of_one};
+use super::mon_not_running::exits::{Failed, failed};
+use super::severity_of_one;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::findings::{about, grouped};
-use crate::checks::common::known::remedy_of;
-use crate::checks::common::operator::upgrade;
+use crate::cluster::mon::{Mon, deployment, flag, list, mons, own, places};
+use crate::cluster::names::grouped;
+use crate::cluster::rook::operator::upgrade;
+use crate::cure::commands::patch_spec;
+use crate::cure::known::remedy_of;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
+use crate::findings::about;
 use crate::knowledge::Words;
 use crate::lang::cause;
 use crate::objects::address::is_masked;

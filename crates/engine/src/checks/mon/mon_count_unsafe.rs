@@ -1,12 +1,12 @@
 use serde_json::json;
 
-use super::{Mon, list, majority, mons, own, places, wanted_count};
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::findings::grouped;
-use crate::checks::common::operator;
+use crate::cluster::mon::{Mon, list, majority, mons, own, places, wanted_count};
+use crate::cluster::names::grouped;
+use crate::cluster::rook::operator;
+use crate::cure::commands::patch_spec;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, both, optional};
 use crate::objects::kube::condition;

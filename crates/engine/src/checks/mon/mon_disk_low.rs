@@ -1,14 +1,14 @@
 use serde_json::json;
 
-use super::support::exits::failed_with;
-use super::{Mon, deployment, mons, own, places};
+use super::mon_not_running::exits::failed_with;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::changed_options;
-use crate::checks::common::commands::{ceph, ceph_call};
-use crate::checks::common::health::unless_muted;
+use crate::cluster::ceph::health::unless_muted;
+use crate::cluster::mon::{Mon, deployment, mons, own, places};
+use crate::cure::commands::{ceph, ceph_call};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::findings::changed_options;
 use crate::objects::ceph::HealthCheck;
 use crate::operation::CephChange;
 use crate::say;

@@ -1,12 +1,15 @@
+mod numbers;
+pub(crate) mod service;
+
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
-use super::support::numbers::too_low;
-use super::support::service;
-use super::{ENDPOINTS, Quorum, by_id, daemon, existed, failing_over, list, mons, own, quorum, rewrite};
+use self::numbers::too_low;
+use super::rewrite;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::findings::grouped;
+use crate::cluster::mon::{ENDPOINTS, Quorum, by_id, daemon, existed, failing_over, list, mons, own, quorum};
+use crate::cluster::names::grouped;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, known, masked};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Mon as MapMon, host};

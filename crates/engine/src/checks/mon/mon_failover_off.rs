@@ -1,17 +1,18 @@
 use jiff::SignedDuration;
 use serde_json::json;
 
-use super::{Quorum, assigned_nodes, daemon, is_expected, list, mons, node_of, outside, own, quorum};
+use super::is_expected;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::age::older;
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::operator::{OPERATOR, operator, operator_log};
+use crate::cluster::mon::{Quorum, assigned_nodes, daemon, list, mons, node_of, outside, own, quorum};
+use crate::cluster::rook::operator::{OPERATOR, operator, operator_log};
+use crate::cure::commands::patch_spec;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::Command;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,8 +1,8 @@
-use super::{Lost, Mon, Quorum, deployment, list, majority, mons, outside, own, places, quorum};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::health::unless_muted;
 use crate::checks::node::service_proxy_down::restart_proxy;
+use crate::cluster::ceph::health::unless_muted;
+use crate::cluster::mon::{Lost, Mon, Quorum, deployment, list, majority, mons, outside, own, places, quorum};
 use crate::facts::{Cluster, Facts, Gap, MonPod, Settled, Unknown, both};
 use crate::lang::clauses;
 use crate::objects::ceph::{HealthCheck, MonStatus};

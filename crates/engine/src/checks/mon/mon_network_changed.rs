@@ -1,13 +1,15 @@
+mod switched_network;
+
 use serde_json::json;
 
-use super::support::exits::failed_with;
-use super::support::switched_network::{ENFORCE, switched};
-use super::{by_id, daemon, deployment, failing_over, flag, list, own};
+use self::switched_network::{ENFORCE, switched};
+use super::mon_not_running::exits::failed_with;
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::operator::{OPERATOR_CONFIG, operator};
+use crate::cluster::mon::{by_id, daemon, deployment, failing_over, flag, list, own};
+use crate::cluster::rook::operator::{OPERATOR_CONFIG, operator};
+use crate::cure::commands::patch_spec;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;

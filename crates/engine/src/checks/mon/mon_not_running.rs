@@ -1,8 +1,11 @@
-use super::support::exits::{Failed, failed};
-use super::support::{damaged_store, scaled_down};
-use super::{daemon, deployment, own};
+mod damaged_store;
+pub(crate) mod exits;
+mod scaled_down;
+
+use self::exits::{Failed, failed};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy};
+use crate::cluster::mon::{daemon, deployment, own};
 use crate::facts::{Each, Facts, Gap, Settled, optional};
 use crate::knowledge::Failure;
 use crate::lang::cause;

@@ -1,14 +1,16 @@
+pub(crate) mod flapping;
+
 use serde_json::json;
 
-use super::support::flapping;
-use super::{
-    Mon, Quorum, assigned_nodes, deployment, is_expected, list, majority, mons, node_of, outside, own, places, quorum,
-};
+use super::is_expected;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::operator::{OPERATOR, operator_log};
-use crate::checks::common::probes;
+use crate::cluster::kube::probes;
+use crate::cluster::mon::{
+    Mon, Quorum, assigned_nodes, deployment, list, majority, mons, node_of, outside, own, places, quorum,
+};
+use crate::cluster::rook::operator::{OPERATOR, operator_log};
+use crate::cure::commands::patch_spec;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::cause;
 use crate::reads::if_offered;

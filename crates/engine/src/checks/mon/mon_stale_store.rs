@@ -1,10 +1,10 @@
-use super::support::exits::failed_with;
-use super::{Mon, daemon, deployment, flag, mons, own, severity_of_one};
+use super::mon_not_running::exits::failed_with;
+use super::severity_of_one;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, quote};
-use crate::checks::common::age::older;
-use crate::checks::common::health::refuses_key;
+use crate::cluster::ceph::health::refuses_key;
+use crate::cluster::mon::{Mon, daemon, deployment, flag, mons, own};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, MonPod, Settled, both};
 use crate::objects::kube::Pod;
@@ -12,6 +12,7 @@ use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -3,17 +3,16 @@ use std::collections::BTreeSet;
 use jiff::SignedDuration;
 use serde_json::json;
 
-use super::{PREFIX, daemon, deployment, mons, own};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
-use crate::checks::common::age::older;
-use crate::checks::common::hostnames::{BoundNode, bound_node};
-use crate::checks::common::maintenance::in_maintenance;
-use crate::checks::common::pods::unschedulable;
-use crate::checks::common::taints;
-use crate::checks::common::taints::Tainted;
-use crate::checks::common::workloads::placement;
+use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::mon::{PREFIX, daemon, deployment, mons, own};
+use crate::cluster::node::hostnames::{BoundNode, bound_node};
+use crate::cluster::node::maintenance::in_maintenance;
+use crate::cure::taints;
+use crate::cure::taints::Tainted;
+use crate::cure::workloads::placement;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::knowledge::{Failure, Step};
@@ -22,6 +21,7 @@ use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,13 +1,14 @@
 use jiff::{SignedDuration, Timestamp};
 
-use super::{by_id, daemon, existed, own, wanted_count};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::{ago, older};
+use crate::cluster::age::ago;
+use crate::cluster::mon::{by_id, daemon, existed, own, wanted_count};
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds
@@ -107,7 +108,7 @@ fn finding(
         "check the network between the operator and the monitors (routes and gateway of the storage network's NAD, pod network, NetworkPolicies): the operator gets no response from any monitor; waiting longer does not help"
     ));
     let made = |&(at, id): &(Timestamp, &str)| {
-        Evidence::field(&super::deployment(ns, id), "metadata.creationTimestamp", at).at(Some(at))
+        Evidence::field(&crate::cluster::mon::deployment(ns, id), "metadata.creationTimestamp", at).at(Some(at))
     };
     Finding::warning(object, summary, remedy)
         .since(mons.first().map(|(at, _)| *at))

@@ -1,10 +1,10 @@
 use std::collections::BTreeSet;
 
-use super::support::restore;
-use super::{Lost, Quorum, assigned_nodes, daemon, list, majority, mons, node_of, own, quorum};
 use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::mon::{Lost, Quorum, assigned_nodes, daemon, list, majority, mons, node_of, own, quorum};
+use crate::cure::restore;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::objects::ceph::MonStatus;

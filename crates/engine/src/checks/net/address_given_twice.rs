@@ -3,12 +3,13 @@ use std::net::IpAddr;
 
 use serde_json::json;
 
-use super::{daemon_rows, multus_networks};
+use super::multus_networks;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::networks::StorageNetwork;
-use crate::checks::common::pods::{daemon_place, delete};
+use crate::cluster::kube::pods::{daemon_place, delete};
+use crate::cluster::net::daemon_rows;
+use crate::cluster::net::networks::StorageNetwork;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::lang::clauses;

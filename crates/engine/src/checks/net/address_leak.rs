@@ -1,12 +1,13 @@
+pub mod whereabouts;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use super::daemon_rows;
-pub use super::support::whereabouts::reservation_of;
-use super::support::whereabouts::{Book, Given, books, release, reservations};
+use self::whereabouts::{Book, Given, books, release, reservations};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::networks::{StorageNetwork, storage_networks};
+use crate::cluster::net::daemon_rows;
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
 use crate::facts::tables::PodRow;
 use crate::facts::{CephCommand, Fact, Facts, Gap, Unknown, Why, both, kinds};
 use crate::objects::address::is_masked;

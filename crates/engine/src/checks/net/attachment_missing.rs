@@ -1,12 +1,15 @@
+mod kept_by_cilium;
+mod never_attached;
+
+use self::never_attached::never_attached;
+use super::multus_networks;
 use super::nad_host_local_shared::is_shared;
-use super::support::kept_by_cilium;
-use super::support::never_attached::never_attached;
-use super::{daemon_rows, multus_networks};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::ceph_shell;
-use crate::checks::common::findings::list;
-use crate::checks::common::pods::{daemon_place, delete};
+use crate::cluster::kube::pods::{daemon_place, delete};
+use crate::cluster::names::list;
+use crate::cluster::net::daemon_rows;
+use crate::cure::commands::ceph_shell;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, both};
 use crate::objects::kube::Pod;

@@ -1,7 +1,7 @@
 use crate::check;
 use crate::check::{Answered, Finding, Remedy};
-use crate::checks::common::sandbox::{Blame, Failure, each_blamed, quoted_after};
 use crate::facts::{Cluster, Facts, Gap};
+use crate::findings::sandbox::{Blame, Failure, each_blamed, quoted_after};
 use crate::say;
 
 check! {

@@ -4,13 +4,13 @@ use serde_json::Value;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::agent;
-use crate::checks::common::agent::down;
-use crate::checks::common::multus::{multus_daemon_sets, multus_pods};
-use crate::checks::common::pods::last_words;
-use crate::checks::common::sandbox::{Blame, failures};
+use crate::cluster::kube::pods::last_words;
+use crate::cluster::net::multus::{multus_daemon_sets, multus_pods};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
+use crate::findings::agent;
+use crate::findings::agent::down;
+use crate::findings::sandbox::{Blame, failures};
 use crate::objects::kube::{ConfigMap, ContainerStatus, DaemonSet};
 use crate::products::multus;
 use crate::say;

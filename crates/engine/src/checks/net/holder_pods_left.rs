@@ -1,6 +1,6 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::operator::{OPERATOR_CONFIG, operator};
+use crate::cluster::rook::operator::{OPERATOR_CONFIG, operator};
 use crate::facts::{Facts, Gap};
 use crate::hazard::Hazard;
 use crate::lang::listed;

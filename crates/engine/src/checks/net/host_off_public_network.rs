@@ -5,11 +5,12 @@ use ipnet::IpNet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::csi_plugins::plugins;
-use crate::checks::common::findings::list;
-use crate::checks::common::networks::{StorageNetwork, edit_nad, storage_networks};
 use crate::checks::csi::mount_failing::{Failing, failing_mounts};
-use crate::checks::csi::support::errors::Cause;
+use crate::cluster::csi::csi_plugins::plugins;
+use crate::cluster::names::list;
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
+use crate::cure::csi_errors::Cause;
+use crate::cure::net::edit_nad;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::ceph::Status;

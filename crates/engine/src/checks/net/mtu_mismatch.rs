@@ -2,14 +2,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{multus_networks, overlap};
+use super::multus_networks;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::findings::list;
-use crate::checks::common::health::osds_of;
-use crate::checks::common::networks::{StorageNetwork, edit_nad};
-use crate::checks::common::pods::{daemon_place, delete};
-use crate::checks::osd::{OsdPods, by_osd};
+use crate::cluster::ceph::health::osds_of;
+use crate::cluster::kube::pods::{daemon_place, delete};
+use crate::cluster::names::list;
+use crate::cluster::net::networks::StorageNetwork;
+use crate::cluster::net::overlap;
+use crate::cluster::osd::{OsdPods, by_osd};
+use crate::cure::net::edit_nad;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;

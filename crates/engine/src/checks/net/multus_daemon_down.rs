@@ -1,21 +1,23 @@
+mod multus_fails;
+
+use self::multus_fails::{evicted, rolled_out};
 use super::multus_init_crash::init_crash;
-use super::support::multus_fails::{evicted, rolled_out};
 use crate::check;
 use crate::check::Evidence;
 use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::age::older;
-use crate::checks::common::agent;
-use crate::checks::common::agent::{by_its_owner, down, fail_everywhere, fails_again, how, killed, undone, unreached};
-use crate::checks::common::multus::multus_pods;
-use crate::checks::common::pods::delete;
-use crate::checks::common::quantity;
-use crate::checks::common::sandbox::{Blame, Failure, failures};
-use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::more_memory;
+use crate::cluster::kube::pods::delete;
+use crate::cluster::kube::quantity;
+use crate::cluster::net::multus::multus_pods;
+use crate::cure::workloads;
 use crate::facts::{Facts, Gap, both};
+use crate::findings::agent;
+use crate::findings::agent::{by_its_owner, down, fail_everywhere, fails_again, how, killed, undone, unreached};
+use crate::findings::sandbox::{Blame, Failure, failures};
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

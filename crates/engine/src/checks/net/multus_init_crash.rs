@@ -1,12 +1,13 @@
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
-use crate::checks::common::agent;
-use crate::checks::common::agent::{down, killed};
-use crate::checks::common::known::remedy_of;
-use crate::checks::common::multus::{change_daemon_set, multus_pods};
-use crate::checks::common::pods::{crashing, delete, last_words};
+use crate::cluster::kube::pods::{crashing, delete, last_words};
+use crate::cluster::net::multus::multus_pods;
+use crate::cure::known::remedy_of;
+use crate::cure::net::change_daemon_set;
 use crate::facts::{Facts, Gap};
+use crate::findings::agent;
+use crate::findings::agent::{down, killed};
 use crate::knowledge::Step;
 use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod};

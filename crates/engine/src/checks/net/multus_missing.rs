@@ -1,11 +1,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::daemon_rows;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::findings::list;
-use crate::checks::common::multus::{multus_daemon_sets, multus_pods};
+use crate::cluster::names::list;
+use crate::cluster::net::daemon_rows;
+use crate::cluster::net::multus::{multus_daemon_sets, multus_pods};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, kinds};
 use crate::objects::kube::{DaemonSet, Node, Pod};

@@ -1,9 +1,9 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::multus::multus_pods;
-use crate::checks::common::pods::delete;
-use crate::checks::common::sandbox::{Blame, Failure, failures, is_settled};
+use crate::cluster::kube::pods::delete;
+use crate::cluster::net::multus::multus_pods;
 use crate::facts::{Facts, Gap, both};
+use crate::findings::sandbox::{Blame, Failure, failures, is_settled};
 use crate::objects::kube::Pod;
 use crate::say;
 

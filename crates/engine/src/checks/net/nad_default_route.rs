@@ -1,12 +1,15 @@
-use super::support::default_route::{Repair, repair};
-use super::support::recreate::by_hand;
-use super::{daemon_rows, multus_networks, nad_host_local_shared};
+pub mod default_route;
+
+use self::default_route::{Repair, repair};
+use super::{multus_networks, nad_host_local_shared};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::findings::list;
-use crate::checks::common::networks::StorageNetwork;
+use crate::cluster::names::list;
+use crate::cluster::net::daemon_rows;
+use crate::cluster::net::networks::StorageNetwork;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Settled, Why, both};
+use crate::findings::recreate::by_hand;
 use crate::objects::kube::Pod;
 use crate::objects::multus::{NETWORK_STATUS, Route, default_routes};
 use crate::say;

@@ -1,12 +1,13 @@
 use std::net::IpAddr;
 
-use super::support::default_route::repair;
-use super::support::whereabouts::{Book, books};
-use super::{daemon_rows, multus_networks, nad_default_route};
+use super::address_leak::whereabouts::{Book, books};
+use super::nad_default_route::default_route::repair;
+use super::{multus_networks, nad_default_route};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity, Text};
-use crate::checks::common::findings::list;
-use crate::checks::common::networks::StorageNetwork;
+use crate::cluster::names::list;
+use crate::cluster::net::daemon_rows;
+use crate::cluster::net::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::multus::{Plugin, has_way_out};
 use crate::say;

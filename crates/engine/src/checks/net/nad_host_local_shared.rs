@@ -1,12 +1,13 @@
 use std::collections::BTreeSet;
 
 use super::address_given_twice::{Doubles, doubles, hosts, is_among, shared};
-use super::support::shared_ipam::{converted, runs_whereabouts};
-use super::{daemon_rows, multus_networks};
+use super::multus_networks;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::networks::StorageNetwork;
-use crate::checks::common::pods::{daemon_place, delete};
+use crate::cluster::kube::pods::{daemon_place, delete};
+use crate::cluster::net::daemon_rows;
+use crate::cluster::net::networks::StorageNetwork;
+use crate::cluster::net::shared_ipam::{converted, runs_whereabouts};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, optional};
 use crate::lang::clauses;

@@ -1,8 +1,10 @@
+mod unread_range;
+
+use self::unread_range::unread;
 use super::multus_networks;
-use super::support::unread_range::unread;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity, Text};
-use crate::checks::common::networks::StorageNetwork;
+use crate::cluster::net::networks::StorageNetwork;
 use crate::facts::{Facts, Gap, Settled, known};
 use crate::objects::multus::{NetworkAttachment, Plugin};
 use crate::say;

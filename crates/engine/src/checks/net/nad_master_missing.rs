@@ -1,8 +1,8 @@
 use crate::check;
 use crate::check::{Answered, Finding, Remedy};
-use crate::checks::common::networks::edit_nad;
-use crate::checks::common::sandbox::{Blame, Failure, each_blamed, quoted_after};
+use crate::cure::net::edit_nad;
 use crate::facts::{Cluster, Facts, Gap};
+use crate::findings::sandbox::{Blame, Failure, each_blamed, quoted_after};
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
 use crate::shell::Command;

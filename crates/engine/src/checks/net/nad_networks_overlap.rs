@@ -1,6 +1,6 @@
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::networks::{StorageNetwork, storage_networks};
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
 use crate::facts::{Facts, Gap};
 use crate::objects::multus::{Ipam, NetworkAttachment, Span};
 use crate::say;

@@ -1,12 +1,15 @@
+mod own_networks;
+
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
+use self::own_networks::{Own, own_networks};
+use super::multus_networks;
 use super::nad_default_route::severity;
-use super::support::own_networks::{Own, own_networks};
-use super::{daemon_rows, multus_networks, overlap};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::networks::StorageNetwork;
+use crate::cluster::net::networks::StorageNetwork;
+use crate::cluster::net::{daemon_rows, overlap};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;

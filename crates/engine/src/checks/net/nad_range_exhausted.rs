@@ -1,13 +1,16 @@
+mod holders;
+
 use std::collections::BTreeMap;
 
-use super::daemon_rows;
-use super::support::holders::{Idle, idle};
-use super::support::whereabouts::{Book, books};
+use self::holders::{Idle, idle};
+use super::address_leak::whereabouts::{Book, books};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::networks::{StorageNetwork, change_nad, storage_networks};
-use crate::checks::common::sandbox::{Blame, Failure, attachments, failures};
+use crate::cluster::net::daemon_rows;
+use crate::cluster::net::networks::{StorageNetwork, storage_networks};
+use crate::cure::net::change_nad;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
+use crate::findings::sandbox::{Blame, Failure, attachments, failures};
 use crate::json_text::{Part, replaced};
 use crate::objects::multus::NetworkAttachment;
 use crate::objects::multus::{Ipam, step};

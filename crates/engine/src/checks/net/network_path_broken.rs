@@ -1,20 +1,26 @@
-use crate::action::{Mutation, Object};
-use crate::activity::Replaced;
-use crate::checks::csi::support::mounts::hanging_nodes;
+mod path_faults;
+mod path_remedies;
+mod short_probe;
+mod suspects;
+
 use std::net::IpAddr;
 
 use ipnet::IpNet;
 use serde_json::Value;
 
-use super::support::path_faults::{Failure, Fault, Mechanism, faults};
-use super::support::path_remedies::{OddLink, describe, measured, restore_route};
-use super::support::short_probe::{Endpoint, Origin, probe};
-use super::support::suspects::suspects;
+use self::path_faults::{Failure, Fault, Mechanism, faults};
+use self::path_remedies::{OddLink, describe, measured, restore_route};
+use self::short_probe::{Endpoint, Origin, probe};
+use self::suspects::suspects;
+use crate::action::{Mutation, Object};
+use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
-use crate::checks::common::node_access::{self, Access};
-use crate::checks::mon;
-use crate::checks::node::daemon_of;
+use crate::checks::csi::mount_hangs::mounts::hanging_nodes;
+use crate::cluster::mon::EXTERNAL;
+use crate::cluster::node::node_access;
+use crate::cluster::node::node_access::Access;
+use crate::cluster::rook::daemons::daemon_of;
 use crate::facts::inspect::node::{Link, NodeOutput};
 use crate::facts::tables::PodRow;
 use crate::facts::{Fact, Facts, Gap, Inspection, Why, both, kinds, optional};
@@ -54,7 +60,7 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(mon::EXTERNAL));
+        return Ok(Answered::NotApplicable(EXTERNAL));
     }
     let (suspects, (clients, gaps)) = both(suspects(facts), hanging_nodes(facts))?;
     if suspects.is_none() && clients.is_empty() {

@@ -1,17 +1,21 @@
+mod bucket_clients;
+mod gateway_egress;
+mod policies;
+mod traffic;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use super::support::policies::{Direction, Leg, blockers};
-use super::support::traffic::{AMONG_DAEMONS, DAEMON_PORTS, MON_PORTS, Party, Pods, TO_MONS, parties, suffers};
-use super::support::{bucket_clients, gateway_egress};
+use self::policies::{Direction, Leg, blockers};
+use self::traffic::{AMONG_DAEMONS, DAEMON_PORTS, MON_PORTS, Party, Pods, TO_MONS, parties, suffers};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::common::findings::list;
-use crate::checks::common::operator::operator_object;
-use crate::checks::csi::driver_object;
-use crate::checks::mon::EXTERNAL;
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::driver_object;
+use crate::cluster::mon::EXTERNAL;
+use crate::cluster::names::list;
+use crate::cluster::rook::operator::operator_object;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::lang::listed;

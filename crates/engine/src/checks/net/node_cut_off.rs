@@ -2,17 +2,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use ipnet::IpNet;
-
 use serde_json::json;
 
-use super::overlap;
-use super::support::recreate::others_on;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::mon::{self, Quorum, mons, quorum};
-use crate::checks::osd::by_osd;
+use crate::cluster::mon::{EXTERNAL, Quorum, daemon, mons, quorum};
+use crate::cluster::net::overlap;
+use crate::cluster::osd::by_osd;
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds, known};
+use crate::findings::recreate::others_on;
 use crate::objects::cilium::CiliumNode;
 use crate::objects::kube::{DaemonSet, Node};
 use crate::say;
@@ -59,7 +58,7 @@ type Unheard<'s> = BTreeMap<&'s str, BTreeSet<Place>>;
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
-        return Ok(Answered::NotApplicable(mon::EXTERNAL));
+        return Ok(Answered::NotApplicable(EXTERNAL));
     }
     let mut gaps = Vec::new();
     let unheard = unheard(facts, &mut gaps)?;
@@ -83,10 +82,10 @@ fn unheard<'s>(facts: &Facts<'s>, gaps: &mut Vec<Unknown>) -> Result<Unheard<'s>
     let (quorum, mons) = both(quorum(facts), mons(facts))?;
     let missing = match &quorum {
         Quorum::Lost(lost) => lost.missing.clone(),
-        quorum => mon::outside(facts, quorum)?,
+        quorum => crate::cluster::mon::outside(facts, quorum)?,
     };
     for mon in mons.iter().filter(|mon| missing.contains(&mon.id) && mon.pod.is_well()) {
-        unheard.entry(mon.node.unwrap_or_default()).or_default().insert(mon::daemon(mon.id));
+        unheard.entry(mon.node.unwrap_or_default()).or_default().insert(daemon(mon.id));
     }
     let Some(status) = known(facts.ceph_status().settled()?, gaps) else { return Ok(unheard) };
     if status.osdmap.num_up_osds < status.osdmap.num_osds {

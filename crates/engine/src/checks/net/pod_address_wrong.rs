@@ -1,18 +1,19 @@
+mod outside_subnets;
+
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::support::outside_subnets;
-use super::support::recreate::{Addressed, address_of, readdressed};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::csi_plugins::{Plugin, plugins};
-use crate::checks::csi::driver_object;
-use crate::checks::node::{daemon_of, rook_pods};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::driver_object;
+use crate::cluster::rook::daemons::{daemon_of, rook_pods};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Select, Settled, both, known};
+use crate::findings::recreate::{Addressed, address_of, readdressed};
 use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, Node};
 use crate::say;

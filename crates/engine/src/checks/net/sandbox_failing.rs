@@ -1,10 +1,10 @@
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::multus::multus_pods;
-use crate::checks::common::networks;
-use crate::checks::common::sandbox::{Blame, Failure, failures, missing_nad, without_address};
+use crate::cluster::net::multus::multus_pods;
+use crate::cluster::net::networks;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::findings::sandbox::{Blame, Failure, failures, missing_nad, without_address};
 use crate::knowledge::Step;
 use crate::say;
 

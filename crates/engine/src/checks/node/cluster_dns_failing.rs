@@ -1,7 +1,7 @@
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
-use crate::checks::common::operator::{OPERATOR, operator_log};
+use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, kinds};
 use crate::objects::kube::Deployment;

@@ -1,12 +1,15 @@
+mod cni_files;
+
 use jiff::Timestamp;
 
-use super::support::cni_files::despite_agent;
-use super::{boots, unplaced};
+use self::cni_files::despite_agent;
 use crate::action::{Mutation, Object, Pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::pods::unschedulable;
-use crate::checks::common::taints;
+use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::node::boots::boots;
+use crate::cluster::node::unplaced;
+use crate::cure::taints;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Each, Facts, Gap, both};
 use crate::objects::kube::{Condition, DaemonSet, Node, Pod, condition};

@@ -1,14 +1,19 @@
-use super::support::slow_mons::slow_mons;
-use super::support::slow_osds::slow_osds;
+mod slow_mons;
+mod slow_osds;
+
+use self::slow_mons::slow_mons;
+use self::slow_osds::slow_osds;
 use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::health::daemons;
-use crate::checks::common::{gateway_logs, inspections, node_mounts};
+use crate::cluster::ceph::gateway_logs;
+use crate::cluster::ceph::health::daemons;
+use crate::cluster::csi::node_mounts;
 use crate::facts::query::MountState;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known, optional};
+use crate::findings::inspections;
 use crate::reads::{failures, has_failed, if_offered};
 use crate::say;
 use crate::shell::Command;

@@ -1,19 +1,18 @@
 use std::collections::BTreeMap;
 
-use super::{daemon_of, rook_pods};
 use crate::action::{Mutation, Object};
-use crate::status::{self, Phase};
-use crate::subject::Subject;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::csi_plugins::is_ceph_driver;
-use crate::checks::common::failures::innermost;
+use crate::cluster::csi::csi_plugins::is_ceph_driver;
+use crate::cluster::rook::daemons::{daemon_of, rook_pods};
+use crate::cluster::rook::failures::innermost;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, known};
 use crate::lang::{cause, listed};
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 use crate::time;
 
 check! {

@@ -1,16 +1,17 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
-use super::{daemon_of, rook_pods, unplaced};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::budgets::{closed_on, held_up, pods_on, tight};
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::hostnames::bound_node;
-use crate::checks::common::maintenance::{cordoned_at, in_maintenance};
-use crate::checks::common::pods::{bound_to, unschedulable};
-use crate::checks::common::taints;
+use crate::cluster::kube::pods::{bound_to, unschedulable};
+use crate::cluster::node::budgets::{closed_on, held_up, pods_on, tight};
+use crate::cluster::node::hostnames::bound_node;
+use crate::cluster::node::maintenance::{cordoned_at, in_maintenance};
+use crate::cluster::node::unplaced;
+use crate::cluster::rook::daemons::{daemon_of, rook_pods};
+use crate::cure::commands::patch_spec;
+use crate::cure::taints;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::hazard::Hazard;

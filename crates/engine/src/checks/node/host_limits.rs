@@ -1,9 +1,10 @@
 use std::collections::BTreeMap;
 
-use super::{daemon_of, restarted_lately, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::known::remedy_of;
+use crate::cluster::node::boots::restarted_lately;
+use crate::cluster::rook::daemons::{daemon_of, rook_pods};
+use crate::cure::known::remedy_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, OPEN_AT_MOST};
 use crate::knowledge::{Failure, Step};

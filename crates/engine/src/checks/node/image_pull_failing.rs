@@ -1,11 +1,11 @@
 use std::collections::BTreeMap;
 
-use super::{VERSION_JOBS, daemon_of, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::known::remedy_of;
-use crate::checks::common::workloads::image;
-use crate::checks::common::workloads::setting::{self, Field};
+use crate::cluster::rook::daemons::{VERSION_JOBS, daemon_of, rook_pods};
+use crate::cure::known::remedy_of;
+use crate::cure::workloads::setting::Field;
+use crate::cure::workloads::{image, setting};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
 use crate::knowledge::Step;

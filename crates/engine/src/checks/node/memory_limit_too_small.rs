@@ -2,18 +2,19 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{daemon_of, restarted_lately, rook_pods};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::changed_options;
-use crate::checks::common::multus::change_daemon_set;
-use crate::checks::common::quantity::{MIB, bytes, text};
-use crate::checks::common::workloads::component::{Component, SetIn, sidecar_key};
-use crate::checks::common::workloads::memory::{self, Raise};
-use crate::checks::common::workloads::{Fix, Origin, Workload};
+use crate::cluster::kube::quantity::{MIB, bytes, text};
+use crate::cluster::node::boots::restarted_lately;
+use crate::cluster::rook::daemons::{daemon_of, rook_pods};
+use crate::cure::net::change_daemon_set;
+use crate::cure::workloads::component::{Component, SetIn, sidecar_key};
+use crate::cure::workloads::memory::Raise;
+use crate::cure::workloads::{Fix, Origin, Workload, memory};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Each, Facts, Gap, Kind, both, kinds};
+use crate::findings::changed_options;
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Pod, Terminated};
 use crate::objects::rook::CephCluster;
 use crate::operation::Edit;

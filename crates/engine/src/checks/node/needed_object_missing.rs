@@ -1,11 +1,10 @@
 use std::collections::BTreeMap;
 
-use super::other_pods;
-use super::{daemon_of, is_of_rook, rook_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, named};
-use crate::checks::common::known::remedy_for_missing;
-use crate::checks::common::pods::unschedulable;
+use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::rook::daemons::{daemon_of, is_of_rook, other_pods, rook_pods};
+use crate::cure::known::remedy_for_missing;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::listed;

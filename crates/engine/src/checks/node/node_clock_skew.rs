@@ -1,7 +1,9 @@
+mod clocks;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::support::clocks::{Wrong, is_off, offsets, raised, said_of, wrong_mons};
-use super::support::unreachable;
+use self::clocks::{Wrong, is_off, offsets, raised, said_of, wrong_mons};
+use super::node_not_ready::unreachable;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::facts::tables::PodRow;

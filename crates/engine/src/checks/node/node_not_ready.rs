@@ -1,12 +1,14 @@
+pub(crate) mod unreachable;
+
 use std::collections::BTreeSet;
 
 use super::cni_not_ready::is_of_network;
 use super::drain_blocked::is_out_of_service;
-use super::support::unreachable;
-use super::{daemon_of, rook_pods, unplaced};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::pods::bound_to;
+use crate::cluster::kube::pods::bound_to;
+use crate::cluster::node::unplaced;
+use crate::cluster::rook::daemons::{daemon_of, rook_pods};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::kube::{Condition, Node, condition};

@@ -1,10 +1,10 @@
 use std::collections::BTreeSet;
 
-use super::rook_pods;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::quantity::{MIB, bytes};
+use crate::cluster::kube::quantity::{MIB, bytes};
+use crate::cluster::rook::daemons::rook_pods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
 use crate::knowledge::{Step, steps};

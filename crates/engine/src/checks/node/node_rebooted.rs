@@ -2,9 +2,9 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::{Boot, boots};
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::node::boots::{Boot, boots};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known};
 use crate::say;

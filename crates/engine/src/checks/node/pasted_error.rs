@@ -2,9 +2,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Source, Text};
-use crate::checks::common::error_lines;
-use crate::checks::common::log_levels::{is_fault, is_routine};
-use crate::checks::common::operator::OPERATOR;
+use crate::cluster::error_lines;
+use crate::cluster::log_levels::{is_fault, is_routine};
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::pieces::{Said, has_error_word};
 use crate::facts::{Facts, Gap, kinds};
 use crate::knowledge::{self, Versions};

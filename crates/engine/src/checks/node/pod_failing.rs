@@ -1,16 +1,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{daemon_of, is_of_rook, other_pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::failed;
-use crate::checks::common::pods::is_lost;
-use crate::checks::common::workloads::memory;
-use crate::components::boots::restarted_lately;
-use crate::components::daemons::all_pods;
+use crate::cluster::kube::pods::is_lost;
+use crate::cluster::node::boots::restarted_lately;
+use crate::cluster::rook::daemons::{all_pods, daemon_of, is_of_rook, other_pods};
+use crate::cure::workloads::memory;
 use crate::facts::Select;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds, known, optional};
+use crate::findings::failed;
 use crate::objects::kube::Job;
 use crate::say;
 use crate::state::State;

@@ -1,13 +1,14 @@
+mod other_chart;
+
 use std::collections::BTreeMap;
 
-use super::support::other_chart;
-use super::{DAEMONS, is_of_rook};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::known::{named_by, remedy_of};
-use crate::checks::common::webhooks::{failed_webhook, webhook_object};
-use crate::checks::common::workloads::component::Component;
-use crate::checks::common::workloads::{Fix, Workload, priority};
+use crate::cluster::kube::webhooks::{failed_webhook, webhook_object};
+use crate::cluster::rook::daemons::{DAEMONS, is_of_rook};
+use crate::cure::known::{named_by, remedy_of};
+use crate::cure::workloads::component::Component;
+use crate::cure::workloads::{Fix, Workload, priority};
 use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::knowledge::Step;
 use crate::lang;

@@ -1,17 +1,17 @@
+mod externally_killed;
+
 use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 use serde_json::json;
 
-use super::support::externally_killed;
-use super::{daemon_of, restarted_lately, rook_pods};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::operator::OPERATOR;
-use crate::checks::common::workloads::setting::nested;
-use crate::components::daemons::deployment_name;
+use crate::cluster::node::boots::restarted_lately;
+use crate::cluster::rook::daemons::{daemon_of, deployment_name, rook_pods};
+use crate::cluster::rook::operator::OPERATOR;
+use crate::cure::workloads::setting::nested;
 use crate::facts::kinds;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, optional};
@@ -23,6 +23,7 @@ use crate::status::repeated_starts;
 use crate::subject::Subject;
 use crate::subject::metadata::is_controller;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds
@@ -81,7 +82,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_shot = |row: &PodRow| shot.iter().any(|(names, _)| names.contains(&row.name.as_str()));
     let mut alike: BTreeMap<(&str, &str, &str, bool), Vec<Restless<'_>>> = BTreeMap::new();
     for (row, (pod, events)) in opened.seen.iter().filter(|(row, _)| !is_shot(row)) {
-        let probe = events.iter().find(|event| event.message.contains(crate::checks::common::probes::LIVENESS));
+        let probe = events.iter().find(|event| event.message.contains(crate::cluster::kube::probes::LIVENESS));
         // OPR002 reports a recent operator exit.
         let is_reported =
             |end: &Terminated| row.name.starts_with(OPERATOR) && !older(facts, end.finished_at, time::EVENT_TTL);

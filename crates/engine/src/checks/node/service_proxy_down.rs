@@ -1,7 +1,8 @@
-use super::{SERVICE_PROXIES, rook_pods};
 use crate::action::{Mutation, Object, Pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::node::boots::SERVICE_PROXIES;
+use crate::cluster::rook::daemons::rook_pods;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube::Pod;

@@ -1,14 +1,17 @@
+mod collector;
+mod restore;
+mod stuck_finalizer;
+
 use jiff::SignedDuration;
 use serde_json::json;
 
-use super::support::restore;
-use super::support::stuck_finalizer::stuck;
+use self::stuck_finalizer::stuck;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::common::age::{ago, older};
-use crate::checks::common::failures::{Said, newest, said};
-use crate::checks::common::operator::operator_log;
+use crate::cluster::age::ago;
+use crate::cluster::rook::failures::{Said, newest, said};
+use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, kinds, known};
 use crate::lang::cause;
 use crate::objects::kube::{Definition, Event, Meta, condition};
@@ -17,6 +20,7 @@ use crate::say;
 use crate::shell::Command;
 use crate::state::State;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -4,9 +4,9 @@ use serde_json::json;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::age::{ago, older};
-use crate::checks::common::pods::unschedulable;
-use crate::checks::node::VERSION_JOBS;
+use crate::cluster::age::ago;
+use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::rook::daemons::VERSION_JOBS;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Pod, condition};
@@ -15,6 +15,7 @@ use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
+use crate::time::older;
 
 check! {
     /// # What it finds

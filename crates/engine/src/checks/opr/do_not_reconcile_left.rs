@@ -3,9 +3,9 @@ use serde_json::json;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Check, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::age::{ago, older};
-use crate::checks::common::operator::{DO_NOT_RECONCILE, restart};
 use crate::checks::img::image_overridden::is_downgrade;
+use crate::cluster::age::ago;
+use crate::cluster::rook::operator::{DO_NOT_RECONCILE, restart};
 use crate::facts::{Facts, Gap, Settled};
 use crate::hazard::Hazard;
 use crate::objects::kube::{Deployment, ManagedFields, Meta};
@@ -15,6 +15,7 @@ use crate::say;
 use crate::shell::Command;
 use crate::state::State;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

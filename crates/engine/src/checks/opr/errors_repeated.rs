@@ -1,22 +1,23 @@
+mod failed_modules;
+
 use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::support::failed_modules;
 use crate::activity::{OperatorLog, shape};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::ceph::bucket_claim_pending::of_cluster;
-use crate::checks::common::age::older;
-use crate::checks::common::failed;
-use crate::checks::common::failures::{CONFLICT, innermost, still_failing};
-use crate::checks::common::operator::{OPERATOR, operator_log, operator_object};
+use crate::cluster::rook::failures::{CONFLICT, innermost, still_failing};
+use crate::cluster::rook::operator::{OPERATOR, operator_log, operator_object};
 use crate::facts::{Fact, Facts, Gap, LogLine, Settled, Unknown, Why, both, known};
 use crate::facts::{kinds, optional};
+use crate::findings::failed;
 use crate::knowledge;
 use crate::reads::Reads;
 use crate::say;
 use crate::subject::{metadata, of_message};
+use crate::time::older;
 
 check! {
     /// # What it finds

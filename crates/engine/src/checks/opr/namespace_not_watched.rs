@@ -3,13 +3,13 @@ use serde_json::json;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::operator::{OWN_NAMESPACE_ONLY, configure, restart, watches};
+use crate::cluster::rook::operator::{OWN_NAMESPACE_ONLY, configure, restart, watches};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,7 +1,7 @@
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::operator::{OPERATOR, OPERATOR_CONFIG, operator};
+use crate::cluster::rook::operator::{OPERATOR, OPERATOR_CONFIG, operator};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, Deployment};
 use crate::products::version::minor;

@@ -1,11 +1,10 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::age::older;
-use crate::checks::common::failures::innermost;
-use crate::checks::common::known::{named_by, remedy_of};
-use crate::checks::common::operator::{OPERATOR, operator_object, operator_pod};
-use crate::checks::common::workloads::memory;
 use crate::checks::node::memory_limit_too_small::{more_memory, set_memory};
+use crate::cluster::rook::failures::innermost;
+use crate::cluster::rook::operator::{OPERATOR, operator_object, operator_pod};
+use crate::cure::known::{named_by, remedy_of};
+use crate::cure::workloads::memory;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
 use crate::lang::cause;
@@ -13,6 +12,7 @@ use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 use crate::say;
 use crate::state::State;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

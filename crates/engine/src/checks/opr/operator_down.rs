@@ -1,11 +1,11 @@
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::age::ago;
-use crate::checks::common::operator::{OPERATOR, operator, operator_object};
-use crate::checks::common::workloads::scaled::ScaledToZero;
 use crate::checks::img::rook_versions_mixed::LABEL;
+use crate::cluster::age::ago;
+use crate::cluster::rook::operator::{OPERATOR, operator, operator_object};
 use crate::facts::{Facts, Gap, Settled, kinds, optional};
+use crate::findings::scaled::ScaledToZero;
 use crate::objects::kube::Deployment;
 use crate::objects::kube::condition;
 use crate::say;

@@ -1,28 +1,28 @@
+pub(crate) mod missing_crds;
+mod service_monitor;
+
 use serde_json::json;
 
-use super::support::missing_crds;
-use super::support::service_monitor::{self, Monitor};
+use self::service_monitor::Monitor;
 use crate::action::{Mutation, Object, Upgrade};
-use crate::checks::common::commands::patch_spec;
-use crate::checks::common::operator::restart;
-use crate::facts::{Select, kinds, optional};
-use crate::lang::listed;
-use crate::objects::kube::RoleBinding;
-use crate::time;
-
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
-use crate::checks::common::age::older;
-use crate::checks::common::operator::{OPERATOR, operator, operator_log, operator_object};
-use crate::checks::common::refusal::refusal;
+use crate::cluster::kube::refusal::refusal;
+use crate::cluster::rook::operator::{OPERATOR, operator, operator_log, operator_object, restart};
+use crate::cure::commands::patch_spec;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, Unknown, both, known};
+use crate::facts::{Select, kinds, optional};
+use crate::lang::listed;
 use crate::objects::kube::Deployment;
+use crate::objects::kube::RoleBinding;
 use crate::products::version;
 use crate::products::{ceph_csi, rook};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
+use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,13 +1,14 @@
+mod rule_limit;
+
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
-use crate::checks::ceph::support::rule_limit;
-use crate::checks::common::failures::failing_from;
-use crate::checks::common::failures::{CONFLICT, Said, innermost, still_failing};
-use crate::checks::common::operator::operator_log;
-use crate::checks::common::{failed, unrecorded};
 use crate::checks::osd::osd_prepare_failed;
+use crate::cluster::kube::unrecorded;
+use crate::cluster::rook::failures::{CONFLICT, Said, failing_from, innermost, still_failing};
+use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::facts::{Select, Unknown, kinds};
+use crate::findings::failed;
 use crate::knowledge::{Failure, Step, first_complaints};
 use crate::lang::cause;
 use crate::objects::kube::condition;

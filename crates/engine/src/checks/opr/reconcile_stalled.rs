@@ -4,9 +4,9 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::{ago, older};
-use crate::checks::common::operator::{OPERATOR, operator_log, restart};
 use crate::checks::img::upgrade_blocked::refusal;
+use crate::cluster::age::ago;
+use crate::cluster::rook::operator::{OPERATOR, operator_log, restart};
 use crate::facts::tables::JobRow;
 use crate::facts::{Facts, Gap, Log, Settled};
 use crate::lang::listed;
@@ -15,6 +15,7 @@ use crate::objects::rook::{CephCluster, HealthTimer};
 use crate::say;
 use crate::shell::Command;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,14 +1,15 @@
+mod other_namespace;
+
 use serde_json::{Value, json};
 
-use super::support::other_namespace;
 use crate::activity::recovering;
 use crate::check::{Answered, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::older;
 use crate::facts::{Facts, Gap, Select, View, both, optional};
 use crate::objects::rook::{Phased, RadosNamespace, StoreUser, SubvolumeGroup};
 use crate::reads::is_unrecorded;
 use crate::references::{self, Referent, Target, Wrong};
 use crate::shell::Command;
+use crate::time::older;
 use crate::{check, say, time};
 
 check! {

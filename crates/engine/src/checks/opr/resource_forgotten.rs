@@ -4,9 +4,8 @@ use jiff::Timestamp;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::older;
-use crate::checks::common::failures::CONFLICT;
-use crate::checks::common::operator::{OPERATOR, operator_log, restart};
+use crate::cluster::rook::failures::CONFLICT;
+use crate::cluster::rook::operator::{OPERATOR, operator_log, restart};
 use crate::facts::{Facts, Gap, Log, LogLine, Select, View};
 use crate::lang::Words;
 use crate::objects::rook::{
@@ -14,6 +13,7 @@ use crate::objects::rook::{
 };
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

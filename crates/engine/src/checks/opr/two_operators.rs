@@ -1,7 +1,7 @@
 use crate::action::Mutation;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::operator::{OPERATOR, OWN_NAMESPACE_ONLY, watches};
+use crate::cluster::rook::operator::{OPERATOR, OWN_NAMESPACE_ONLY, watches};
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::Deployment;
 use crate::say;

@@ -1,6 +1,6 @@
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
-use crate::checks::common::operator::operator;
+use crate::cluster::rook::operator::operator;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::rook::CephCluster;
 use crate::products::version::Minor;

@@ -1,15 +1,18 @@
+mod claimed_device;
+pub(crate) mod own_fsid;
+mod reused_ids;
+mod wipe;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::by_osd;
-use super::support::prepare_jobs::{behind_others, is_of, is_wanted, of_few, short};
-use super::support::prepare_log;
-use super::support::prepare_log::{CEPH_DISK, Device, PrepareLog, Verdict, disk_of, parse};
-use super::support::{claimed_device, own_fsid, reused_ids, wipe};
+use super::osd_prepare_failed::prepare_jobs::{behind_others, is_of, is_wanted, of_few, short};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::commands::edit_cluster;
-use crate::checks::common::inspections;
-use crate::checks::common::operator;
+use crate::cluster::osd::prepare_log::{CEPH_DISK, Device, PrepareLog, Verdict, disk_of, parse};
+use crate::cluster::osd::{by_osd, prepare_log};
+use crate::cluster::rook::operator;
+use crate::cluster::unread::failed;
+use crate::cure::commands::edit_cluster;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both};
 use crate::knowledge::Step;
@@ -73,7 +76,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         facts.each(of_few(storage, prepare), |facts, pod| facts.log(&cluster.ns, &pod.name, "provision").settled());
     let (logs, few) = both(facts.each(short, |facts, pod| facts.log(&cluster.ns, &pod.name, "provision")), few)?;
     let unread = few.seen.iter().filter_map(|(_, log)| log.as_ref().err().cloned());
-    let mut unread: Vec<Unknown> = inspections::failed(unread.collect()).collect();
+    let mut unread: Vec<Unknown> = failed(unread.collect()).collect();
     let short_of = logs.seen.len();
     let is_read = |pod: &PodRow| logs.seen.iter().any(|(other, _)| other.name == pod.name);
     let others = few.seen.iter().filter(|(pod, _)| !is_read(pod));
@@ -85,7 +88,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let neighbours = neighbours(facts)?;
     let is_unknown_osd = |device: &Device<'_>| matches!(device.verdict, Verdict::SomeOsd { .. });
     let half_made = if read.iter().any(|(_, log)| log.devices.iter().any(is_unknown_osd)) {
-        super::support::interrupted_prepare::places(facts, prepare, &present.keys().copied().collect())?.0
+        super::osd_prepare_failed::interrupted_prepare::places(facts, prepare, &present.keys().copied().collect())?.0
     } else {
         BTreeSet::new()
     };

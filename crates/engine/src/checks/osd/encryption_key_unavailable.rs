@@ -1,10 +1,11 @@
+mod volume_keys;
+
 use super::of_osds;
 use super::osd_crashing::{FETCHES_KEY, failed, may_crash};
-use super::support::volume_keys;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::edit_cluster;
-use crate::checks::common::osds::{id_of, names};
+use crate::cluster::osd::osds::{id_of, names};
+use crate::cure::commands::edit_cluster;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::lang::cause;

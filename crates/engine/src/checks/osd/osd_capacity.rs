@@ -1,26 +1,31 @@
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::osds::{self, CAPACITY_CODES};
-use crate::shell::Effect;
-use crate::time;
+mod coarse_pool;
+mod full_ratio;
+mod low_ratio;
+mod small_domain;
+pub(crate) mod wrong_weight;
+
 use std::collections::BTreeSet;
 
 use super::osd_not_enlarged;
-use super::support::{coarse_pool, full_ratio, low_ratio, small_domain, wrong_weight};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::checks::ceph::pg_count::overlapping_roots;
 use crate::checks::ceph::pool_full::is_of_quota;
-use crate::checks::ceph::support::overlapping_roots;
-use crate::checks::common::age::older;
-use crate::checks::common::changed_options;
-use crate::checks::common::health::{osds_of, quoted_codes, raised, unless_muted, worst};
-use crate::checks::common::operator;
-use crate::checks::common::rules;
+use crate::cluster::ceph::health::{osds_of, quoted_codes, raised, unless_muted, worst};
+use crate::cluster::osd::osds;
+use crate::cluster::osd::osds::CAPACITY_CODES;
+use crate::cluster::rook::operator;
+use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
+use crate::findings::{changed_options, rules};
 use crate::lang::{clauses, listed};
 use crate::movement::{self, Domain};
 use crate::objects::ceph::{Health, HealthCheck, OsdDf, OsdUsage};
 use crate::objects::kube::condition;
 use crate::say;
+use crate::shell::Effect;
+use crate::time;
+use crate::time::older;
 use crate::usage::space::largest;
 
 check! {

@@ -1,18 +1,23 @@
+mod changed_chunks;
+pub(crate) mod dead_disk;
+mod drains_held;
+mod lost_encryption;
+mod memory_target;
+pub(crate) mod replacement;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::support::crash_reasons::reason;
-use super::support::memory_target::{Starved, starved};
-use super::support::{changed_chunks, drains_held, lost_encryption, memory_target};
+use self::memory_target::{Starved, starved};
 use super::{meanwhile, of_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::known::remedy_of;
-use crate::checks::common::operator;
-use crate::checks::common::osd_removal::purge_in_ceph;
-use crate::checks::common::osds::{id_of, names};
-use crate::checks::common::probes;
-use crate::checks::common::workloads::memory;
+use crate::cluster::kube::probes;
+use crate::cluster::osd::crash_reasons::reason;
+use crate::cluster::osd::osds::{id_of, names};
+use crate::cluster::rook::operator;
+use crate::cure::known::remedy_of;
+use crate::cure::osd_removal::purge_in_ceph;
+use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, optional};
 use crate::knowledge::{Failure, Step, Words};
@@ -21,6 +26,7 @@ use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
 use crate::shell::Command;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,13 +1,18 @@
+mod lost;
+mod lost_findings;
+mod unanswered;
+mod wrong_address;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::support::lost::{Lost, Sight, look};
-use super::support::lost_findings::{evidence, on_lost_node, remedy, scaled_down, summary, while_cordoned};
-use super::support::unanswered;
-use super::{deployment, networks};
+use self::lost::{Lost, Sight, look};
+use self::lost_findings::{evidence, on_lost_node, remedy, scaled_down, summary, while_cordoned};
+use super::networks;
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Severity};
-use crate::checks::common::health::is_muted;
-use crate::checks::common::maintenance::in_maintenance;
+use crate::cluster::ceph::health::is_muted;
+use crate::cluster::node::maintenance::in_maintenance;
+use crate::cluster::osd::deployment;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 
 check! {

@@ -1,9 +1,10 @@
-use super::support::raised_ratio;
+mod raised_ratio;
+
 use super::unset_flag;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::health::is_muted;
-use crate::checks::common::osds::is_crush_host;
+use crate::cluster::ceph::health::is_muted;
+use crate::cluster::osd::osds::is_crush_host;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::objects::ceph::{Health, OsdDump, OsdTree};

@@ -1,26 +1,30 @@
-use crate::activity::recovering;
-use crate::checks::common::commands::ceph_call;
-use crate::shell::Effect;
-use crate::status::{Phase, reconcile};
+pub(crate) mod skipped_node;
+
 use std::collections::BTreeMap;
 
-use super::support::prepare_jobs::short;
-use super::support::prepare_log::{Verdict, parse};
-use super::support::walk::{Stop, stopped_at, walk};
-use super::support::{interrupted_prepare, skipped_node, unused_ids};
-use super::{OsdPods, by_osd, deployed, of_osds};
+use super::of_osds;
+use super::osd_phantom::unused_ids;
+use super::osd_prepare_failed::interrupted_prepare;
+use super::osd_prepare_failed::prepare_jobs::short;
+use crate::activity::recovering;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::ceph::is_new;
-use crate::checks::common::operator;
-use crate::checks::common::osds::names;
+use crate::cluster::ceph::is_new;
+use crate::cluster::osd::osds::names;
+use crate::cluster::osd::prepare_log::{Verdict, parse};
+use crate::cluster::osd::walk::{Stop, stopped_at, walk};
+use crate::cluster::osd::{OsdPods, by_osd, deployed};
+use crate::cluster::rook::operator;
+use crate::cure::commands::ceph_call;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
 use crate::lang::listed;
 use crate::objects::ceph::TreeNode;
 use crate::objects::rook::{Device, Storage, StorageNode};
 use crate::say;
+use crate::shell::Effect;
 use crate::state::State;
+use crate::status::{Phase, reconcile};
 
 check! {
     /// # What it finds
@@ -197,8 +201,9 @@ fn without_deployment(cluster: &Cluster, gone: &[&TreeNode], unlisted: Vec<Place
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn absurd_numbers_are_only_large() {

@@ -1,21 +1,22 @@
+mod ghost_space;
+
 use std::collections::BTreeMap;
 
-use super::support::{ghost_space, wrong_weight};
+use super::osd_capacity::wrong_weight;
 use super::{of_osds, one_by_one, restart_osds};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::failures::innermost;
-use crate::checks::common::health::raised;
-use crate::checks::common::osds::CAPACITY_CODES;
-use crate::checks::common::osds::names;
-use crate::checks::common::quantity::{bytes, text};
+use crate::cluster::ceph::health::raised;
+use crate::cluster::kube::quantity::{bytes, text};
+use crate::cluster::osd::osds::{CAPACITY_CODES, names};
+use crate::cluster::rook::failures::innermost;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, optional};
 use crate::lang::{cause, listed};
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Status};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,28 +1,32 @@
-use crate::action::Mutation;
-use crate::activity::is_rolling;
-use crate::checks::common::commands::ceph_call;
-use crate::hazard::Hazard;
-use crate::status::{self, Phase};
-use crate::subject::Subject;
+mod marked_out;
+pub(crate) mod unused_ids;
+
 use std::collections::BTreeSet;
 
-use super::support::interrupted_prepare;
-use super::support::walk::{Stop, stopped_at, walk};
-use super::support::{marked_out, own_fsid, unused_ids};
-use super::{by_osd, deployed, deployment, of_osds};
+use super::device_skipped::own_fsid;
+use super::of_osds;
+use super::osd_prepare_failed::interrupted_prepare;
+use crate::action::Mutation;
+use crate::activity::is_rolling;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
-use crate::checks::ceph::is_new;
-use crate::checks::common::health::{osds_of, quoted_codes, unless_muted};
-use crate::checks::common::operator::{OPERATOR, restart};
-use crate::checks::common::osds::names;
+use crate::cluster::ceph::health::{osds_of, quoted_codes, unless_muted};
+use crate::cluster::ceph::is_new;
+use crate::cluster::osd::osds::names;
+use crate::cluster::osd::walk::{Stop, stopped_at, walk};
+use crate::cluster::osd::{by_osd, deployed, deployment};
+use crate::cluster::rook::operator::{OPERATOR, restart};
+use crate::cure::commands::ceph_call;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both};
+use crate::hazard::Hazard;
 use crate::objects::ceph::{HealthCheck, TreeNode};
 use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::{Command, Effect, quoted};
+use crate::status::{self, Phase};
+use crate::subject::Subject;
 
 check! {
     /// # What it finds

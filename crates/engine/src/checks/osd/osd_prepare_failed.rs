@@ -1,13 +1,19 @@
-use super::by_osd;
-use super::support::crash_reasons::first_told;
-use super::support::interrupted_prepare::half_made;
-use super::support::prepare_hangs::hanging;
-use super::support::prepare_jobs::once_more;
-use super::support::prepare_log::quote;
-use super::support::{leftover_key, on_partition, own_fsid, prepare_error};
+pub(crate) mod interrupted_prepare;
+mod leftover_key;
+mod on_partition;
+mod prepare_hangs;
+pub(crate) mod prepare_jobs;
+
+use self::interrupted_prepare::half_made;
+use self::prepare_hangs::hanging;
+use self::prepare_jobs::once_more;
+use super::device_skipped::own_fsid;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::failures::innermost;
+use crate::cluster::osd::crash_reasons::first_told;
+use crate::cluster::osd::prepare_log::quote;
+use crate::cluster::osd::{by_osd, prepare_error};
+use crate::cluster::rook::failures::innermost;
 use crate::facts::tables::{JobRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, both, kinds};
 use crate::knowledge::Step;

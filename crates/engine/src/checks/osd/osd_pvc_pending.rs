@@ -5,8 +5,7 @@ use serde_json::{Value, json};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::age::older;
-use crate::checks::common::pods::unschedulable;
+use crate::cluster::kube::pods::unschedulable;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::lang::cause;
@@ -17,6 +16,7 @@ use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,11 +1,13 @@
+mod template_diff;
+
 use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::support::template_diff::{Change, changes};
-use super::{by_osd, deployment};
+use self::template_diff::{Change, changes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::cluster::osd::{by_osd, deployment};
 use crate::facts::{Cluster, Facts, Gap, Select, Settled};
 use crate::objects::kube::ReplicaSet;
 use crate::say;

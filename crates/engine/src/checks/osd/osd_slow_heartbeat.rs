@@ -2,13 +2,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
-use super::{networks, nodes_by_osd};
+use super::networks;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::commands::{ceph_shell, cluster_object};
-use crate::checks::common::health::raised;
-use crate::checks::common::osds::names;
+use crate::cluster::ceph::health::raised;
+use crate::cluster::osd::nodes_by_osd;
+use crate::cluster::osd::osds::names;
+use crate::cure::commands::{ceph_shell, cluster_object};
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::operation::CephChange;
 use crate::say;

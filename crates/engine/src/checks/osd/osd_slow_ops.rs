@@ -1,25 +1,27 @@
+mod stale_reports;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::SignedDuration;
 
-use super::support::stale_reports;
-use super::{by_osd, deployment, mark_out, networks, nodes_by_osd, unset_flag};
+use super::{mark_out, networks, unset_flag};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::common::age::older;
-use crate::checks::common::changed_options;
-use crate::checks::common::commands::ceph_call;
-use crate::checks::common::health::{daemons, osds_of, quoted_codes, raised, worst};
-use crate::checks::common::osds::names;
-use crate::checks::common::slow_ops::{DISKS, METADATA, WAITING};
+use crate::cluster::ceph::health::{daemons, osds_of, quoted_codes, raised, worst};
+use crate::cluster::ceph::slow_ops::{DISKS, METADATA, WAITING};
+use crate::cluster::osd::osds::names;
+use crate::cluster::osd::{by_osd, deployment, nodes_by_osd};
+use crate::cure::commands::ceph_call;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both, known};
+use crate::findings::changed_options;
 use crate::objects::ceph::{Health, HealthCheck};
 use crate::products::ceph::SLOW_DISK;
 use crate::say;
 use crate::shell::{Command, Effect};
 use crate::state::State;
+use crate::time::older;
 
 check! {
     /// # What it finds

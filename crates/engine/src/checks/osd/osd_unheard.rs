@@ -1,13 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::support::heartbeats::{Silence, silences};
-use super::{OsdPods, by_osd, restart_osds};
+use super::restart_osds;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
-use crate::checks::common::health::acting;
-use crate::checks::common::osds::names;
-use crate::checks::common::shared_ports;
+use crate::cluster::ceph::health::acting;
+use crate::cluster::osd::heartbeats::{Silence, silences};
+use crate::cluster::osd::osds::names;
+use crate::cluster::osd::{OsdPods, by_osd};
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
+use crate::findings::shared_ports;
 use crate::lang::listed;
 use crate::objects::ceph::HealthCheck;
 use crate::shell::Command;

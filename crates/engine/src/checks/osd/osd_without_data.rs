@@ -1,11 +1,12 @@
 use std::collections::BTreeSet;
 
-use super::support::wrong_weight;
-use super::{by_osd, of_osds};
+use super::of_osds;
+use super::osd_capacity::wrong_weight;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity, Text};
 use crate::checks::ceph::pool_unplaceable::set_class;
-use crate::checks::common::osds::names;
+use crate::cluster::osd::by_osd;
+use crate::cluster::osd::osds::names;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdUsage};
@@ -49,8 +50,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("an external cluster's OSDs run elsewhere"));
     }
     let osds = by_osd(facts.osd_pods()?);
-    let is_suspect =
-        |osd: &&super::OsdPods<'_>| osd.rows.iter().any(|row| row.is_well() && row.is_young() && !row.is_new());
+    let is_suspect = |osd: &&crate::cluster::osd::OsdPods<'_>| {
+        osd.rows.iter().any(|row| row.is_well() && row.is_young() && !row.is_new())
+    };
     let young: BTreeSet<i64> = osds.values().filter(is_suspect).map(|osd| osd.id).collect();
     if young.is_empty() {
         return Ok(Answered::passed());

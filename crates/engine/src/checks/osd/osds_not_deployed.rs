@@ -1,9 +1,9 @@
-use super::deployed;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::ceph::is_new;
-use crate::checks::common::commands::edit_cluster;
-use crate::checks::common::operator;
+use crate::cluster::ceph::is_new;
+use crate::cluster::osd::deployed;
+use crate::cluster::rook::operator;
+use crate::cure::commands::edit_cluster;
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;

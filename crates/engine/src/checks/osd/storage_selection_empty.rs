@@ -1,13 +1,14 @@
+pub(crate) mod node_names;
+
 use std::collections::BTreeMap;
 
-use super::support::node_names;
-use super::support::prepare_jobs::{is_wanted, short};
-use super::support::prepare_log::{PrepareLog, Verdict, parse, quote};
-use super::{OsdPods, by_osd, deployed};
+use super::osd_prepare_failed::prepare_jobs::{is_wanted, short};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::checks::ceph::is_new;
-use crate::checks::common::commands::edit_cluster;
+use crate::cluster::ceph::is_new;
+use crate::cluster::osd::prepare_log::{PrepareLog, Verdict, parse, quote};
+use crate::cluster::osd::{OsdPods, by_osd, deployed};
+use crate::cure::commands::edit_cluster;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, both};
 use crate::lang::listed;
@@ -170,7 +171,10 @@ fn is_nothing(log: &PrepareLog<'_>) -> bool {
 
 /// A node's device selection: its own, or else the cluster-wide one.
 fn selection(storage: &Storage, pod: &PodRow) -> Text {
-    let own = storage.nodes.iter().find(|node| super::support::prepare_jobs::is_of(pod, &node.name) && node.selects());
+    let own = storage
+        .nodes
+        .iter()
+        .find(|node| super::osd_prepare_failed::prepare_jobs::is_of(pod, &node.name) && node.selects());
     let (filter, path, devices) = match own {
         Some(node) => (&node.device_filter, &node.device_path_filter, &node.devices),
         None => (&storage.device_filter, &storage.device_path_filter, &storage.devices),

@@ -1,15 +1,15 @@
 use std::collections::BTreeSet;
 
-use super::namespace;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::common::age::older;
+use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::kube_ovn::Subnet;
 use crate::objects::multus::NetworkAttachment;
 use crate::say;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -1,18 +1,22 @@
+mod controller_missed;
+mod miscounted;
+
 use jiff::SignedDuration;
 
-use super::support::controller_missed::unserved;
-use super::{LOG_ERRORS, namespace, pods, scale_up};
+use self::controller_missed::unserved;
+use super::{LOG_ERRORS, pods, scale_up};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::agent;
-use crate::checks::common::agent::{by_its_owner, each_down, fails_again, how, killed};
-use crate::checks::common::pods::delete;
-use crate::checks::common::sandbox::failures;
-use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::set_memory;
+use crate::cluster::kube::pods::delete;
+use crate::cluster::ovn::namespace;
+use crate::cure::workloads;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
+use crate::findings::agent;
+use crate::findings::agent::{by_its_owner, each_down, fails_again, how, killed};
+use crate::findings::sandbox::failures;
 use crate::objects::kube::{Deployment, Lease, Pod, condition};
 use crate::say;
 use crate::shell::Command;

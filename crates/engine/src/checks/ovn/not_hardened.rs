@@ -1,6 +1,6 @@
-use super::{app_of, central, central_object, namespace};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::cluster::ovn::{app_of, central, central_object, namespace};
 use crate::facts::{Facts, Gap, both};
 use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, PodSpec};
@@ -83,8 +83,9 @@ fn finding(object: &ObjectRef, lacks: &[(Text, &'static str)]) -> Finding {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn what_a_pod_lacks_is_named() {

@@ -1,7 +1,8 @@
-use super::{central, central_object, namespace, scale_up};
+use super::scale_up;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::cluster::ovn::{central, central_object, namespace};
 use crate::facts::{Facts, Gap};
 use crate::lang::{Words, listed};
 use crate::objects::kube::{Deployment, Pod};

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::ovn_central_down::faults;
-use super::{LogOf, central, central_object, leader_log, namespace, proof};
+use super::{LogOf, leader_log, proof};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
-use crate::checks::common::age::older;
-use crate::checks::common::known::remedy_of;
-use crate::checks::common::networks::network;
+use crate::cluster::net::networks::network;
+use crate::cluster::ovn::{central, central_object, namespace};
+use crate::cure::known::remedy_of;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Unknown, both};
 use crate::knowledge::{Failure, Step};
 use crate::lang::listed;
@@ -19,6 +19,7 @@ use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

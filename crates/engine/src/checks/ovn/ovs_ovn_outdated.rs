@@ -1,9 +1,10 @@
 use std::collections::BTreeSet;
 
-use super::{app_of, namespace, wait};
+use super::wait;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::cluster::ovn::{app_of, namespace};
 use crate::facts::{Facts, Gap, Select};
 use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, Pod};

@@ -1,15 +1,16 @@
 use serde_json::json;
 
-use super::{namespace, pods, wait};
+use super::{pods, wait};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::agent;
-use crate::checks::common::agent::{by_its_owner, each_down, fails_again, how, killed};
-use crate::checks::common::pods::delete;
-use crate::checks::common::workloads;
 use crate::checks::node::memory_limit_too_small::set_memory;
+use crate::cluster::kube::pods::delete;
+use crate::cluster::ovn::namespace;
+use crate::cure::workloads;
 use crate::facts::{Facts, Gap};
+use crate::findings::agent;
+use crate::findings::agent::{by_its_owner, each_down, fails_again, how, killed};
 use crate::objects::kube::Pod;
 use crate::products::kube_ovn::{OVS, OVS_FAULTS};
 use crate::say;

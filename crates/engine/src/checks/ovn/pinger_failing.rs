@@ -1,9 +1,10 @@
-use super::{LOG_ERRORS, namespace, pods};
+use super::{LOG_ERRORS, pods};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::agent;
-use crate::checks::common::agent::{each_down, how};
+use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap};
+use crate::findings::agent;
+use crate::findings::agent::{each_down, how};
 use crate::objects::kube::Pod;
 use crate::say;
 

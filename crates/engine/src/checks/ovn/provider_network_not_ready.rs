@@ -1,9 +1,8 @@
-use super::namespace;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::checks::common::networks::network;
-use crate::checks::common::networks::storage_networks;
+use crate::cluster::net::networks::{network, storage_networks};
+use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::lang::cause;
 use crate::objects::kube_ovn::{NodeCondition, ProviderNetwork, Subnet};

@@ -1,10 +1,11 @@
 use jiff::Timestamp;
 
-use super::{LogOf, namespace, pods, proof, wait};
+use super::{LogOf, pods, proof, wait};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::node::{Boot, boots};
+use crate::cluster::node::boots::{Boot, boots};
+use crate::cluster::ovn::namespace;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, LogLine, Unknown, both};
 use crate::objects::kube::Pod;

@@ -2,16 +2,17 @@ use std::collections::BTreeMap;
 
 use jiff::SignedDuration;
 
-use super::{leader_log, namespace};
+use super::leader_log;
 use crate::action::{Mutation, Pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::age::older;
+use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap, LogLine, Settled, both};
 use crate::objects::kube::Node;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
+use crate::time::older;
 
 check! {
     /// # What it finds

@@ -2,12 +2,12 @@ use std::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::namespace;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::common::networks::network;
-use crate::checks::net::overlap;
+use crate::cluster::net::networks::network;
+use crate::cluster::net::overlap;
+use crate::cluster::ovn::namespace;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
 use crate::objects::address::is_masked;

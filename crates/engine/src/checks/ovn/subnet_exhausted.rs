@@ -1,10 +1,9 @@
-use super::namespace;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::networks::network;
-use crate::checks::common::networks::{StorageNetwork, storage_networks};
-use crate::checks::common::sandbox::{failures, without_address};
+use crate::cluster::net::networks::{StorageNetwork, network, storage_networks};
+use crate::cluster::ovn::namespace;
 use crate::facts::{Cluster, Facts, Gap, both};
+use crate::findings::sandbox::{failures, without_address};
 use crate::objects::kube::{Event, Pod};
 use crate::objects::kube_ovn::Subnet;
 use crate::say;
@@ -150,8 +149,9 @@ fn finding(cluster: &Cluster, subnet: &Subnet, waiting: &[&Waits<'_>], networks:
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn a_pod_takes_its_address_where_it_belongs() {

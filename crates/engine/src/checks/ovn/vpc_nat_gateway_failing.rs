@@ -1,9 +1,9 @@
-use super::namespace;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::common::agent;
-use crate::checks::common::agent::{down, how};
+use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap};
+use crate::findings::agent;
+use crate::findings::agent::{down, how};
 use crate::objects::kube::Pod;
 use crate::say;
 

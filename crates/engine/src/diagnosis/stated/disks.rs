@@ -2,11 +2,11 @@
 
 use super::Found;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Source};
-use crate::checks::common::log_levels::is_fault;
 use crate::checks::node::pasted_error;
 use crate::checks::osd::device_skipped;
-use crate::checks::osd::support::own_fsid;
-use crate::checks::osd::support::prepare_log::{Device, Verdict, is_partition, parse};
+use crate::checks::osd::device_skipped::own_fsid;
+use crate::cluster::log_levels::is_fault;
+use crate::cluster::osd::prepare_log::{Device, Verdict, is_partition, parse};
 use crate::facts::pieces::Pieces;
 use crate::facts::{Facts, Log, LogLine};
 use crate::say;

@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::has_word;
 use crate::changes::{Change, Field, Subject, default_ratio};
 use crate::check::{Finding, Place};
-use crate::checks::common::quantity::bytes;
+use crate::cluster::kube::quantity::bytes;
 use crate::facts::query::SettingKind;
 use crate::facts::{Facts, kinds};
 use crate::needs::{follow, path, services, settings};

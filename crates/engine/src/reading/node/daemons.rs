@@ -2,11 +2,11 @@
 
 use super::{Inspected, Node, measured, proved};
 use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
-use crate::checks::common::node_access::Access;
-use crate::checks::common::workloads::{Workload, memory};
 use crate::checks::node::memory_limit_too_small::more_memory;
-use crate::checks::osd::support::{dead_disk, replacement};
-use crate::checks::osd::{by_osd, env_of};
+use crate::checks::osd::osd_crashing::{dead_disk, replacement};
+use crate::cluster::node::node_access::Access;
+use crate::cluster::osd::{by_osd, env_of};
+use crate::cure::workloads::{Workload, memory};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
 use crate::facts::{Facts, Gap, Inspection, both, optional};
 use crate::objects::kube::Pod;
@@ -85,7 +85,7 @@ pub(super) fn device(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
         }
     };
     // Any pod sees the names of the devices; only a privileged one can read their signatures.
-    let privileged = crate::checks::common::node_access::find(node.facts, node.name, Access::is_privileged)?.is_some();
+    let privileged = crate::cluster::node::node_access::find(node.facts, node.name, Access::is_privileged)?.is_some();
     node.read(|access| (access.is_privileged() || !privileged).then_some(Inspection::Disks), judge)
 }
 

@@ -2,9 +2,9 @@
 
 use super::{Inspected, Node};
 use crate::check::Severity;
-use crate::checks::common::osd_removal::Removal;
-use crate::checks::common::recovery::remove_node;
 use crate::checks::node::drain_blocked::is_out_of_service;
+use crate::cure::osd_removal::Removal;
+use crate::cure::recovery::remove_node;
 use crate::facts::Gap;
 use crate::objects::kube;
 

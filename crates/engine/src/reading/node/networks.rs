@@ -3,8 +3,8 @@
 use super::{Inspected, Node, measured, proved};
 use crate::action::{Mutation, Object};
 use crate::check::Remedy;
-use crate::checks::common::multus::multus_pods;
-use crate::checks::common::node_access::Access;
+use crate::cluster::net::multus::multus_pods;
+use crate::cluster::node::node_access::Access;
 use crate::facts::{Gap, Inspection};
 use crate::say;
 use crate::shell::Command;
@@ -82,7 +82,7 @@ fn recreate(node: &Node<'_, '_>) -> Vec<Command> {
         node.finding.objects.contains(&crate::check::ObjectRef::pod(pod))
             && crate::checks::net::attachment_missing::lacking(pod).is_some()
     });
-    pods.map(crate::checks::common::pods::delete).collect()
+    pods.map(crate::cluster::kube::pods::delete).collect()
 }
 
 /// The process that holds a port which a pod on the host network cannot bind.

@@ -2,7 +2,8 @@
 
 use super::{Inspected, Node, measured, proved};
 use crate::check::{Place, Remedy};
-use crate::checks::common::node_access::{self, Access};
+use crate::cluster::node::node_access;
+use crate::cluster::node::node_access::Access;
 use crate::facts::{Gap, optional};
 use crate::say;
 use crate::shell::Command;

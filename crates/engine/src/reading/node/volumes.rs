@@ -2,7 +2,7 @@
 
 use super::{Inspected, Node, measured, proved};
 use crate::check::Remedy;
-use crate::checks::common::node_access::Access;
+use crate::cluster::node::node_access::Access;
 use crate::facts::{Gap, Inspection};
 use crate::reading::candidate::Proximity;
 use crate::reading::observations::Observation;

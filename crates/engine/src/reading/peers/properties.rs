@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use ipnet::IpNet;
 use rookdoctor_facts::withhold;
 
-use crate::checks::common::quantity::text;
 use crate::clean::clean;
+use crate::cluster::kube::quantity::text;
 use crate::objects::kube::{Container, Node, Pod};
 use crate::objects::multus::interfaces;
 use crate::redact;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::recent;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::common::pods::{daemon_place, delete};
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
+use crate::cluster::kube::pods::{daemon_place, delete};
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, Unknown};
 use crate::objects::kube::Pod;
 use crate::say;

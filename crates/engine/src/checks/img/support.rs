@@ -1,3 +1,0 @@
-//! Code for this area's checks that is not itself a check.
-
-pub(crate) mod unstoppable;

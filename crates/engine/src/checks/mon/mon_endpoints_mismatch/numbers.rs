@@ -1,0 +1,78 @@
+//! The number by which Rook names its next monitor, against the monitors that there are.
+
+use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::checks::mon::rewrite;
+use crate::cluster::mon::{PREFIX, daemon};
+use crate::facts::{Facts, Gap, Settled};
+use crate::objects::kube::ConfigMap;
+use crate::say;
+
+/// The next monitor is named from `maxMonId`. Below the highest in use, it reuses an existing name: its canary claims that
+/// monitor's volume and place, and it never starts.
+pub(crate) fn too_low(
+    facts: &Facts<'_>,
+    object: &ObjectRef,
+    map: &ConfigMap,
+    listed: &[(&str, &str)],
+) -> Result<Option<Finding>, Gap> {
+    let max = map.data.get("maxMonId").and_then(|text| text.trim().parse::<i64>().ok());
+    let highest = listed.iter().filter_map(|(id, _)| Some((index(id)?, *id))).max();
+    let (Some(max), Some((highest, id))) = (max, highest) else { return Ok(None) };
+    if max >= highest {
+        return Ok(None);
+    }
+    let next = listed.iter().map(|(id, _)| *id).find(|id| index(id) == Some(max + 1));
+    let summary = match next {
+        Some(next) => say!(
+            "maxMonId is {}, but mon.{} is number {}: Rook names the next monitor mon.{}, which already exists, so the new one can never be created",
+            max,
+            id,
+            highest,
+            next
+        ),
+        None => {
+            say!(
+                "maxMonId is {}, but mon.{} is number {}: the next failover picks a name already in use",
+                max,
+                id,
+                highest
+            )
+        }
+    };
+    let remedy = Remedy::proved(say!(
+        "scale the operator to 0, as it writes its own value back, then change maxMonId from {} to {}; running monitors are not affected",
+        max,
+        highest
+    ));
+    let remedy = remedy.steps(rewrite(facts.cluster()?, "maxMonId", &highest.to_string()));
+    // The monitor it is trying to create: supporting evidence only.
+    let canary = |next: &str| format!("{PREFIX}{next}-canary-");
+    let pods = facts.mon_pods().settled()?.unwrap_or_default();
+    let canary = next.and_then(|next| pods.iter().find(|row| row.name.starts_with(&canary(next))));
+    let ids: Vec<&str> = listed.iter().map(|(id, _)| *id).collect();
+    let finding = Finding::warning(object.clone(), summary, remedy)
+        .detail("maxMonId")
+        .at(next.filter(|_| canary.is_some()).map(daemon))
+        .evidence([Evidence::field(object, "data.maxMonId", max), Evidence::field(object, "data.data", ids.join(", "))])
+        .evidence(canary.map(|row| Evidence::pod_row(row, &object.namespace)));
+    Ok(Some(finding))
+}
+
+/// `a` is 0, `z` 25, `aa` 26; none for names that Rook does not give.
+fn index(id: &str) -> Option<i64> {
+    let letters = (1..=4).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_lowercase());
+    letters.then(|| id.bytes().fold(0, |number, byte| number * 26 + i64::from(byte - b'a') + 1) - 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_numbered_as_rook_does() {
+        for (id, number) in [("a", Some(0)), ("z", Some(25)), ("aa", Some(26)), ("ab", Some(27)), ("ba", Some(52))] {
+            assert_eq!(index(id), number, "{id}");
+        }
+        assert_eq!(["", "mon0", "ibex-1"].map(index), [None; 3]);
+    }
+}

@@ -1,0 +1,90 @@
+//! Pods that someone kills as a whole: not the kubelet, which ends one container after its probe, and not the kernel at a
+//! limit, which calls it OOMKilled.
+
+use std::collections::BTreeMap;
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::rook::daemons::daemon_of;
+use crate::cure::commands::edit_cluster;
+use crate::facts::tables::PodRow;
+use crate::facts::{Cluster, Facts};
+use crate::lang::listed;
+use crate::objects::kube::Pod;
+use crate::say;
+use crate::shell::Command;
+use crate::time::older;
+
+/// SIGKILL exit code.
+const KILLED: i32 = 137;
+const AT_ONCE: SignedDuration = SignedDuration::from_secs(3);
+const LATELY: SignedDuration = SignedDuration::from_hours(2);
+const NAMED: usize = 4;
+
+/// When all containers of a pod were killed at once, of several.
+fn killed_at(pod: &Pod) -> Option<Timestamp> {
+    let ends = pod.status.container_statuses.iter().map(|status| {
+        let end = status.last_state.terminated.as_ref()?;
+        end.finished_at.filter(|_| end.exit_code == KILLED && end.reason == "Error")
+    });
+    let ends: Vec<Timestamp> = ends.collect::<Option<_>>()?;
+    let (first, last) = (*ends.iter().min()?, *ends.iter().max()?);
+    (ends.len() > 1 && last.duration_since(first) <= AT_ONCE).then_some(last)
+}
+
+/// The kubelet gives such a pod the class BestEffort, or one that is hardly better.
+fn has_no_memory(pod: &Pod) -> bool {
+    let resources = || pod.spec.containers.iter().map(|container| &container.resources);
+    resources().all(|it| !it.requests.contains_key("memory") && !it.limits.contains_key("memory"))
+}
+
+/// One finding per node, with the pods it covers.
+pub(crate) fn found<'s>(
+    facts: &Facts<'_>,
+    cluster: &Cluster,
+    pods: &[(&'s PodRow, &'s Pod)],
+) -> Vec<(Vec<&'s str>, Finding)> {
+    let mut nodes: BTreeMap<&str, Vec<(&PodRow, &Pod)>> = BTreeMap::new();
+    for (row, pod) in pods {
+        if has_no_memory(pod) && killed_at(pod).is_some_and(|at| !older(facts, Some(at), LATELY)) {
+            nodes.entry(&row.node).or_default().push((row, pod));
+        }
+    }
+    let told = nodes.into_iter().filter_map(|(node, pods)| {
+        let names: Vec<&str> = pods.iter().map(|(row, _)| row.name.as_str()).collect();
+        Some((names, finding(cluster, node, &pods)?))
+    });
+    told.collect()
+}
+
+fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Finding> {
+    let times = pods.iter().flat_map(|(_, pod)| pod.statuses()).map(|status| status.restart_count).max()?;
+    let summary = say!(
+        "entire pods on {} keep getting killed ({} times, exit status {}): when the node runs low on memory, those without memory requests go first, such as {}",
+        node,
+        times,
+        KILLED,
+        listed(pods.iter().take(NAMED).map(|(row, _)| &row.name))
+    );
+
+    let remedy = Remedy::proved(say!(
+        "set memory requests and limits for the daemons in spec.resources in the CephCluster (mon, mgr and osd). The host's OOM handler (Talos and systemd each have one) then kills others first. Limit or move whatever is using up the memory on {}. Keep each limit well above what the daemon uses now: Rook restarts the daemons with it",
+        node
+    ))
+    .step(Command::reads("kubectl top pods -A --sort-by=memory"))
+    .step(edit_cluster(cluster));
+    let ended = pods.iter().take(NAMED).map(|(_, pod)| {
+        let object = ObjectRef::pod(pod);
+        Evidence::field(&object, "last state of all containers", format!("Error exit code {KILLED}")).at(killed_at(pod))
+    });
+    let objects: Vec<ObjectRef> = pods.iter().map(|(_, pod)| ObjectRef::pod(pod)).collect();
+    Some(
+        Finding::warning(objects[0].clone(), summary, remedy)
+            .also(objects.iter().skip(1).cloned())
+            .detail("killed")
+            .at([Place::node(node)])
+            .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))
+            .evidence(ended),
+    )
+}

@@ -1,0 +1,23 @@
+//! Multus and the networks of Ceph.
+
+pub mod multus;
+pub mod networks;
+pub(crate) mod shared_ipam;
+
+use ipnet::IpNet;
+
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, both};
+
+pub(crate) fn overlap(one: &IpNet, other: &IpNet) -> bool {
+    one.contains(other) || other.contains(one)
+}
+
+/// The pods of the Ceph daemons that Rook puts on the storage networks.
+pub(crate) fn daemon_rows<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap> {
+    let (mons, mgrs) = (facts.mon_pods(), facts.mgr_pods());
+    let (mds, rgw) = (facts.mds_pods(), facts.rgw_pods());
+    let (few, osds) = both(both(both(mons, mgrs), both(mds, rgw)), facts.osd_pods())?;
+    let ((mons, mgrs), (mds, rgw)) = few;
+    Ok([mons, mgrs, mds, rgw, osds].into_iter().flatten().filter(|row| !row.is_done()).collect())
+}

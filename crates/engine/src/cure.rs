@@ -1,0 +1,18 @@
+//! The commands and remedies that several checks offer.
+
+pub(crate) mod ceph_commands;
+pub mod commands;
+pub(crate) mod csi_errors;
+pub(crate) mod kept_away;
+pub(crate) mod known;
+pub(crate) mod kubelet_directory;
+pub(crate) mod net;
+pub(crate) mod options;
+pub(crate) mod osd_removal;
+pub mod pool_users;
+pub(crate) mod recovery;
+pub(crate) mod refusal;
+pub(crate) mod restore;
+pub(crate) mod storage_class;
+pub(crate) mod taints;
+pub(crate) mod workloads;

@@ -1,0 +1,162 @@
+//! A container that is killed at its memory limit.
+
+use jiff::SignedDuration;
+use serde_json::{Value, json};
+
+use super::component::{Component, SetIn, sidecar_key};
+use super::setting::{Field, settings};
+use super::{Fix, Origin, Workload, readable};
+use crate::action::Mutation;
+use crate::check::{Evidence, Remedy};
+use crate::cluster::kube::quantity::{MIB, bytes, text};
+use crate::facts::{Facts, Gap};
+use crate::objects::kube::{Container, ContainerStatus, Node, Pod, PodSpec, Terminated};
+use crate::say;
+
+const SIGKILL: i32 = 137;
+/// In MiB, for a sidecar and for a container of no known component.
+const ANY_CONTAINER: u32 = 256;
+/// In MiB: no daemon of Ceph starts with less, and neither does ceph-volume.
+const LEAST_TO_START: f64 = 24.0;
+const LIMIT: &[&str] = &["limits", "memory"];
+
+/// The least limit to which a container is raised, in bytes.
+fn least(component: Option<&Component>, container: &str) -> f64 {
+    f64::from(component.filter(|_| sidecar_key(container).is_none()).map_or(ANY_CONTAINER, |it| it.memory)) * MIB
+}
+
+fn component(pod: &Pod) -> Option<&'static Component> {
+    Workload::of_pod(pod).map(|it| it.component)
+}
+
+pub(crate) fn limit(container: &Container) -> Option<f64> {
+    bytes(&text(container.resources.limits.get("memory")?))
+}
+
+/// Twice the limit that was too small, and no less than the component is known to work with.
+pub(crate) fn raised(component: Option<&Component>, container: &str, limit: f64) -> String {
+    format!("{}Mi", ((2.0 * limit).max(least(component, container)) / MIB).ceil() as u64)
+}
+
+pub(crate) fn raised_in(pod: &Pod, container: &str) -> String {
+    raised(component(pod), container, pod.container(container).and_then(limit).unwrap_or_default())
+}
+
+/// Whether the limit is so low that it explains a kill, whatever the load was.
+pub(crate) fn is_far_too_low(pod: &Pod, container: &Container) -> bool {
+    limit(container).is_some_and(|it| it < least(component(pod), &container.name) / 8.0)
+}
+
+/// The end of a container that was killed for memory. The runtime misses some of these kills, and reports only the signal or
+/// a failed start.
+pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerStatus) -> Option<&'s Terminated> {
+    let end = status.terminated()?;
+    // After a failed probe the kubelet sends SIGKILL too, but only when the grace period is over.
+    let grace = SignedDuration::from_secs(pod.spec.termination_grace_period_seconds.unwrap_or(30));
+    let is_early = end.finished_at.zip(end.started_at).is_some_and(|(end, start)| end.duration_since(start) <= grace);
+    let is_signalled = end.exit_code == SIGKILL
+        && end.reason == "Error"
+        && !status.ready
+        && (is_early || container.liveness_probe.is_none());
+    let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
+    let is_killed = end.reason == "OOMKilled" || (is_unreported && is_far_too_low(pod, container));
+    (is_killed || has_lost_child(pod, container, status)).then_some(end)
+}
+
+/// If the kernel kills a child, such as ceph-volume, the script around it exits with an error of its own.
+pub(crate) fn has_lost_child(pod: &Pod, container: &Container, status: &ContainerStatus) -> bool {
+    let has_failed = status.terminated().is_some_and(|it| it.reason == "Error" && it.exit_code != SIGKILL);
+    has_failed && !status.ready && starts_no_ceph_program(pod, container)
+}
+
+fn starts_no_ceph_program(pod: &Pod, container: &Container) -> bool {
+    let is_of_ceph =
+        component(pod).is_some_and(|it| matches!(it.set_in, SetIn::Cluster { .. } | SetIn::Resource { .. }));
+    is_of_ceph && is_far_too_low(pod, container) && limit(container).is_some_and(|it| it < LEAST_TO_START * MIB)
+}
+
+pub(crate) fn is_killed(pod: &Pod) -> bool {
+    pod.containers().any(|(container, status)| status.and_then(|it| kill(pod, container, it)).is_some())
+}
+
+/// Whether only sidecars are killed, while another container exits with an error, which their limits do not explain.
+pub(crate) fn fails_beside_sidecar(pod: &Pod) -> bool {
+    let all = pod.containers().filter_map(|(container, status)| Some((container, status?)));
+    let (killed, others): (Vec<_>, Vec<_>) = all.partition(|(it, status)| kill(pod, it, status).is_some());
+    let is_sidecar = |container: &Container| sidecar_key(&container.name).is_some();
+    let has_failed =
+        |status: &ContainerStatus| !status.ready && status.terminated().is_some_and(|it| it.exit_code != 0);
+    !killed.is_empty()
+        && killed.iter().all(|(it, _)| is_sidecar(it))
+        && others.iter().any(|(it, status)| !is_sidecar(it) && has_failed(status))
+}
+
+pub(crate) enum Raise {
+    /// `is_set` if the setting has the pod's limit. If it has none, a LimitRange gave the pod one.
+    Needed { fix: Box<Fix>, is_set: bool },
+    /// The setting is higher already, and the pod has yet to be replaced. Rook may not do that for a daemon that is down.
+    Pending { setting: Evidence, rollback: Option<Box<Mutation>> },
+}
+
+/// `None` if the setting is not known, is lower still than the pod's limit, or the node has no room for a higher one.
+pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Raise>, Gap> {
+    let Some((workload, current)) = Workload::of_pod(pod).zip(pod.container(container).and_then(limit)) else {
+        return Ok(None);
+    };
+    let all = settings(facts, &workload, Field::Resources(container))?;
+    let Some(setting) = all.iter().find(|it| !it.get(LIMIT).is_null()).or(all.last()) else { return Ok(None) };
+    let is_set = !setting.get(LIMIT).is_null();
+    let configured = bytes(&text(setting.get(LIMIT)));
+    if is_set && configured != Some(current) {
+        let (setting, rollback) = (setting.evidence(LIMIT), workload.stalled_rollback(facts)?.map(Box::new));
+        let had_more = |old: &PodSpec| {
+            old.containers.iter().any(|it| it.name == container && limit(it).is_none_or(|it| it > current))
+        };
+        let rollback = if workload.previous(facts)?.as_ref().is_some_and(had_more) { rollback } else { None };
+        return Ok((configured > Some(current)).then_some(Raise::Pending { setting, rollback }));
+    }
+    // `fix --yes` raises the limits of the components that are safe to restart, and does nothing else to them. It applies no rollback.
+    let is_attended = !workload.component.is_safe_to_restart || workload.stalled_rollback(facts)?.is_some();
+    let restores_all = is_set && is_attended && pod.container(container).is_some_and(|it| is_far_too_low(pod, it));
+    let node = Some(&pod.spec.node_name).filter(|it| !it.is_empty());
+    let node = readable(node.map_or(Ok(None), |it| facts.fresh().object::<Node>("", it)))?;
+    let allocatable = node.and_then(|it| bytes(&text(it.status.allocatable.get("memory")?)));
+    let known = workload.known_good(facts, |spec: &PodSpec, origin| {
+        let other = spec.containers.iter().chain(&spec.init_containers).find(|it| it.name == container)?;
+        let value = other.resources.limits.get("memory");
+        let is_enough = match limit(other) {
+            // A peer may be on a larger node.
+            Some(limit) if origin == Origin::Peer && allocatable.is_none_or(|it| limit > it) => false,
+            Some(limit) => limit > current && limit >= least(Some(workload.component), container) / 8.0,
+            None => restores_all && origin == Origin::Previous,
+        };
+        let request = other.resources.requests.get("memory").filter(|_| origin == Origin::Previous);
+        is_enough.then(|| (value.cloned().unwrap_or_default(), request.cloned().unwrap_or_default()))
+    })?;
+    let ((value, request), origin) =
+        known.unwrap_or(((raised_in(pod, container).into(), Value::Null), Origin::Computed));
+    // Without a request, such a limit keeps the pod off its node.
+    if origin == Origin::Computed && allocatable.is_some_and(|it| bytes(&text(&value)) > Some(it)) {
+        return Ok(None);
+    }
+    let (field, object) = (setting.field(LIMIT), setting.object());
+    let mut summary = match &value {
+        Value::Null => say!("remove {} from {}", field, object),
+        value => say!("raise {} in {} to {}", field, object, text(value)),
+    };
+    let mut patch = json!({"limits": {"memory": value}});
+    // With the same request too, the pods that the update has not reached need no restart.
+    let amount = |it: &Value| bytes(&text(it));
+    if restores_all && origin == Origin::Previous && amount(&request) != amount(setting.get(&["requests", "memory"])) {
+        summary = say!("{} and restore its request", summary);
+        patch["requests"] = json!({"memory": request});
+    }
+    let fix = Fix::of_patch(facts, &workload, (setting, LIMIT), (patch, origin), summary)?;
+    Ok(fix.map(|fix| Raise::Needed { fix: Box::new(fix), is_set }))
+}
+
+/// For a check other than NODE009 that has found a limit to be too low. `None` if the setting is not known, or is corrected.
+pub(crate) fn remedy(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Remedy>, Gap> {
+    let Some(Raise::Needed { fix, .. }) = raise(facts, pod, container)? else { return Ok(None) };
+    Ok(Some(Remedy::proved(fix.summary).step(fix.command.correcting_setting())))
+}
