@@ -163,12 +163,10 @@ fn leave_risky_advice_to_runbook(Placed { check, finding, .. }: &mut Placed) {
     let remedy = &mut finding.remedy;
     if remedy.summary.remove_risky() {
         remedy.summary = say!("{}. A further step has risks: `fix {}` shows it", remedy.summary, check.code);
-        remedy.edit_steps(|steps| {
-            let risky = steps.iter().position(|it| matches!(it.hazard(), Some(Hazard::LoseData | Hazard::StopIo)));
-            // With the steps that prepare it.
-            let start = risky.and_then(|at| steps[..=at].iter().rposition(|it| !it.follows()));
-            steps.truncate(start.unwrap_or(steps.len()));
-        });
+        let risky = remedy.steps.iter().position(|it| matches!(it.hazard(), Some(Hazard::LoseData | Hazard::StopIo)));
+        // With the &mut remedy.steps that prepare it.
+        let start = risky.and_then(|at| remedy.steps[..=at].iter().rposition(|it| !it.follows()));
+        remedy.steps.truncate(start.unwrap_or(remedy.steps.len()));
     }
 }
 

@@ -73,7 +73,7 @@ impl Instruction {
 
 /// The runbook of a finding, from its remedy. Without a cluster there is nothing to look at in it first.
 pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_hand: Option<Text>) -> Runbook {
-    let steps = as_pasted(&finding.remedy.current_steps());
+    let steps = as_pasted(&finding.remedy.steps);
     let changed = cluster.filter(|_| !steps.iter().all(Command::only_reads));
     let code = id.split('/').next().unwrap_or_default();
     let mut before = vec![say!("read the documentation: kubectl rookdoctor explain {}", code)];
@@ -95,7 +95,8 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
         ));
     }
     // A command that had to be cut could do harm.
-    let whole = finding.remedy.commands.iter().zip(steps.iter()).filter(|(line, _)| line.len() <= clean::COMMAND);
+    let lines = finding.remedy.commands();
+    let whole = lines.iter().zip(steps.iter()).filter(|(line, _)| line.len() <= clean::COMMAND);
     Runbook {
         api_version: ApiVersion::V1,
         kind: RunbookKind::Runbook,

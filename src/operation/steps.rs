@@ -66,7 +66,7 @@ pub(crate) enum Resolved {
 
 /// The procedure of a finding's remedy. All steps are manual if the cause is not established.
 pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
-    procedure_of(finding, &finding.remedy.current_steps(), |it| may_plan(check, finding, it))
+    procedure_of(finding, &finding.remedy.steps, |it| may_plan(check, finding, it))
 }
 
 fn may_plan(check: &Check, finding: &Finding, command: &Command) -> bool {
@@ -109,7 +109,7 @@ fn first_part(steps: &[RemedyStep], done: usize, is_typed: impl Fn(&RemedyStep) 
 
 /// The procedure for a checkout. A workload's setting waits only for a person to choose the time of a restart, as a commit does.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
-    procedure_of(finding, &finding.remedy.current_steps(), |it| {
+    procedure_of(finding, &finding.remedy.steps, |it| {
         if check.code == "NODE009" || it.corrects_setting() {
             it.may_be_planned()
         } else {
@@ -131,7 +131,7 @@ fn procedure_of(finding: &Finding, steps: &[Command], may_apply: impl Fn(&Comman
 
 /// The patch that rolls back the trigger and the steps that complete it, if `fix` may plan them all.
 pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyStep>)> {
-    let procedure = Procedure::new(&finding.remedy.current_steps(), |it| it.may_be_applied() || it.may_be_planned());
+    let procedure = Procedure::new(&finding.remedy.steps, |it| it.may_be_applied() || it.may_be_planned());
     let mut rest = procedure.steps().skip_while(|it| it.command.restores().is_none()).cloned();
     let steps: Vec<RemedyStep> = rest.next().into_iter().chain(rest.take_while(|it| it.completes)).collect();
     let recorded = steps.first()?.command.restores()?;
@@ -140,7 +140,7 @@ pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyS
 
 /// Whether the remedy begins with a patch that sets all that this rollback sets, and more.
 pub(crate) fn includes_rollback(finding: &Finding, rollback: &RemedyStep) -> bool {
-    let steps = finding.remedy.current_steps();
+    let steps = &finding.remedy.steps;
     let first = steps.iter().find(|it| !it.only_reads() && !it.is_withdrawn()).filter(|it| it.may_be_planned());
     let (Some([Mutation::Edit(object, own)]), [Mutation::Edit(restored, old)]) =
         (first.map(Command::writes), rollback.command.writes())

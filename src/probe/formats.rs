@@ -108,7 +108,7 @@ fn told(check: &'static Check, finding: &Finding) -> FindingOutput {
         summary: cleaned(&finding.summary.english()),
         evidence: evidence.collect(),
         remedy: cleaned(&finding.remedy.summary.english()),
-        commands: finding.remedy.commands.clone(),
-        steps: finding.remedy.current_steps().iter().map(Step::from).collect(),
+        commands: finding.remedy.commands().clone(),
+        steps: finding.remedy.steps.iter().map(Step::from).collect(),
     }
 }

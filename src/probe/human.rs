@@ -86,7 +86,7 @@ fn draw(page: &mut Page, check: &Check, finding: &Finding, lang: Lang) {
         );
     }
     page.hang(&[(Ink::Plain, "  → ")], Ink::Plain, &told(&finding.remedy.summary));
-    finding.remedy.commands.iter().for_each(|command| page.line("    ", Ink::Command, command));
+    finding.remedy.commands().iter().for_each(|command| page.line("    ", Ink::Command, command));
 }
 
 /// A path's state, abbreviated.

@@ -43,7 +43,7 @@ type Change = (Vec<String>, [Value; 2]);
 impl Diff {
     /// `None` unless the remedy begins with a patch that is known in full, and that `fix` can plan.
     pub fn read(facts: &Facts<'_>, Placed { finding, .. }: &Placed) -> Result<Option<Self>, Gap> {
-        let steps = finding.remedy.current_steps();
+        let steps = &finding.remedy.steps;
         let first = steps.iter().find(|it| !it.only_reads() && !it.is_withdrawn() && !it.is_preparation());
         Self::of_step(facts, finding, first)
     }

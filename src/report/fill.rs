@@ -261,7 +261,7 @@ pub(super) fn evidence(evidence: &check::Evidence) -> Evidence {
 
 /// The steps of a finding that are shown, each with its line.
 fn steps(diagnosis: &Diagnosis, at: usize, lang: Lang) -> impl Iterator<Item = (String, Command)> {
-    let mut steps = diagnosis.findings[at].finding.remedy.current_steps().into_owned();
+    let mut steps = diagnosis.findings[at].finding.remedy.steps.clone();
     steps.retain(|it| !it.is_withdrawn());
     // Without a cause, a change is a guess. `fix` still has these steps, and asks first.
     if diagnosis.is_unexplained(at)

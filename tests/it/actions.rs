@@ -8,14 +8,14 @@ use rookdoctor::diagnosis::{Diagnosis, ask};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::{Cluster, Source};
 use rookdoctor::fix::runbook;
-use rookdoctor::knowledge::{self, Words};
-use rookdoctor::lang::Lang;
 use rookdoctor::report::human::{Look, render};
 use rookdoctor::report::{Document, Report, html, json, junit, markdown, sarif};
 use rookdoctor::shell::{Command, lines};
 use rookdoctor::{examples, say};
 use rookdoctor_engine::actions;
 use rookdoctor_knowledge::action::{self, Mutation, Object, Pods, Upgrade};
+use rookdoctor_knowledge::knowledge::{self, Words};
+use rookdoctor_knowledge::lang::Lang;
 use rookdoctor_knowledge::operation::CephChange;
 use serde_json::{Value, json};
 
@@ -54,7 +54,7 @@ fn no_finding_has_a_runnable_line_that_is_no_action() {
     let mut runnable = 0;
     for (name, diagnosis) in DIAGNOSES.iter() {
         for remedy in diagnosis.findings.iter().map(|it| &it.finding.remedy) {
-            for (line, step) in remedy.commands.iter().zip(&remedy.steps).filter(|(_, it)| !it.only_reads()) {
+            for (line, step) in remedy.commands().iter().zip(&remedy.steps).filter(|(_, it)| !it.only_reads()) {
                 assert!(line.starts_with("# ") || !is_held_back(step), "{name}: {line}");
                 runnable += usize::from(!line.starts_with("# "));
             }
@@ -155,7 +155,7 @@ pub fn checked(tree: Tree, write: Mutation) -> String {
             return Err(wanted);
         }
         actions::check(facts, &mut remedy);
-        Ok(remedy.commands.pop().unwrap_or_else(|| remedy.summary.english()))
+        Ok(remedy.commands().pop().unwrap_or_else(|| remedy.summary.english()))
     });
     tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(asked).unwrap()
 }

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use regex::Regex;
-use rookdoctor::knowledge::{self, Versions, Words, commands};
+use rookdoctor_knowledge::knowledge::{self, Versions, Words, commands};
 
 use crate::knowledge::FILES;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use aho_corasick::{AhoCorasick, MatchKind};
-use rookdoctor::anonymize::{Replaced, anonymize};
 use rookdoctor::diagnosis::Diagnosis;
 use rookdoctor::examples;
 use rookdoctor::facts::archive::Tree;
+use rookdoctor_facts::anonymize::{Replaced, anonymize};
 
 use crate::scenarios::diagnosis;
 use crate::support::{self, Scenario};

@@ -15,9 +15,9 @@ use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::live::{Live, Options, connect};
 use rookdoctor::facts::manifest::MANIFEST;
 use rookdoctor::facts::{Cluster, Cost, Fact, Kind, Reading, Source, Why, kinds};
-use rookdoctor::overview;
 use rookdoctor::report::Report;
-use rookdoctor::timeline;
+use rookdoctor_engine::overview;
+use rookdoctor_engine::timeline;
 use serde_json::Value;
 
 use crate::api::{differences, each};

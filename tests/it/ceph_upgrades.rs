@@ -4,10 +4,10 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 use rookdoctor::check::Confidence;
-use rookdoctor::knowledge::{self, Product, Words};
 use rookdoctor::shell::Command;
 use rookdoctor_facts::products::ceph::{breaks_module_rook, fix_for_unsigned_headers};
 use rookdoctor_facts::products::version::{Version, parse_version};
+use rookdoctor_knowledge::knowledge::{self, Product, Words};
 
 use crate::knowledge::FILES;
 use crate::scenarios::DIAGNOSES;
@@ -90,7 +90,7 @@ fn no_remedy_upgrades_on_a_guess_or_to_a_faulty_version() {
                 (is_guess && !names_the_buggy_version(step)) || targets(&step.text).into_iter().any(is_faulty)
             };
             if upgrades.any(is_wrong) || targets(&remedy.summary.english()).into_iter().any(is_faulty) {
-                wrong.push(format!("{name}: {:?}", remedy.commands));
+                wrong.push(format!("{name}: {:?}", remedy.commands()));
             }
         }
     }

@@ -13,16 +13,16 @@ use rookdoctor::checks::{ALL, access, csi, ext, mon, net, node, osd, ovn};
 use rookdoctor::diagnosis::{Basis, Diagnosis, Outcome, Placed, Status};
 use rookdoctor::exit::Exit;
 use rookdoctor::facts::{Cluster, Cost, Fact, Unknown, Why, kinds};
-use rookdoctor::lang::phrase;
-use rookdoctor::overview::{Listing, devices};
 use rookdoctor::page::ascii;
 use rookdoctor::report::human::{Look, render};
 use rookdoctor::report::json::schema;
 use rookdoctor::report::{Document, FailOn, Report, Run, SourceKind, Verdict};
 use rookdoctor::say;
 use rookdoctor::shell;
-use rookdoctor::vitals::{Share, Vitals, Witness};
+use rookdoctor_engine::overview::{Listing, devices};
+use rookdoctor_engine::vitals::{Share, Vitals, Witness};
 use rookdoctor_knowledge::action::{Mutation, Object};
+use rookdoctor_knowledge::lang::phrase;
 use serde_json::Value;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_kubectl-rookdoctor");
@@ -244,7 +244,7 @@ fn the_screen_of_a_broken_cluster() {
 fn lines_keep_to_the_width_and_commands_stay_whole() {
     let diagnosis = after_a_reboot();
     let report = Report::new(&diagnosis, &a_run());
-    let commands: Vec<&String> = diagnosis.findings.iter().flat_map(|placed| &placed.finding.remedy.commands).collect();
+    let commands: Vec<String> = diagnosis.findings.iter().flat_map(|placed| placed.finding.remedy.commands()).collect();
     for width in [80, 100, 120] {
         let page = plain(&report, width, true);
         for command in &commands {
@@ -400,7 +400,7 @@ fn hostile_text_does_not_pass_the_report() {
         let finding = &mut placed.finding;
         finding.summary = say!("{}", evil);
         let step = shell::Command::changes(evil).on(evil).when(evil).note(evil);
-        finding.remedy = Remedy::guided(say!("{}", evil)).command(evil).step(step);
+        finding.remedy = Remedy::guided(say!("{}", evil)).steps([shell::Command::undeclared(evil), step]);
         finding.evidence =
             vec![Evidence { from: evil.into(), field: evil.into(), at: None, excerpt: evil.repeat(1000) }];
         finding.objects = vec![ObjectRef { api_version: evil.into(), kind: evil.into(), ..pod(evil, evil) }];

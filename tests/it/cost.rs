@@ -9,7 +9,7 @@ use std::sync::Arc;
 use rookdoctor::checks;
 use rookdoctor::diagnosis::{Scope, diagnose};
 use rookdoctor::facts::Source;
-use rookdoctor::timeline;
+use rookdoctor_engine::timeline;
 
 use crate::support;
 

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use regex::{Regex, RegexSet};
-use rookdoctor::knowledge::{self, Words};
 use rookdoctor::shell::{Command, Effect, RunsOn, lines};
+use rookdoctor_knowledge::knowledge::{self, Words};
 
 use crate::scenarios::DIAGNOSES;
 
@@ -97,7 +97,7 @@ fn every_line_is_rendered_from_a_declared_step() {
     for (name, diagnosis) in DIAGNOSES.iter() {
         for placed in &diagnosis.findings {
             let remedy = &placed.finding.remedy;
-            assert_eq!(remedy.commands, lines(&remedy.steps), "{} in {name}", placed.id);
+            assert_eq!(remedy.commands(), lines(&remedy.steps), "{} in {name}", placed.id);
         }
     }
     assert_none(|step| !step.is_declared());

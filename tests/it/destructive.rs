@@ -5,8 +5,8 @@ use std::fs;
 use clap::{CommandFactory, ValueEnum};
 use rookdoctor::cli::{Cli, Format};
 use rookdoctor::facts::archive::Tree;
-use rookdoctor::knowledge;
 use rookdoctor_knowledge::hazard::destructive::{ALL, CLEANUP, Destructive};
+use rookdoctor_knowledge::knowledge;
 use serde_json::{Value, json};
 
 use crate::agents::Agent;

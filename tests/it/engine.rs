@@ -14,8 +14,8 @@ use rookdoctor::facts::bundle::Bundle;
 use rookdoctor::facts::{
     Answer, Cost, Fact, Facts, Gap, OPEN_AT_MOST, Reading, Row, Source, Unknown, Why, both, kinds,
 };
-use rookdoctor::state::State;
 use rookdoctor::{checks, say};
+use rookdoctor_knowledge::state::State;
 use serde_json::{Value, json};
 
 use crate::support;

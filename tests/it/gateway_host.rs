@@ -1,8 +1,8 @@
 //! `advertiseEndpoint` was changed from s3-old, which no longer resolves, to s3-new.
 
-use rookdoctor::anonymize::anonymize;
 use rookdoctor::check::Severity;
 use rookdoctor::facts::archive::Tree;
+use rookdoctor_facts::anonymize::anonymize;
 use rookdoctor_scenarios::happens::edit::add;
 use serde_json::json;
 
@@ -92,7 +92,7 @@ fn old_endpoint_is_advertised_again_only_if_it_is_reachable_and_the_new_one_fail
         let mut tree = old_host_answers(OLD_OBC, old, NO_TLS);
         answer(&mut tree, OLD_OBC[1], "http___s3-new", new);
         let findings = support::run(&support::bundle(tree)).findings;
-        findings.iter().flat_map(|it| &it.finding.remedy.commands).any(|it| it.contains("s3-old"))
+        findings.iter().flat_map(|it| it.finding.remedy.commands()).any(|it| it.contains("s3-old"))
     };
     assert_eq!([(NOT_FOUND, REFUSED), (NOT_FOUND, OK), (REFUSED, REFUSED)].map(offers_rollback), [true, false, false]);
 }
@@ -117,7 +117,7 @@ fn operator_is_not_restarted_for_the_endpoint_of_a_storage_class() {
     let class = ["cluster-scoped-resources/storage.k8s.io/storageclasses.yaml", "bucket"];
     let tree = patched(capture(OLD_OBC[0]), class, json!({"parameters": {"endpoint": "s3-old.rook-ceph.svc:80"}}));
     let remedy = finding(tree).unwrap().remedy;
-    assert!(remedy.summary.english().contains("StorageClass bucket") && remedy.commands.is_empty(), "{remedy:?}");
+    assert!(remedy.summary.english().contains("StorageClass bucket") && remedy.commands().is_empty(), "{remedy:?}");
 }
 
 #[test]
@@ -282,7 +282,7 @@ fn old_endpoint_is_tried_before_a_rollback_even_if_no_obc_has_it() {
         answer(&mut tree, OLD_OBC[1], "http___s3-new", REFUSED);
         let tree = patched(tree, BUCKET, json!({"spec": {"endpoint": {"bucketHost": SERVICE_HOST}}}));
         let findings = support::run(&support::bundle(tree)).findings;
-        findings.iter().flat_map(|it| &it.finding.remedy.commands).any(|it| it.contains("s3-old"))
+        findings.iter().flat_map(|it| it.finding.remedy.commands()).any(|it| it.contains("s3-old"))
     };
     assert_eq!([NOT_FOUND, REFUSED].map(offers_rollback), [true, false]);
 }

@@ -1,8 +1,8 @@
 //! A gateway on a new port. In the capture the Service changed at 01:25:44 and the OBC at 01:33:52; the client is older than both.
 
-use rookdoctor::anonymize::anonymize;
 use rookdoctor::check::{Finding, Severity};
 use rookdoctor::facts::archive::Tree;
+use rookdoctor_facts::anonymize::anonymize;
 use rookdoctor_scenarios::happens::edit::{add, merge_patch};
 use serde_json::{Value, json};
 
@@ -142,7 +142,7 @@ fn secure_port_is_a_fault_only_if_it_replaced_another() {
 
 #[test]
 fn port_is_not_rolled_back_once_an_obc_has_it() {
-    let offers_rollback = |tree| finding(tree).unwrap().remedy.commands.iter().any(|it| it.contains(r#""port":80}"#));
+    let offers_rollback = |tree| finding(tree).unwrap().remedy.commands().iter().any(|it| it.contains(r#""port":80}"#));
     assert!(offers_rollback(with_endpoint(with_requests(&[]), json!({"bucketPort": 80}))));
     assert!(!offers_rollback(with_requests(&[])));
 }
@@ -211,6 +211,6 @@ fn client_of_an_advertised_host_is_found_if_its_requests_stopped() {
         let endpoint = json!({"bucketHost": "s3.example.org", "bucketPort": port});
         let found = finding(with_endpoint(with_requests(&[["01:25:43", USER]]), endpoint)).unwrap();
         assert_eq!(found.severity, Severity::Warning);
-        assert_eq!(found.remedy.commands.iter().any(|it| it.contains(r#""port":80}"#)), offers_rollback);
+        assert_eq!(found.remedy.commands().iter().any(|it| it.contains(r#""port":80}"#)), offers_rollback);
     }
 }

@@ -16,7 +16,7 @@ use rookdoctor::fix::reach::{Reach, needs_a_person};
 use rookdoctor::guard::policy::{Hours, Policy};
 use rookdoctor::guard::watch::{Guard, Standing};
 use rookdoctor::guard::{Told, Word, allowed};
-use rookdoctor::lookup;
+use rookdoctor_engine::lookup;
 use serde_json::{Value, json};
 
 use crate::cli;

@@ -9,7 +9,7 @@ use rookdoctor::diagnosis::Status;
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::live::{Options, connect};
 use rookdoctor::facts::{Cluster, Fact, Inspection, Source, Why, inspect};
-use rookdoctor::serve::exec::Ran;
+use rookdoctor_kube::serve::exec::Ran;
 use rookdoctor_scenarios::happens::edit::add;
 use serde_json::{Value, json};
 

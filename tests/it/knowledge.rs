@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Output;
 use std::sync::LazyLock;
 
-use rookdoctor::knowledge::{self, Meaning, Message, Product, RankKey, Releases, Versions};
+use rookdoctor_knowledge::knowledge::{self, Meaning, Message, Product, RankKey, Releases, Versions};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

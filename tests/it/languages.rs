@@ -9,12 +9,12 @@ use rookdoctor::check::{Area, Finding};
 use rookdoctor::checks;
 use rookdoctor::facts::Row;
 use rookdoctor::facts::layout::Format;
-use rookdoctor::knowledge;
-use rookdoctor::lang::catalogue::{all, translation};
-use rookdoctor::lang::page::blocks;
-use rookdoctor::lang::{Arg, Lang, Text};
-use rookdoctor::overview;
-use rookdoctor::state::State;
+use rookdoctor_engine::overview;
+use rookdoctor_knowledge::knowledge;
+use rookdoctor_knowledge::lang::catalogue::{all, translation};
+use rookdoctor_knowledge::lang::page::blocks;
+use rookdoctor_knowledge::lang::{Arg, Lang, Text};
+use rookdoctor_knowledge::state::State;
 use textwrap::core::display_width;
 
 use crate::cli::program;
@@ -220,9 +220,9 @@ fn bare(text: &str) -> String {
 
 /// Text from the cluster: it is also in the evidence.
 fn is_quoted(arg: &str, finding: &Finding) -> bool {
-    let commands = finding.remedy.commands.iter().map(String::as_str);
+    let commands = finding.remedy.commands();
     let evidence = finding.evidence.iter().flat_map(|evidence| [evidence.excerpt.as_str(), evidence.field.as_str()]);
-    let quoted: Vec<&str> = commands.chain(evidence).collect();
+    let quoted: Vec<&str> = commands.iter().map(String::as_str).chain(evidence).collect();
     // Errors omit the pod name, so similar ones are reported once.
     let stands = |piece: &str| quoted.iter().any(|text| bare(text).contains(bare(piece).trim_matches(['…', ' '])));
     arg.split("<pod>").all(stands)

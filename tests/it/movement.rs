@@ -5,8 +5,8 @@ use std::sync::LazyLock;
 use regex::Regex;
 use rookdoctor::diagnosis::Diagnosis;
 use rookdoctor::facts::archive::Tree;
-use rookdoctor::knowledge::{self, Words};
 use rookdoctor::shell::Command;
+use rookdoctor_knowledge::knowledge::{self, Words};
 use rookdoctor_scenarios::happens::edit::add;
 use serde_json::{Map, json};
 
@@ -105,7 +105,7 @@ fn small_full_osd_needs_capacity_and_gets_no_reweight() {
         remedy.starts_with("add capacity to host ") && remedy.contains("no weight or balancer can move"),
         "{remedy}"
     );
-    assert!(found.remedy.commands.concat().contains("set-full-ratio"), "{:?}", found.remedy.commands);
+    assert!(found.remedy.commands().concat().contains("set-full-ratio"), "{:?}", found.remedy.commands());
     assert_eq!(moving(&diagnosis).count(), 0);
 }
 

@@ -5,8 +5,8 @@ use rookdoctor::diagnosis::{Diagnosis, Scope, diagnose};
 use rookdoctor::examples;
 use rookdoctor::facts::Why;
 use rookdoctor::facts::archive::Tree;
-use rookdoctor::lang::Text;
-use rookdoctor::overview;
+use rookdoctor_engine::overview;
+use rookdoctor_knowledge::lang::Text;
 
 use crate::support;
 

@@ -192,7 +192,7 @@ fn yes_alone_does_not_restart_the_operator_over_buckets() {
 fn later_option_warns_of_bucket_policies_on_its_own_line() {
     let diagnosis = support::run(&support::bundle(with_bucket("OSD008-full-at-95-percent", "Bound", json!({}))));
     let remedy = &diagnosis.findings.iter().find(|it| it.check.code == "OSD008").unwrap().finding.remedy;
-    let warned = Vec::from_iter(remedy.commands.iter().filter(|it| it.contains("lifecycle rules")));
-    assert!(matches!(warned[..], [line] if line.contains("rollout restart")), "{:#?}", remedy.commands);
+    let warned = Vec::from_iter(remedy.commands().into_iter().filter(|it| it.contains("lifecycle rules")));
+    assert!(matches!(&warned[..], [line] if line.contains("rollout restart")), "{:#?}", remedy.commands());
     assert!(!remedy.summary.english().contains("lifecycle rules"));
 }

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::probe::{Asker, Network, Party, Places, Target, command};
-use rookdoctor::serve::exec::{Command, Ran};
+use rookdoctor_kube::serve::exec::{Command, Ran};
 use serde_json::{Value, json};
 
 use crate::cli::{run, stderr};

@@ -12,11 +12,11 @@ use rookdoctor::diagnosis::{Also, Scope, diagnose};
 use rookdoctor::examples;
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::live::{Options, connect};
-use rookdoctor::knowledge::{self, Look, Subject};
-use rookdoctor::overview;
 use rookdoctor::rbac::manifests::{Wanted, manifests};
 use rookdoctor::rbac::{Places, Reach, Role, blind};
-use rookdoctor::timeline;
+use rookdoctor_engine::overview;
+use rookdoctor_engine::timeline;
+use rookdoctor_knowledge::knowledge::{self, Look, Subject};
 use serde_json::Value;
 
 use crate::api::each;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use regex::Regex;
-use rookdoctor::knowledge::{self, Words, commands};
-use rookdoctor::reading::{has_cure, shows_what_is_read};
+use rookdoctor_engine::reading::{has_cure, shows_what_is_read};
+use rookdoctor_knowledge::knowledge::{self, Words, commands};
 
 use crate::scenarios::DIAGNOSES;
 
@@ -24,7 +24,7 @@ fn all_commands() -> impl Iterator<Item = (String, String)> {
     let findings = DIAGNOSES.iter().flat_map(|(name, it)| it.findings.iter().map(move |placed| (name, placed)));
     // A finding that reports missing data has not read it.
     let found = findings.filter(|(_, placed)| !placed.check.about_sight).flat_map(|(name, placed)| {
-        placed.finding.remedy.commands.iter().map(move |it| (format!("{} in {name}", placed.check.code), it.clone()))
+        placed.finding.remedy.commands().into_iter().map(move |it| (format!("{} in {name}", placed.check.code), it))
     });
     let known = knowledge::all().runs().flat_map(|run| {
         let words: Words = run.iter().flat_map(|it| &it.names).map(|name| (name.clone(), name.clone() + "1")).collect();

@@ -6,7 +6,7 @@ use std::process::Command;
 use flate2::read::MultiGzDecoder;
 use rookdoctor::examples;
 use rookdoctor::facts::archive::Tree;
-use rookdoctor::redact;
+use rookdoctor_facts::redact;
 use serde_json::json;
 
 use crate::double::{Double, Faults};

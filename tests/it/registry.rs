@@ -8,9 +8,9 @@ use rookdoctor::checks;
 use rookdoctor::diagnosis::{Placed, Status};
 use rookdoctor::facts::Row;
 use rookdoctor::fix::plans;
-use rookdoctor::overview;
-use rookdoctor::state::State;
-use rookdoctor::timeline;
+use rookdoctor_engine::overview;
+use rookdoctor_engine::timeline;
+use rookdoctor_knowledge::state::State;
 
 use crate::scenarios::DIAGNOSES;
 use crate::support::Scenario;
@@ -272,7 +272,7 @@ fn findings_offer_what_there_is() {
         if remedy.fix == FixKind::Auto && plans::fix(check).is_none() && remedy.changes.is_empty() {
             wrong.insert(format!("{} says auto and has no fix", check.code));
         }
-        if remedy.fix != FixKind::Advice && remedy.commands.is_empty() {
+        if remedy.fix != FixKind::Advice && remedy.commands().is_empty() {
             wrong.insert(format!("{} gives no command: {}", check.code, remedy.summary.template));
         }
     }

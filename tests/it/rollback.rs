@@ -34,7 +34,7 @@ impl Advice {
             [&it.summary, &it.remedy.summary].into_iter().chain(it.explanation.recent_changes.iter().map(|it| &it.what))
         });
         let text = texts.map(|it| it.english() + "\n").collect();
-        Self { text, commands: findings.into_iter().flat_map(|it| it.finding.remedy.commands).collect() }
+        Self { text, commands: findings.into_iter().flat_map(|it| it.finding.remedy.commands()).collect() }
     }
 
     fn offers(&self, part: &str) -> bool {

@@ -2,10 +2,10 @@
 
 use anstream::adapter::strip_str;
 use rookdoctor::check::Confidence;
-use rookdoctor::lang::Lang;
 use rookdoctor::report::Report;
 use rookdoctor::report::human::{Look, render};
 use rookdoctor::shell::Effect;
+use rookdoctor_knowledge::lang::Lang;
 use textwrap::core::display_width;
 
 use crate::scenarios::DIAGNOSES;

@@ -19,8 +19,8 @@ fn commands(cluster: &Tree, system: &str, text: &str) -> Vec<String> {
         tree.write(path, json!({"apiVersion": "v1", "kind": "NodeList", "items": nodes}).to_string().into_bytes());
     }
     let diagnosis = support::run(&support::bundle(tree));
-    let all = diagnosis.findings.iter().flat_map(|it| &it.finding.remedy.commands);
-    let found: Vec<String> = all.filter(|it| it.contains(text)).cloned().collect();
+    let all = diagnosis.findings.iter().flat_map(|it| it.finding.remedy.commands());
+    let found: Vec<String> = all.filter(|it| it.contains(text)).collect();
     assert!(!found.is_empty(), "{text}");
     found
 }

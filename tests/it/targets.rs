@@ -40,7 +40,8 @@ fn no_report_leaves_a_target_to_the_reader() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn no_command_prints_such_a_step_in_any_format() {
     let mut roots = DIAGNOSES.iter().flat_map(|(name, it)| it.roots.iter().map(move |at| (*name, &it.findings[*at])));
-    let has_one = |it: &Placed| it.finding.remedy.commands.iter().any(|line| line.contains("its target was not read"));
+    let has_one =
+        |it: &Placed| it.finding.remedy.commands().iter().any(|line| line.contains("its target was not read"));
     let (name, placed) = roots.find(|(_, it)| has_one(it)).unwrap();
     let (fixture, fix) = (Fixture::of(name), format!("fix {}", placed.id));
     for line in ["diagnose -v", "fix", &format!("{fix} --dry-run -v"), &format!("{fix} --script")] {

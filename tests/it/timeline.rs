@@ -11,7 +11,7 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::live::{Options, connect};
 use rookdoctor::facts::{Source, Why};
 use rookdoctor::report::{Mark, Report, Timeline};
-use rookdoctor::timeline;
+use rookdoctor_engine::timeline;
 use serde_json::{Value, json};
 
 use crate::double::{Act, Double, Fault, Faults};

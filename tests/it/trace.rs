@@ -6,11 +6,11 @@ use std::sync::Arc;
 use rookdoctor::checks;
 use rookdoctor::diagnosis::{Scope, diagnose};
 use rookdoctor::facts::archive::Tree;
-use rookdoctor::lang::Lang;
 use rookdoctor::report::Report;
 use rookdoctor::report::human::Look;
 use rookdoctor::trace::human::{loss as loss_page, volumes};
 use rookdoctor::trace::{Effect, Loss, Part, State, Trace, Volume, Wanted, trace, wants};
+use rookdoctor_knowledge::lang::Lang;
 use serde_json::{Value, json};
 
 use crate::cli::{run, stderr, stdout};

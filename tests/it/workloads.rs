@@ -368,7 +368,11 @@ fn placement_that_has_worked_for_weeks_is_not_rolled_back() {
     });
     let diagnosis = support::run(&support::bundle(tree));
     let found = diagnosis.findings.iter().find(|it| it.check.code == "NODE008").unwrap();
-    assert!(!found.finding.remedy.commands.concat().contains("nodeAffinity"), "{:?}", found.finding.remedy.commands);
+    assert!(
+        !found.finding.remedy.commands().concat().contains("nodeAffinity"),
+        "{:?}",
+        found.finding.remedy.commands()
+    );
 }
 
 #[test]
@@ -404,7 +408,7 @@ fn commands(tree: Tree) -> String {
     let diagnosis = support::run(&support::bundle(tree));
     let [root] = diagnosis.roots[..] else { panic!("{}", support::outline(&diagnosis)) };
     let remedy = &diagnosis.findings[root].finding.remedy;
-    format!("{}\n{}", remedy.summary.english(), remedy.commands.join("\n"))
+    format!("{}\n{}", remedy.summary.english(), remedy.commands().join("\n"))
 }
 
 fn unschedulable(tree: Tree, pod: &str) -> Tree {

@@ -49,7 +49,7 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
     if let Some(cluster) = facts.cluster().ok().filter(|it| it.without_rook)
         && remedy.steps.iter().any(|step| step.platform() == Platform::Rook)
     {
-        remedy.edit_steps(|steps| steps.retain(|step| step.platform() < Platform::Rook));
+        remedy.steps.retain(|step| step.platform() < Platform::Rook);
         remedy.summary = say!(
             "correct it where ceph-csi was installed from (its manifests or Helm chart values), or in the Ceph cluster itself; then restart the driver's pods in {}",
             cluster.ns
@@ -60,16 +60,13 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
     let first = remedy.steps.iter().find(|it| it.acts_now()).and_then(action::preconditions).unwrap_or_default();
     let required = remedy.steps.iter().filter(|it| it.acts_now());
     let required = Vec::from_iter(required.flat_map(Command::movements));
-    let mut harm = None;
-    remedy.edit_steps(|steps| {
-        for step in steps.iter_mut().filter(|it| it.restores().is_none() && lowers_memory_limit(facts, it)) {
-            *step = step.clone().with_hazard(Hazard::StopIo);
-        }
-        for step in steps.iter_mut().filter(|it| !it.acts_now() && it.note.is_none()) {
-            step.note = reverted::of_buckets(&facts.fresh(), step).ok().flatten().map(|it| it.english());
-        }
-        harm = action::check(steps, &Cluster(facts));
-    });
+    for step in remedy.steps.iter_mut().filter(|it| it.restores().is_none() && lowers_memory_limit(facts, it)) {
+        *step = step.clone().with_hazard(Hazard::StopIo);
+    }
+    for step in remedy.steps.iter_mut().filter(|it| !it.acts_now() && it.note.is_none()) {
+        step.note = reverted::of_buckets(&facts.fresh(), step).ok().flatten().map(|it| it.english());
+    }
+    let harm = action::check(&mut remedy.steps, &Cluster(facts));
     // The short screen has the summary without the steps.
     let reverted = reverted::of(&facts.fresh(), &remedy.steps).unwrap_or_default();
     for warning in action::caveats(&remedy.steps).into_iter().chain(reverted) {
@@ -150,11 +147,9 @@ pub(crate) fn choose_shell(facts: &Facts<'_>, remedy: &mut Remedy) {
         (CephShell::Operator { .. }, Some(true), Some(false)) => Some(CephShell::Toolbox { ns: cluster.ns.clone() }),
         _ => None,
     };
-    remedy.edit_steps(|steps| {
-        for step in steps {
-            if let Some(shell) = chosen(step) {
-                *step = step.clone().in_shell(shell);
-            }
+    for step in &mut remedy.steps {
+        if let Some(shell) = chosen(step) {
+            *step = step.clone().in_shell(shell);
         }
-    });
+    }
 }

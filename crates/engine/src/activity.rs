@@ -6,7 +6,6 @@
 
 mod daemons;
 mod events;
-#[doc(hidden)]
 pub mod goal;
 mod onset;
 mod operator_log;

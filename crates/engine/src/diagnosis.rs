@@ -8,7 +8,6 @@ mod covered;
 pub mod decisions;
 mod explain;
 mod hosts;
-#[doc(hidden)]
 pub mod owners;
 mod rank;
 mod rounds;
@@ -135,19 +134,16 @@ impl Diagnosis {
     }
 
     /// The state of the mons, OSDs and PGs, which counts even without a finding.
-    #[doc(hidden)]
     pub fn degraded(&self) -> &Degraded {
         &self.basis.degraded
     }
 
     /// The kinds of things that were all seen to be current.
-    #[doc(hidden)]
     pub fn verified(&self) -> Verified {
         self.basis.verified
     }
 
     /// Whether the input is of a Ceph cluster on plain hosts.
-    #[doc(hidden)]
     pub fn is_without_kubernetes(&self) -> bool {
         self.basis.is_without_kubernetes
     }
@@ -158,7 +154,6 @@ impl Diagnosis {
     }
 
     /// Whether a search has left the cause of this fault not established.
-    #[doc(hidden)]
     pub fn is_unexplained(&self, at: usize) -> bool {
         let Finding { severity, explanation, .. } = &self.findings[at].finding;
         self.basis.is_searched && *severity > Severity::Info && explanation.confidence == Confidence::Low

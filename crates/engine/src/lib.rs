@@ -37,7 +37,6 @@
 //! - [`timeline`]: what happened, in order, for `--timeline`.
 //! - [`suppress`]: accepted findings, from a file or from the cluster.
 
-#[doc(hidden)]
 pub mod actions;
 pub mod activity;
 pub mod causes;
@@ -51,14 +50,11 @@ pub mod degraded;
 pub mod diagnosis;
 pub mod findings;
 pub mod hazards;
-#[doc(hidden)]
 pub mod inspect;
-#[doc(hidden)]
 pub mod lifecycle;
 pub mod lookup;
 mod movement;
 pub mod needs;
-#[doc(hidden)]
 pub mod obstacles;
 pub mod overview;
 pub mod reading;
@@ -70,13 +66,10 @@ pub mod subject;
 pub mod suppress;
 mod time;
 pub mod timeline;
-#[doc(hidden)]
 pub mod usage;
-#[doc(hidden)]
 pub mod verified;
 pub mod vitals;
 
-#[doc(hidden)]
 pub use changes::{ChangedField, changed_fields, recent_changes, safe_previous_template};
 use rookdoctor_facts::{clean, facts, json_text, objects, products, redact};
 use rookdoctor_knowledge::{action, hazard, knowledge, lang, operation, plural, say, shell, state};

@@ -10,7 +10,6 @@
 
 mod candidate;
 mod changes;
-mod compat;
 mod deaths;
 mod decided;
 mod deleted_account;
@@ -53,9 +52,6 @@ use std::collections::BTreeSet;
 
 pub(crate) use candidate::Candidate;
 pub(crate) use changes::add_changes;
-#[doc(hidden)]
-pub use compat::{Read, read_on};
-#[doc(hidden)]
 pub use errors::{CurrentError, current_errors};
 pub use looks::{has_cure, only_looks, shows_what_is_read};
 pub(crate) use onset::date;

@@ -149,7 +149,6 @@ pub fn status(facts: &Facts<'_>, subject: &Subject) -> Result<Status, Gap> {
 }
 
 /// The nodes that Kubernetes still calls Ready, although their kubelet has missed the renewal of its Lease.
-#[doc(hidden)]
 pub fn late_nodes<'s>(facts: &Facts<'s>) -> Result<Vec<&'s str>, Gap> {
     Ok(leases::late(&facts.fresh())?.into_iter().map(|it| it.metadata.name.as_str()).collect())
 }

@@ -3,14 +3,12 @@
 //! A [`Fact`] names one thing to read. A [`Source`] reads it. [`Store`] keeps each answer once, parsed.
 //! [`Facts`] is what a check sees: every accessor returns the data or stops the check with a [`Gap`].
 
-#[doc(hidden)]
 pub mod access_log;
 pub mod archive;
 mod body;
 pub mod bundle;
 pub mod file_errors;
 mod gap;
-#[doc(hidden)]
 pub mod hosts;
 pub mod inspect;
 mod items;
@@ -28,7 +26,6 @@ mod peek;
 pub mod pieces;
 mod places;
 pub mod printed;
-#[doc(hidden)]
 pub mod query;
 mod read;
 pub mod recordings;

@@ -11,7 +11,6 @@ pub mod kubernetes;
 pub mod multus;
 pub mod rook;
 pub mod rook_fields;
-#[doc(hidden)]
 pub mod rook_users;
 pub mod version;
 pub mod whereabouts;

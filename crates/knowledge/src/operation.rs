@@ -64,7 +64,6 @@ pub(crate) fn is_named(name: &str, names: &[&str]) -> bool {
 }
 
 /// Whether a Deployment is that of an MDS or RGW, which stores nothing on its node.
-#[doc(hidden)]
 pub fn is_stateless_daemon(name: &str) -> bool {
     ["rook-ceph-mds-", "rook-ceph-rgw-"].iter().any(|it| name.starts_with(it))
 }
@@ -183,16 +182,6 @@ fn leaves(path: Vec<String>, patch: &Value) -> Vec<(Vec<String>, &Value)> {
         }
         None => vec![(path, patch)],
     }
-}
-
-/// The object of a `kubectl edit`. The program itself asks a command for its writes.
-pub fn opened_in_editor(line: &str) -> Option<Target> {
-    let (ns, kind, name) = match Vec::from_iter(line.split([' ', '/']))[..] {
-        ["kubectl", "-n", ns, "edit", kind, name] | ["kubectl", "edit", kind, name, "-n", ns] => (ns, kind, name),
-        ["kubectl", "edit", kind, name] => ("", kind, name),
-        _ => return None,
-    };
-    Some(Target { resource: Resource::named(&kind.to_lowercase())?, ns: ns.to_owned(), name: name.to_owned() })
 }
 
 /// The prefix of a JSON string that stands for an unquoted placeholder, as in `{"count":<number>}`.

@@ -139,6 +139,6 @@ fn text(placed: &Placed) -> String {
     let mut parts = vec![finding.summary.english(), finding.remedy.summary.english()];
     parts.extend(finding.objects.iter().map(ToString::to_string));
     parts.extend(finding.evidence.iter().map(|e| format!("{} {} {}", e.from, e.field, e.excerpt)));
-    parts.extend(finding.remedy.commands.iter().cloned());
+    parts.extend(finding.remedy.commands());
     parts.join("\n")
 }

@@ -86,8 +86,8 @@ impl Walk<'_> {
     /// Shows a step, after the reads that it needs. Whether the person has run it.
     async fn take(&self, step: &RemedyStep) -> Result<bool, Failed> {
         let Self { session, context, .. } = *self;
-        let commands = self.placed.finding.remedy.current_steps();
-        for (number, read) in needed_reads(&commands, step.number).into_iter().filter(|(it, _)| *it > self.done) {
+        let commands = &self.placed.finding.remedy.steps;
+        for (number, read) in needed_reads(commands, step.number).into_iter().filter(|(it, _)| *it > self.done) {
             show(session, context, number, read);
         }
         let mut command = step.command.clone();

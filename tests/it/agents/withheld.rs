@@ -269,6 +269,6 @@ fn withholding_changes_no_diagnosis() {
 }
 
 fn with_remedies(diagnosis: &Diagnosis) -> BTreeSet<String> {
-    let commands = diagnosis.findings.iter().flat_map(|it| it.finding.remedy.commands.clone());
+    let commands = diagnosis.findings.iter().flat_map(|it| it.finding.remedy.commands().clone());
     support::told(diagnosis).into_iter().chain(commands).collect()
 }

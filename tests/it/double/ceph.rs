@@ -1,6 +1,6 @@
 //! Commands that change Ceph: they change what was recorded of it, as far as that goes.
 
-use rookdoctor::serve::exec::{KILLED_BY_TIMEOUT, Ran, file_name};
+use rookdoctor_kube::serve::exec::{KILLED_BY_TIMEOUT, Ran, file_name};
 use serde_json::{Value, json};
 
 use super::Doubled;

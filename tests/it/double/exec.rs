@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use futures::future::join_all;
-use rookdoctor::serve::exec::{Command, Ran};
+use rookdoctor_kube::serve::exec::{Command, Ran};
 
 use super::{Double, Doubled};
 

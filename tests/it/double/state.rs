@@ -7,8 +7,8 @@ use std::rc::Rc;
 use jiff::{SignedDuration, Timestamp};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::bundle::Bundle;
-use rookdoctor::serve::resources::Resource;
-use rookdoctor::serve::state::State;
+use rookdoctor_kube::serve::resources::Resource;
+use rookdoctor_kube::serve::state::State;
 use serde_json::Value;
 
 /// A cluster that is being changed. All that is done to it becomes visible at once.

@@ -4,7 +4,7 @@ use std::process::Stdio;
 
 use rookdoctor::fix::Condition;
 use rookdoctor::fix::apply::refusals;
-use rookdoctor::lang::Text;
+use rookdoctor_knowledge::lang::Text;
 use serde_json::{Value, json};
 
 use super::{Fixture, Ran, heal};

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::fix::plans;
-use rookdoctor::knowledge::{self, Message, Words};
 use rookdoctor::report::Report;
+use rookdoctor_knowledge::knowledge::{self, Message, Words};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use regex::Regex;
-use rookdoctor::knowledge::{self, Words};
 use rookdoctor::shell::{Command, Effect};
+use rookdoctor_knowledge::knowledge::{self, Words};
 use rookdoctor_knowledge::procedure::Procedure;
 use serde_json::json;
 

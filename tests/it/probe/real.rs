@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
 
-use rookdoctor::serve::exec::Ran;
+use rookdoctor_kube::serve::exec::Ran;
 use serde_json::{Value, json};
 
 use super::{MULTUS, asked};

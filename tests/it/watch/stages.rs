@@ -5,12 +5,12 @@ use std::path::Path;
 use anstream::adapter::strip_str;
 use jiff::SignedDuration;
 use rookdoctor::diagnosis::{Scope, ask_each};
-use rookdoctor::lang::Lang;
 use rookdoctor::report::Report;
 use rookdoctor::watch::course::{Course, Leg};
 use rookdoctor::watch::line::Cause;
 use rookdoctor::watch::picture::{Frame, picture};
 use rookdoctor::watch::{Journey, Trip, look};
+use rookdoctor_knowledge::lang::Lang;
 
 use super::worlds::{STEPS, World, deployment, without_image};
 use crate::support::{bundle, run, run_of};

@@ -9,11 +9,9 @@ use crate::shell::{Command, Install};
 
 pub(super) fn decide(facts: &Facts<'_>, remedy: &mut Remedy) {
     let Ok(Some(install)) = read(&facts.fresh(), remedy) else { return };
-    remedy.edit_steps(|steps| {
-        for at in (0..steps.len()).rev() {
-            steps[at] = steps[at].clone().in_install(install, steps.get(at + 1));
-        }
-    });
+    for at in (0..remedy.steps.len()).rev() {
+        remedy.steps[at] = remedy.steps[at].clone().in_install(install, remedy.steps.get(at + 1));
+    }
 }
 
 /// `None` if no step depends on it.

@@ -50,7 +50,6 @@ pub fn of_pools(facts: &Facts<'_>, owners: &[&str]) -> Result<Option<Text>, Gap>
 }
 
 /// From 1.16 on, Rook removes what an OBC does not specify. It does so when it starts, and when a CephCluster changes.
-#[doc(hidden)]
 pub fn bucket_policies(facts: &Facts<'_>) -> Result<Option<Text>, Gap> {
     let (version, has_obcs) = both(rook_version(facts), optional(may_lose_policies(facts)))?;
     let may_have_obcs = match has_obcs {

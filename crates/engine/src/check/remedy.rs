@@ -1,7 +1,5 @@
 //! Remedies for findings.
 
-use std::borrow::Cow;
-
 use serde::Serialize;
 
 use crate::action::Mutation;
@@ -14,9 +12,6 @@ use crate::shell::{Command, lines};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub summary: Text,
-    /// The steps as lines that can be pasted together, for the objects at hand.
-    pub commands: Vec<String>,
-    /// The commands with their declarations. Change them through the methods, which render `commands` again.
     pub steps: Vec<Command>,
     pub fix: FixKind,
     /// The reason was found by comparing objects, so no message read elsewhere overrides it.
@@ -45,15 +40,7 @@ impl Remedy {
         Self { fix: FixKind::Auto, ..self }
     }
     pub fn guided(summary: Text) -> Self {
-        Self {
-            summary,
-            commands: Vec::new(),
-            steps: Vec::new(),
-            fix: FixKind::Guided,
-            is_proved: false,
-            is_open: false,
-            changes: Vec::new(),
-        }
+        Self { summary, steps: Vec::new(), fix: FixKind::Guided, is_proved: false, is_open: false, changes: Vec::new() }
     }
     /// For a reason that is still to be found. Commands that act wait until it is repaired.
     pub fn open(summary: Text) -> Self {
@@ -74,37 +61,13 @@ impl Remedy {
 
     /// Appends steps.
     pub fn steps(mut self, commands: impl IntoIterator<Item = Command>) -> Self {
-        self.edit_steps(|steps| steps.extend(commands));
+        self.steps.extend(commands);
         self
     }
 
-    /// Changes the steps, and renders their lines again.
-    pub fn edit_steps(&mut self, edit: impl FnOnce(&mut Vec<Command>)) {
-        self.steps = self.current_steps().into_owned();
-        edit(&mut self.steps);
-        self.commands = lines(&self.steps);
-    }
-
-    /// One step for each line of `commands`. If a caller has changed that field directly, the declarations no longer describe
-    /// it, and every line counts as undeclared.
-    pub fn current_steps(&self) -> Cow<'_, [Command]> {
-        if lines(&self.steps) == self.commands {
-            Cow::Borrowed(&self.steps)
-        } else {
-            self.commands.iter().map(Command::undeclared).collect()
-        }
-    }
-
-    /// Appends an undeclared command, which counts as changing. Use [`Self::step`].
-    #[doc(hidden)]
-    pub fn command(self, command: impl Into<String>) -> Self {
-        self.step(Command::undeclared(command))
-    }
-
-    /// The same with a precondition.
-    #[doc(hidden)]
-    pub fn later(self, when: &str, command: &str) -> Self {
-        self.step(Command::undeclared(command).when(when))
+    /// The steps as lines that can be pasted together.
+    pub fn commands(&self) -> Vec<String> {
+        lines(&self.steps)
     }
 
     /// Adds these steps, in place of a shorter option that begins as they do, or only stops the daemon.
@@ -113,30 +76,9 @@ impl Remedy {
         let is_replaced =
             |it: &Command| it.text == first.text || matches!(it.writes(), [Mutation::Edit(_, Edit::Scale(0))]);
         if let Some(at) = self.steps.iter().position(is_replaced) {
-            self.edit_steps(|steps| {
-                drop(steps.drain(at..=at + steps[at + 1..].iter().take_while(|it| it.follows()).count()))
-            });
+            let followers = self.steps[at + 1..].iter().take_while(|it| it.follows()).count();
+            self.steps.drain(at..=at + followers);
         }
         self.steps(option)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::say;
-
-    #[test]
-    fn lines_follow_the_steps() {
-        let mut remedy = Remedy::guided(say!("x")).step(Command::changes("b"));
-        remedy.edit_steps(|steps| steps.insert(0, Command::changes("a").on("w1")));
-        assert_eq!(remedy.commands, ["# on w1: a", "# this is not known to be safe: b"]);
-    }
-
-    #[test]
-    fn a_line_that_was_replaced_loses_its_declaration() {
-        let mut remedy = Remedy::guided(say!("x")).step(Command::reads("kubectl get pods"));
-        remedy.commands[0] = "kubectl delete pods --all".into();
-        assert_eq!(*remedy.current_steps(), [Command::undeclared("kubectl delete pods --all")]);
     }
 }

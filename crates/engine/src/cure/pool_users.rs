@@ -49,16 +49,6 @@ pub struct Owner<'s> {
 }
 
 impl Owner<'_> {
-    /// The command line of `set_number`.
-    pub fn set(&self, ns: &str, field: &str, value: usize) -> String {
-        self.set_number(ns, field, value).text
-    }
-
-    /// The command line of `move_to`.
-    pub fn set_failure_domain(&self, ns: &str, domain: &str) -> String {
-        self.move_to(ns, domain).text
-    }
-
     /// Sets a number of the pool: `replicated/size`.
     pub(crate) fn set_number(&self, ns: &str, field: &str, value: usize) -> Command {
         self.patch(ns, json!([{"op": "replace", "path": format!("{}/{field}", self.path), "value": value}]))

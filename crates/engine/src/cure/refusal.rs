@@ -104,7 +104,7 @@ impl<'t> Refusal<'t> {
         let Some(role) = role.filter(|role| role.is_bound) else {
             return Ok(remedy.steps(self.grants()));
         };
-        let reapply = remedy.current_steps().first().cloned();
+        let reapply = remedy.steps.first().cloned();
         let rule = self.rule_for(&role);
         Ok(match reapply {
             Some(all) => Remedy::proved(remedy.summary)

@@ -104,28 +104,3 @@ fn relabelled(facts: &Facts<'_>, node: &Node, host: &str) -> Result<Option<Taint
         evidence: Evidence::field(&ObjectRef::node(host), format!("metadata.labels[{HOSTNAME}]"), label),
     }))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_toleration_is_matched_as_the_scheduler_does() {
-        let taint = |key: &str, value: &str, effect: &str| Taint {
-            key: key.into(),
-            value: value.into(),
-            effect: effect.into(),
-            time_added: None,
-        };
-        let bears = |key: &str, operator: &str, value: &str, effect: &str| {
-            let all =
-                [Toleration { key: key.into(), operator: operator.into(), value: value.into(), effect: effect.into() }];
-            is_tolerated(&taint("dedicated", "db", "NoSchedule"), &all)
-        };
-        assert!(bears("dedicated", "Exists", "", "") && bears("dedicated", "Equal", "db", "NoSchedule"));
-        assert!(bears("", "Exists", "", "") && bears("dedicated", "", "db", ""));
-        assert!(!bears("dedicated", "Equal", "web", "") && !bears("dedicated", "Exists", "", "NoExecute"));
-        assert!(!bears("other", "Exists", "", "") && !is_tolerated(&taint("a", "", "NoExecute"), &[]));
-        assert!(is_tolerated(&taint("a", "", "PreferNoSchedule"), &[]));
-    }
-}

@@ -267,10 +267,10 @@ impl Fix {
         let is_only = self.origin != Origin::Computed && !has_other;
         let command = self.command.correcting_setting();
         let command = if is_only { command } else { command.when(condition) };
-        remedy.edit_steps(|steps| match steps.iter_mut().find(|it| it.edited().is_some()) {
+        match remedy.steps.iter_mut().find(|it| it.edited().is_some()) {
             Some(editor) => *editor = command,
-            None => steps.push(command),
-        });
+            None => remedy.steps.push(command),
+        }
         remedy.summary = match self.origin {
             _ if is_only => self.summary,
             Origin::Computed => say!("{}. Or {}", remedy.summary, self.summary),

@@ -114,7 +114,7 @@ pub(super) fn incidents(
         (
             std::cmp::Reverse(findings[at].finding.severity),
             findings[at].rank_in_tree(),
-            findings[at].finding.remedy.commands.is_empty(),
+            findings[at].finding.remedy.steps.is_empty(),
         )
     });
     let (mut first, mut tainted) = (BTreeMap::new(), BTreeSet::new());
@@ -122,7 +122,7 @@ pub(super) fn incidents(
         let root = cause(&findings[at], analyses).map_or(at, |cause| *first.entry(cause).or_insert(at));
         findings[at].causes.extend((root != at).then(|| (root, say!("it has the same cause"))));
         let (own, of_root) = (&findings[at].finding.remedy, &findings[root].finding.remedy);
-        if own.commands != of_root.commands && own.steps.iter().any(|it| removed_taint(it).is_some()) {
+        if own.commands() != of_root.commands() && own.steps.iter().any(|it| removed_taint(it).is_some()) {
             tainted.insert(root);
         }
     }
@@ -136,7 +136,7 @@ pub(super) fn incidents(
 
 /// Two stores, or two nodes that are down, are two faults. Each also keeps its own finding if `fix` has something to do there.
 fn have_same_reason(one: &Finding, other: &Finding) -> bool {
-    let has_own_cure = one.remedy.commands != other.remedy.commands && !only_looks(&one.remedy);
+    let has_own_cure = one.remedy.commands() != other.remedy.commands() && !only_looks(&one.remedy);
     let has_store =
         |it: &Finding| it.at.iter().any(|it| ["mon", "osd"].iter().any(|kind| it.as_daemon(kind).is_some()));
     let is_of_node = one.objects.first().is_some_and(|it| it.kind == "Node") && one.remedy.is_proved;
@@ -186,7 +186,7 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
             fix: Vec::new(),
         });
     }
-    fix.extend(remedy.commands.iter().cloned());
+    fix.extend(remedy.commands());
     let is_complete =
         has_cure(remedy) && remedy.steps.iter().all(|it| it.edited().is_none() && it.placeholders().is_empty());
     is_complete.then(|| Cause {

@@ -60,7 +60,7 @@ pub(super) fn doubts(findings: &mut [Placed], outcomes: &[Outcome]) {
     for placed in findings.iter_mut().filter(|it| it.is_root() && it.finding.explanation.confidence < Confidence::High)
     {
         if is_unprobed(placed.state(), outcomes) {
-            placed.finding.remedy.edit_steps(|steps| steps.push(Command::reads("kubectl rookdoctor probe")));
+            placed.finding.remedy.steps.push(Command::reads("kubectl rookdoctor probe"));
         }
         let Finding { summary, explanation, .. } = &mut placed.finding;
         if explanation.confidence == Confidence::Low {

@@ -37,20 +37,17 @@ pub(super) fn adapt(facts: &Facts<'_>, finding: &mut Finding) {
     let common = nodes.first().map(|it| System::of(it)).filter(|first| nodes.iter().all(|it| System::of(it) == *first));
     // Servers and agents have different units, and the same proxy.
     service_proxy::adapt(facts, nodes.first().map(|it| System::of(it)), finding);
-    finding.remedy.edit_steps(|steps| {
-        for step in steps {
-            let RunsOn::Host(host) = &step.runs_on else { continue };
-            // A host may be described, as in "each node"; others, such as "a host of Ceph", are no nodes.
-            let (name, address) = match rows.iter().find(|it| it.name == *host) {
-                Some(row) => (quoted(&row.name), quoted(if row.address.is_empty() { &row.name } else { &row.address })),
-                None if host.contains("node") => ("<node>".to_owned(), "<node>".to_owned()),
-                None => continue,
-            };
-            let is_down = rows.iter().any(|it| it.name == *host && !it.is_ready());
-            if let Some(system) = nodes.iter().find(|it| it.metadata.name == *host).map(|it| System::of(it)).or(common)
-            {
-                *step = system.adapted(step.clone(), &system::Host { name, address, is_down });
-            }
+    for step in &mut finding.remedy.steps {
+        let RunsOn::Host(host) = &step.runs_on else { continue };
+        // A host may be described, as in "each node"; others, such as "a host of Ceph", are no nodes.
+        let (name, address) = match rows.iter().find(|it| it.name == *host) {
+            Some(row) => (quoted(&row.name), quoted(if row.address.is_empty() { &row.name } else { &row.address })),
+            None if host.contains("node") => ("<node>".to_owned(), "<node>".to_owned()),
+            None => continue,
+        };
+        let is_down = rows.iter().any(|it| it.name == *host && !it.is_ready());
+        if let Some(system) = nodes.iter().find(|it| it.metadata.name == *host).map(|it| System::of(it)).or(common) {
+            *step = system.adapted(step.clone(), &system::Host { name, address, is_down });
         }
-    });
+    }
 }

@@ -38,23 +38,21 @@ pub(super) fn drop_gaps(outcomes: &mut [Outcome]) {
 /// Advice that needs Kubernetes is replaced whole, with its changes: a part of it may lack its warnings.
 pub(super) fn adapt(Finding { remedy, at, evidence, .. }: &mut Finding) {
     if names_kubernetes(&remedy.summary.english()) && remedy.summary.remove_risky() {
-        remedy.edit_steps(|steps| steps.retain(Command::only_reads));
+        remedy.steps.retain(Command::only_reads);
     }
     let is_cut = names_kubernetes(&remedy.summary.english());
-    remedy.edit_steps(|steps| {
-        let mut is_whole = !is_cut;
-        steps.retain(|step| {
-            let applies = step.platform() == Platform::Any;
-            is_whole &= applies || step.only_reads();
-            applies && (is_whole || step.only_reads())
-        });
-        for step in steps.iter_mut().filter(|it| it.runs_on == RunsOn::ExternalCeph) {
-            // A change still names its place, as this shell may reach another cluster.
-            step.runs_on =
-                if step.only_reads() { RunsOn::Workstation } else { RunsOn::Host("a host of this cluster".into()) };
-        }
-        steps.extend(at.iter().find_map(journal).filter(|_| is_cut));
+    let mut is_whole = !is_cut;
+    remedy.steps.retain(|step| {
+        let applies = step.platform() == Platform::Any;
+        is_whole &= applies || step.only_reads();
+        applies && (is_whole || step.only_reads())
     });
+    for step in remedy.steps.iter_mut().filter(|it| it.runs_on == RunsOn::ExternalCeph) {
+        // A change still names its place, as this shell may reach another cluster.
+        step.runs_on =
+            if step.only_reads() { RunsOn::Workstation } else { RunsOn::Host("a host of this cluster".into()) };
+    }
+    remedy.steps.extend(at.iter().find_map(journal).filter(|_| is_cut));
     if is_cut {
         let by_code = evidence
             .iter()

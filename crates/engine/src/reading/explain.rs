@@ -111,8 +111,7 @@ impl Candidate {
         self.quote(facts, finding);
         let keeps_remedy = match &self.cause {
             Cause::Message { meaning, .. } => {
-                let drops_steps =
-                    !self.is_specific() && remedy.commands.is_empty() && !finding.remedy.commands.is_empty();
+                let drops_steps = !self.is_specific() && remedy.steps.is_empty() && !finding.remedy.steps.is_empty();
                 drops_steps || (meaning.message.restart_cures && !only_looks(&finding.remedy))
             }
 
@@ -185,7 +184,7 @@ impl Remedy {
         if changes.is_empty() {
             return self;
         }
-        if self.commands.is_empty() {
+        if self.steps.is_empty() {
             self = self.steps(changes.iter().filter_map(|change| by_hand(cluster, change)));
         }
         Self { changes, ..self }
@@ -193,8 +192,8 @@ impl Remedy {
 
     /// Keeps the final actions of an open remedy, for after the cause is fixed.
     pub(super) fn followed_by(self, open: &Self) -> Self {
-        let known = self.current_steps().into_owned();
-        let steps = open.current_steps();
+        let known = self.steps.clone();
+        let steps = &open.steps;
         let acts = steps.iter().filter(|step| open.is_open && step.acts_now() && !known.contains(step));
         self.steps(acts.map(|step| step.clone().when("when that is repaired")))
     }

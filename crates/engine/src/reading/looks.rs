@@ -9,17 +9,16 @@ const SHORT: &[&str] = &["cm", "crd", "deploy", "ds", "net-attach-def", "ns", "p
 
 /// Whether a remedy changes nothing now: each step reads, or has a precondition.
 pub fn only_looks(remedy: &Remedy) -> bool {
-    !remedy.current_steps().iter().any(Command::acts_now)
+    !remedy.steps.iter().any(Command::acts_now)
 }
 
 /// Whether a remedy has a step that changes something, now or when its precondition holds.
 pub fn has_cure(remedy: &Remedy) -> bool {
-    !remedy.current_steps().iter().all(Command::only_reads)
+    !remedy.steps.iter().all(Command::only_reads)
 }
 
 /// For remedy tests: whether a line only shows what the program already reads, such as logs, events, objects of known
 /// kinds, and the Ceph output it queries. Saving a copy or verifying a fix does not count.
-#[doc(hidden)]
 pub fn shows_what_is_read(line: &str) -> bool {
     let (when, command) = line.strip_prefix("# ").and_then(|it| it.split_once(": ")).unwrap_or(("", line));
     let is_used_further = [" > ", " && ", "| kubectl ", "| xargs "].iter().any(|next| command.contains(next));

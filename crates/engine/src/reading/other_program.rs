@@ -30,11 +30,9 @@ pub(super) fn fit(facts: &Facts<'_>, finding: &Finding, mut remedy: Remedy) -> R
     if let Some((pod, own)) = own.filter(|(it, _)| ![DEFAULT_NAMESPACE, ""].contains(&it.namespace.as_str())) {
         // A paste takes a pod without a namespace to be in that of Rook.
         let is_named = facts.cluster().is_ok_and(|it| it.ns != pod.namespace);
-        remedy.edit_steps(|steps| {
-            for step in steps.iter_mut().filter(|it| is_named && product(&it.text) == Some(own)) {
-                *step = step.clone().in_namespace(DEFAULT_NAMESPACE, &pod.namespace);
-            }
-        });
+        for step in remedy.steps.iter_mut().filter(|it| is_named && product(&it.text) == Some(own)) {
+            *step = step.clone().in_namespace(DEFAULT_NAMESPACE, &pod.namespace);
+        }
     }
     remedy
 }

@@ -56,10 +56,10 @@ fn redundant(facts: &Facts<'_>, steps: &[Command]) -> Vec<bool> {
 }
 
 pub(crate) fn drop_redundant_steps(facts: &Facts<'_>, remedy: &mut Remedy) {
-    let redundant = redundant(facts, &remedy.current_steps());
+    let redundant = redundant(facts, &remedy.steps);
     if redundant.contains(&true) {
         let mut redundant = redundant.into_iter();
-        remedy.edit_steps(|steps| steps.retain(|_| redundant.next() != Some(true)));
+        remedy.steps.retain(|_| redundant.next() != Some(true));
     }
 }
 

@@ -34,17 +34,15 @@ pub(crate) fn tailor(facts: &Facts<'_>, finding: &mut Finding) {
     let kinds = [driver.and_then(family), volume.map(|it| it.spec.csi.fs_type.as_str())];
     let is_mount = finding.objects.first().is_some_and(|it| it.kind == "Pod");
     let read = Read { facts, words, class, volume, driver, is_mount };
-    finding.remedy.edit_steps(|steps| {
-        let mut is_dropped = false;
-        steps.retain(|step| {
-            is_dropped = is_for_another_kind(step, kinds) || (is_dropped && step.follows());
-            !is_dropped
-        });
-        replace_module_editor(facts, steps);
-        for step in steps {
-            *step = step.clone().filled(|name| read.value(name));
-        }
+    let mut is_dropped = false;
+    finding.remedy.steps.retain(|step| {
+        is_dropped = is_for_another_kind(step, kinds) || (is_dropped && step.follows());
+        !is_dropped
     });
+    replace_module_editor(facts, &mut finding.remedy.steps);
+    for step in &mut finding.remedy.steps {
+        *step = step.clone().filled(|name| read.value(name));
+    }
 }
 
 /// The operator would enable a module again that the CephCluster enables, so an editor precedes the command that disables it.

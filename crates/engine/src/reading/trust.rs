@@ -30,11 +30,9 @@ impl Candidate {
             Cause::Rule { .. } if !remedy.changes.is_empty() => Vec::new(),
             _ => return remedy,
         };
-        remedy.edit_steps(|steps| {
-            for step in steps.iter_mut().filter(|step| trusted.iter().all(|it| it.text != step.text)) {
-                *step = step.clone().untrusted();
-            }
-        });
+        for step in remedy.steps.iter_mut().filter(|step| trusted.iter().all(|it| it.text != step.text)) {
+            *step = step.clone().untrusted();
+        }
         remedy
     }
 }

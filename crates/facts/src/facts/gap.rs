@@ -33,7 +33,6 @@ pub enum Why {
 }
 
 /// Why no command runs in any pod. It is part of the text of [`Why::Unreachable`].
-#[doc(hidden)]
 pub const NO_WEBSOCKETS: &str = "a proxy in front of the API server refuses WebSockets";
 
 /// The Status reasons that a served bundle returns when it lacks the requested data, and when its data is unreadable. No
@@ -57,7 +56,6 @@ impl Why {
     }
 
     /// Reason when the log ends with an error, and nothing shows how another attempt would end.
-    #[doc(hidden)]
     pub fn not_retried() -> Self {
         Self::NotOffered("the result of another attempt after the error".into())
     }

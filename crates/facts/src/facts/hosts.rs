@@ -155,7 +155,6 @@ pub struct ConfigNode {
     pub(super) links: Vec<u32>,
 }
 
-#[doc(hidden)]
 impl<'s> Facts<'s> {
     /// Whether the input is of a Ceph cluster on plain hosts.
     pub fn is_without_kubernetes(&self) -> bool {

@@ -13,7 +13,6 @@ use super::places::file_name;
 
 const NETWORK: &str = include_str!("inspect/network.py");
 /// The second to last argument of every such command. The last is the name of the inspection.
-#[doc(hidden)]
 pub const MARK: &str = "rookdoctor-inspect";
 /// Time limit of a command, in seconds.
 pub const SECONDS: u32 = 4;

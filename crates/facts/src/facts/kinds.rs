@@ -225,7 +225,6 @@ kinds! {
 }
 
 /// Kinds on a storage path that no check reads. `capture --all` holds them.
-#[doc(hidden)]
 pub const UNCHECKED: &[Kind] = &[
     untyped("snapshot.storage.k8s.io", "v1", "volumesnapshotcontents", "VolumeSnapshotContent", false),
     untyped("csiaddons.openshift.io", "v1alpha1", "reclaimspacejobs", "ReclaimSpaceJob", true),
@@ -246,7 +245,6 @@ const fn untyped(
 }
 
 /// The kinds that roles of earlier versions do not cover. A denied read of one does not change the exit status.
-#[doc(hidden)]
 pub const OPTIONAL: &[Kind] = &[
     OBJECT_REALM,
     STORE_ACCOUNT,
@@ -262,7 +260,6 @@ pub const OPTIONAL: &[Kind] = &[
 ];
 
 /// The kind of the object that an operation names.
-#[doc(hidden)]
 pub fn of_target(target: &Target) -> Kind {
     match target.resource {
         Resource::Node => NODE,

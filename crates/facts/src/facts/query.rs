@@ -121,52 +121,43 @@ pub struct CephUser {
 
 impl<'s> Facts<'s> {
     /// The Ceph users of the CSI drivers.
-    #[doc(hidden)]
     pub fn csi_users(&self) -> Result<&'s [CephUser], Gap> {
         self.query_mon::<Vec<CephUser>>(CSI_USERS, "").map(Vec::as_slice)
     }
 
     /// The names of the OSDs that have a cephx key: `osd.3`.
-    #[doc(hidden)]
     pub fn osds_with_key(&self) -> Result<&'s [String], Gap> {
         self.query_mon::<Vec<String>>(OSD_KEYS, "").map(Vec::as_slice)
     }
 
-    #[doc(hidden)]
     pub fn is_safe_to_destroy(&self, osd: i64) -> Result<bool, Gap> {
         Ok(self.query_mon::<Vec<i64>>(SAFE_TO_DESTROY, &osd.to_string())?.contains(&osd))
     }
 
     /// The oldest first.
-    #[doc(hidden)]
     pub fn setting_changes(&self) -> Result<&'s [SettingChange], Gap> {
         self.query_mon::<Vec<SettingChange>>(HISTORY, "").map(Vec::as_slice)
     }
 
     /// `spec` is `pool/image` or `pool/namespace/image`.
-    #[doc(hidden)]
     pub fn rbd_image(&self, spec: &str) -> Result<&'s RbdImage, Gap> {
         self.query_mon(IMAGE, spec)
     }
 
-    #[doc(hidden)]
     pub fn osd_latencies(&self) -> Result<&'s [OsdLatency], Gap> {
         self.query_mon::<Vec<OsdLatency>>(OSD_LATENCIES, "").map(Vec::as_slice)
     }
 
     /// `spec` is `rbd:pool/image`, `rbd:pool/namespace/image` or `cephfs:filesystem/group/subvolume`.
-    #[doc(hidden)]
     pub fn volume_exists(&self, spec: &str) -> Result<bool, Gap> {
         self.query_mon(VOLUME, spec).copied()
     }
 
-    #[doc(hidden)]
     pub fn mon_latency(&self, pod: &PodRow, id: &str) -> Result<&'s MonLatency, Gap> {
         self.query(pod, "mon", MON_LATENCY, id)
     }
 
     /// Some of the kernel's network settings, by their path below `/proc/sys`. The pod must be on the host network.
-    #[doc(hidden)]
     pub fn sysctls(&self, pod: &Pod, container: &str) -> Result<&'s BTreeMap<String, i64>, Gap> {
         let (ns, pod) = (pod.metadata.namespace.clone(), pod.metadata.name.clone());
         self.get(Fact::Socket { ns, pod, container: container.into(), daemon: String::new(), command: SYSCTLS })
@@ -179,35 +170,29 @@ impl<'s> Facts<'s> {
     }
 
     /// The process of the daemon `kind.id`.
-    #[doc(hidden)]
     pub fn process(&self, pod: &PodRow, kind: &str, id: &str) -> Result<&'s Process, Gap> {
         self.query(pod, kind, PROCESS, &format!("{kind}.{id}"))
     }
 
     /// The IPv4 addresses of the node of a CSI node plugin.
-    #[doc(hidden)]
     pub fn addresses(&self, plugin: &PodRow, container: &str) -> Result<&'s [String], Gap> {
         self.query::<Vec<String>>(plugin, container, ADDRESSES, "").map(Vec::as_slice)
     }
 
     /// The mounts of Ceph volumes on the node of a CSI node plugin.
-    #[doc(hidden)]
     pub fn mounts(&self, plugin: &PodRow, container: &str) -> Result<&'s [Mount], Gap> {
         self.query::<Vec<Mount>>(plugin, container, MOUNTS, "").map(Vec::as_slice)
     }
 
-    #[doc(hidden)]
     pub fn bucket_stats(&self, gateway: &PodRow, bucket: &str) -> Result<&'s BucketStats, Gap> {
         self.query(gateway, "rgw", BUCKET, bucket)
     }
 
-    #[doc(hidden)]
     pub fn object_user(&self, gateway: &PodRow, uid: &str) -> Result<&'s ObjectUser, Gap> {
         self.query(gateway, "rgw", OBJECT_USER, uid)
     }
 
     /// An anonymous request from the operator's pod.
-    #[doc(hidden)]
     pub fn request(&self, operator: &PodRow, url: &str) -> Result<&'s HttpResult, Gap> {
         self.query(operator, "rook-ceph-operator", ENDPOINT, url)
     }

@@ -29,7 +29,6 @@ pub fn open(path: &Path) -> Result<Vec<Recorded>, BundleError> {
 }
 
 /// The same. Of loose texts it has what was read by the deadline, and says what was not.
-#[doc(hidden)]
 pub fn open_until(path: &Path, deadline: Option<Instant>) -> Result<Vec<Recorded>, BundleError> {
     chosen(arranged(&title(path), archive::read(path)?, deadline)?)
 }

@@ -136,7 +136,6 @@ impl PodRow {
     }
 
     /// Whether the pod was created, or one of its containers restarted, within this time, judging by the rounded ages.
-    #[doc(hidden)]
     pub fn has_started_within(&self, time: SignedDuration) -> bool {
         // Days and years are no exact durations, and longer than any that is asked for.
         let ages = [self.age.as_str(), self.restarted.trim_end_matches(" ago")];
@@ -360,7 +359,6 @@ impl FromRow for AttachmentRow {
 }
 
 /// Whether an age as Kubernetes or Ceph prints it is below five minutes.
-#[doc(hidden)]
 pub fn is_new_age(age: &str) -> bool {
     match age.split_once('m') {
         Some((minutes, _)) => minutes.parse().is_ok_and(|minutes: u32| minutes < 5),

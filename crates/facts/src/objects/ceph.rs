@@ -399,7 +399,6 @@ pub struct OsdDump {
 
 impl OsdDump {
     /// As `ceph osd blocklist range` takes them: `cidr:10.0.0.0:0/24` becomes `10.0.0.0/24`.
-    #[doc(hidden)]
     pub fn blocklisted_ranges(&self) -> impl Iterator<Item = String> {
         self.range_blocklist.keys().map(|entry| entry.trim_start_matches("cidr:").replacen(":0/", "/", 1))
     }

@@ -51,11 +51,6 @@ pub fn install_named_drivers(operator_ns: &str, rook: &str, existing: &[&str]) -
     format!("helm -n {operator_ns} install {DRIVERS_CHART} -f {values} --set {}", quoted(&settings.join(",")))
 }
 
-/// Upgrades that chart and keeps the user's values. It fails where the release does not exist.
-pub fn upgrade_drivers(operator_ns: &str) -> String {
-    Upgrade::DriversChart { ns: operator_ns.into() }.command()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

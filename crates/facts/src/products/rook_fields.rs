@@ -38,7 +38,6 @@ pub fn schema(group: &str, kind: &str) -> Option<Value> {
 }
 
 /// The releases that have a kind, in the table's notation: empty if all have it.
-#[doc(hidden)]
 pub fn releases_of(group: &str, kind: &str) -> Option<&'static str> {
     entry(group, kind).map(|(releases, _)| releases)
 }
@@ -67,7 +66,6 @@ fn marked(mut schema: Value, releases: &str) -> Value {
 }
 
 /// The schema of a tree in the table's notation.
-#[doc(hidden)]
 pub fn schema_of(tree: &Value) -> Value {
     match tree {
         Value::Array(items) => with(json!({"type": "array"}), "items", items.first().map_or(Value::Null, schema_of)),

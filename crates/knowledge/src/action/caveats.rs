@@ -7,7 +7,6 @@ use crate::lang::{Text, phrase};
 use crate::say;
 
 /// One sentence for each step that is refused, or has an undecided precondition. No reason is given twice.
-#[doc(hidden)]
 pub fn caveats(steps: &[Command]) -> Vec<Text> {
     let (mut caveats, mut stated) = (Vec::new(), Vec::new());
     let mut is_new = |reason: &Text| {

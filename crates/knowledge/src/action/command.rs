@@ -45,7 +45,6 @@ pub enum RunsOn {
 }
 
 /// Where the old value is recorded that a command restores.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Recorded {
@@ -397,7 +396,6 @@ impl Command {
     }
 
     /// Its typed form; empty if only a person can run it.
-    #[doc(hidden)]
     pub fn operations(&self) -> &[Operation] {
         &self.operations
     }
@@ -422,7 +420,6 @@ impl Command {
     }
 
     /// The same for objects that are in another namespace than it names.
-    #[doc(hidden)]
     pub fn in_namespace(mut self, from: &str, to: &str) -> Self {
         if !placeholder::is_plain(to) {
             return self;
@@ -436,7 +433,6 @@ impl Command {
     }
 
     /// Derives its hazard again, from the values that it would replace. Until then it is assumed to weaken what it sets.
-    #[doc(hidden)]
     pub fn compared_with(self, current: Current<'_>) -> Self {
         let is_listed = self.writes().is_empty() || self.is_from_own_fact || action::terms_of(&self).is_some();
         let hazards = self.writes().iter().filter_map(|write| action::hazard(write, current));
@@ -489,13 +485,11 @@ impl Command {
     }
 
     /// Adds a hazard that the command itself does not show.
-    #[doc(hidden)]
     pub fn with_hazard(self, hazard: Hazard) -> Self {
         Self { added_hazard: self.added_hazard.into_iter().chain([hazard]).min(), ..self }
     }
 
     /// Its worst hazard.
-    #[doc(hidden)]
     pub fn hazard(&self) -> Option<Hazard> {
         let declared = (self.effect == Effect::Destroys).then_some(Hazard::LoseData);
         let acts_here = self.acts_now() && self.runs_on == RunsOn::Workstation;
@@ -506,12 +500,10 @@ impl Command {
     }
 
     /// Marks a step of the rollback of a change.
-    #[doc(hidden)]
     pub fn restoring(self, recorded: Recorded) -> Self {
         Self { restores: Some(recorded), ..self }.compared_with(&|_| None)
     }
 
-    #[doc(hidden)]
     pub fn restores(&self) -> Option<Recorded> {
         self.restores
     }
@@ -526,12 +518,10 @@ impl Command {
     }
 
     /// Marks the correction of a workload's placement, requests, image or priority. `fix --yes` alone does not apply it.
-    #[doc(hidden)]
     pub fn correcting_setting(self) -> Self {
         Self { part: Part::CorrectsSetting, ..self }
     }
 
-    #[doc(hidden)]
     pub fn corrects_setting(&self) -> bool {
         self.part == Part::CorrectsSetting
     }

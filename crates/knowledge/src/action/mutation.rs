@@ -240,7 +240,6 @@ impl CephTask {
     }
 
     /// The task that removes what is left of an OSD, if these are its arguments.
-    #[doc(hidden)]
     pub fn removal(words: &[String]) -> Option<Self> {
         let osd = words.get(2)?.strip_prefix("osd.")?.parse().ok()?;
         [Self::PurgeNewOsd(osd), Self::RemoveOsdKey(osd)].into_iter().find(|it| it.words() == words)

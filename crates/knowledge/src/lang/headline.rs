@@ -7,13 +7,11 @@ pub(super) const WITH_HEADLINE: &str = "{00}";
 
 impl Text {
     /// The same text, with the words that stand for it at the top of a screen.
-    #[doc(hidden)]
     pub fn with_headline(self, headline: Self) -> Self {
         Self { template: WITH_HEADLINE, args: vec![Arg::Text(self), Arg::Text(headline)] }
     }
 
     /// With those words, at any depth. A part that has a marked cause stays whole, as that cause may have been replaced since.
-    #[doc(hidden)]
     pub fn headline(&self) -> Self {
         match &self.args[..] {
             [Arg::Text(whole), Arg::Text(short)] if self.template == WITH_HEADLINE => {

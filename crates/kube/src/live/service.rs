@@ -7,7 +7,6 @@ use crate::facts::Why;
 
 impl Live {
     /// `path` begins with a slash, and its query is encoded.
-    #[doc(hidden)]
     pub async fn get_from_service(&self, ns: &str, name: &str, port: u16, path: &str) -> Result<Vec<u8>, Why> {
         let path = format!("/api/v1/namespaces/{}/services/{}:{port}/proxy{path}", encode(ns), encode(name));
         self.api.get(&Get { proxied: true, ..Get::new(&path, self.limits.small) }).await.map_err(|it| it.why())

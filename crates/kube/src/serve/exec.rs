@@ -275,7 +275,6 @@ pub async fn upgrade(
 }
 
 /// The same, also for a command that the program sends on stdin.
-#[doc(hidden)]
 pub async fn upgrade_command<F: Future<Output = Result<Ran, String>> + Send + 'static>(
     parts: &mut Parts,
     asked: &Asked,

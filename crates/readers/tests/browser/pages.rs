@@ -7,10 +7,10 @@ use rookdoctor::checks;
 use rookdoctor::diagnosis::{Scope, diagnose};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::{Cost, Source};
-use rookdoctor::overview;
 use rookdoctor::report::html::html;
 use rookdoctor::report::{Document, FailOn, Report, Run, SourceKind};
-use rookdoctor::timeline;
+use rookdoctor_engine::overview;
+use rookdoctor_engine::timeline;
 use rookdoctor_scenarios::{base, bundle};
 use serde_json::Value;
 

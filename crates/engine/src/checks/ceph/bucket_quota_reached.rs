@@ -61,7 +61,6 @@ pub(crate) fn has_quota(obc: &BucketClaim) -> bool {
 }
 
 /// The finding for one OBC, if it has reached a quota.
-#[doc(hidden)]
 pub fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Option<Finding>, Gap> {
     if !has_quota(obc) {
         return Ok(None);

@@ -57,13 +57,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// The finding for the first of its endpoints that fails, or for the OBCs and clients on an earlier one.
-#[doc(hidden)]
 pub fn of_store(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
     judge(facts, store, None)
 }
 
 /// The same for one of its OBCs.
-#[doc(hidden)]
 pub fn of_obc(facts: &Facts<'_>, store: &ObjectStore, obc: &BucketClaim) -> Result<Option<Finding>, Gap> {
     judge(facts, store, Some(obc))
 }

@@ -93,7 +93,7 @@ fn by_operator(facts: &Facts<'_>, cluster: &Cluster) -> Result<Answered, Gap> {
         let mut found = finding(facts, cluster, code, &check, &said);
         let page = owner(code).map(|owner| Command::reads(format!("kubectl rookdoctor explain {owner}")));
         if let Some(page) = page {
-            found.remedy.edit_steps(|steps| steps.insert(0, page));
+            found.remedy.steps.insert(0, page);
         }
         found
     });

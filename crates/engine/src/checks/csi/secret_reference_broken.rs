@@ -150,7 +150,7 @@ fn of_another_driver(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<F
         references::wrong(facts, kinds::STORAGE_CLASS, &references::of_class(class), &[Referent::CsiSecret])?;
     Ok(wrong.pop().map(|wrong| {
         let mut remedy = wrong.remedy();
-        remedy.edit_steps(|steps| steps.iter_mut().for_each(|it| *it = it.clone().correcting_setting()));
+        remedy.steps.iter_mut().for_each(|it| *it = it.clone().correcting_setting());
         let summary = say!("{}: its PVCs stay Pending", wrong.cause());
         Finding::warning(wrong.object.clone(), summary, remedy).detail(&wrong.name).evidence([wrong.evidence()])
     }))

@@ -116,14 +116,11 @@ fn remedy(pod: &Pod, text: &str) -> Remedy {
         Remedy { summary: say!("{}: {}", known.why(), known.cure()), is_proved: true, ..remedy_of(known, &words) };
     // Without a pod network the node may be unable to pull another image.
     let image = init_crash(pod).and_then(|it| pod.spec.init_containers.iter().find(|init| init.name == it.name));
-    remedy.edit_steps(|steps| {
-        for step in steps {
-            if let ([Mutation::RemoveShim { node, file, .. }], Some(init)) = (step.writes(), image) {
-                *step =
-                    Mutation::RemoveShim { node: node.clone(), file: file.clone(), image: init.image.clone() }.into();
-            }
+    for step in &mut remedy.steps {
+        if let ([Mutation::RemoveShim { node, file, .. }], Some(init)) = (step.writes(), image) {
+            *step = Mutation::RemoveShim { node: node.clone(), file: file.clone(), image: init.image.clone() }.into();
         }
-    });
+    }
     if known.name == "daemon-set" { edit(remedy) } else { remedy }
 }
 

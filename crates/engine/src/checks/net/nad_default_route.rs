@@ -141,7 +141,7 @@ pub(crate) fn remedy(
     if repair.may_be_used {
         let unless_used =
             |it: Command| if it.only_reads() { it } else { it.when("if no host or client uses that route") };
-        remedy.edit_steps(|steps| *steps = steps.drain(..).map(unless_used).collect());
+        remedy.steps = remedy.steps.drain(..).map(unless_used).collect();
     }
     let remedy = remedy.steps(restarts.map(|step| match () {
         () if must_wait => step.or_when("when NET012 is fixed"),

@@ -80,11 +80,9 @@ fn replace_ipam(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Remed
         _ => say!("make sure that whereabouts runs on every node; then {}", change),
     };
     let mut remedy = network.changed(Remedy::proved(summary), config.flatten().as_deref());
-    remedy.edit_steps(|steps| {
-        for step in steps.iter_mut().filter(|it| runs != Some(true) && !it.only_reads()) {
-            *step = step.clone().when("when whereabouts runs on every node");
-        }
-    });
+    for step in remedy.steps.iter_mut().filter(|it| runs != Some(true) && !it.only_reads()) {
+        *step = step.clone().when("when whereabouts runs on every node");
+    }
     Ok(remedy)
 }
 

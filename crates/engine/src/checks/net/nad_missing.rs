@@ -86,7 +86,7 @@ fn selector(cluster: &CephCluster, role: &str, text: &str, attachments: &[Networ
         let command =
             Command::from(Mutation::patch(Object::new("cephcluster", &object.namespace, &object.name), patch))
                 .when(format!("if {near} is meant"));
-        finding.remedy.edit_steps(|steps| steps.insert(0, command));
+        finding.remedy.steps.insert(0, command);
     }
     Some(finding)
 }

@@ -94,4 +94,24 @@ mod tests {
             assert!(found.unwrap_or_default().contains(expected.unwrap_or_default()), "{spec}");
         }
     }
+
+    #[test]
+    fn a_toleration_is_matched_as_the_scheduler_does() {
+        let taint = |key: &str, value: &str, effect: &str| Taint {
+            key: key.into(),
+            value: value.into(),
+            effect: effect.into(),
+            time_added: None,
+        };
+        let bears = |key: &str, operator: &str, value: &str, effect: &str| {
+            let all =
+                [Toleration { key: key.into(), operator: operator.into(), value: value.into(), effect: effect.into() }];
+            is_tolerated(&taint("dedicated", "db", "NoSchedule"), &all)
+        };
+        assert!(bears("dedicated", "Exists", "", "") && bears("dedicated", "Equal", "db", "NoSchedule"));
+        assert!(bears("", "Exists", "", "") && bears("dedicated", "", "db", ""));
+        assert!(!bears("dedicated", "Equal", "web", "") && !bears("dedicated", "Exists", "", "NoExecute"));
+        assert!(!bears("other", "Exists", "", "") && !is_tolerated(&taint("a", "", "NoExecute"), &[]));
+        assert!(is_tolerated(&taint("a", "", "PreferNoSchedule"), &[]));
+    }
 }

@@ -24,7 +24,6 @@ pub fn crush_name(node: &str) -> String {
 }
 
 /// Whether a bucket of the CRUSH map is that of a node. Rook names it after the hostname label, which often lacks the domain.
-#[doc(hidden)]
 pub fn is_crush_host(node: &str, bucket: &str) -> bool {
     crush_name(node) == bucket || short(node) == bucket
 }

@@ -113,7 +113,7 @@ mod tests {
         let subjects: Vec<_> = namespaces.iter().map(subject).collect();
         let object = ObjectRef::new(crate::facts::kinds::ROLE_BINDING, "rook-ceph", "elect");
         let role = RoleRef { kind: "Role".into(), name: role.into() };
-        Some(find(&refusal(text)?, subjects.iter().map(|it| (object.clone(), &role, &it[..])))?.remedy().commands)
+        Some(find(&refusal(text)?, subjects.iter().map(|it| (object.clone(), &role, &it[..])))?.remedy().commands())
     }
 
     #[test]

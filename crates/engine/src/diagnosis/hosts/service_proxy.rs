@@ -44,12 +44,10 @@ pub(super) fn adapt(facts: &Facts<'_>, system: Option<System>, finding: &mut Fin
         _ => {}
     }
     let Some(at) = at else { return };
-    finding.remedy.edit_steps(|steps| {
-        if replacement != Some("Cilium") || steps.iter().all(|it| !restarts(it, "cilium")) {
-            steps[at] = restart.when("if pods answer from there, and their Services do not");
-        }
-        steps.retain(|it| !is_restart(it));
-    });
+    if replacement != Some("Cilium") || finding.remedy.steps.iter().all(|it| !restarts(it, "cilium")) {
+        finding.remedy.steps[at] = restart.when("if pods answer from there, and their Services do not");
+    }
+    finding.remedy.steps.retain(|it| !is_restart(it));
 }
 
 struct Proxy {

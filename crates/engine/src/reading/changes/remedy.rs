@@ -26,10 +26,8 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
         own.steps.iter().position(|it| is_same(it) && !is_editor(it) && !(it.acts_now() && sets_memory_limit(it)))
     {
         if first.restores().is_some() && !own.steps[at].acts_now() {
-            own.edit_steps(|steps| {
-                let rest = steps[at + 1..].iter().take_while(|it| it.is_continuation()).count();
-                steps[at..=at + rest].iter_mut().for_each(|it| *it = it.clone().restoring(Recorded::InObject));
-            });
+            let rest = own.steps[at + 1..].iter().take_while(|it| it.is_continuation()).count();
+            own.steps[at..=at + rest].iter_mut().for_each(|it| *it = it.clone().restoring(Recorded::InObject));
             own.summary = say!("roll back that change. Or, if it is intended: {}", own.summary);
         }
         return own;
@@ -48,7 +46,7 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
         return Remedy { summary, ..instead_of_cause(change, rollback, &own) };
     }
     // The rollback names the one place that these guess at.
-    own.edit_steps(|steps| steps.truncate(steps.iter().rposition(|it| !is_editor(it)).map_or(0, |at| at + 1)));
+    own.steps.truncate(own.steps.iter().rposition(|it| !is_editor(it)).map_or(0, |at| at + 1));
     let rest = rest.iter().cloned().map(Command::after_that);
     let steps = [first.clone().or_when("to roll back the change")].into_iter().chain(rest);
     Remedy { summary, ..own }.steps(steps.map(Command::of_history))

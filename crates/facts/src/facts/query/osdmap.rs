@@ -65,7 +65,6 @@ pub struct ClassUsage {
     pub kb_used: f64,
 }
 
-#[doc(hidden)]
 impl<'s> Facts<'s> {
     pub fn osdmap_settings(&self) -> Result<&'s OsdMapSettings, Gap> {
         self.get(Fact::Ceph { ns: self.cluster()?.ns.clone(), command: CephCommand::OsdDump })

@@ -239,7 +239,6 @@ pub struct VolumeDetails {
     pub cluster: Option<String>,
 }
 
-#[doc(hidden)]
 impl<'s> Facts<'s> {
     /// Unlike [`Self::osd_latencies`], which older captures have, it needs no exec of its own.
     pub fn osd_perf(&self) -> Result<&'s Vec<super::OsdLatency>, Gap> {

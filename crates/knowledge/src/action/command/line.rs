@@ -44,7 +44,6 @@ impl Command {
     }
 
     /// Its undecided preconditions that no plan can test.
-    #[doc(hidden)]
     pub fn conditions_for_person(&self) -> Vec<Text> {
         use Precondition::{HasRebooted, IsAbovePoolUse, IsNotBeingRepaired, IsNotInMaintenance};
         let Verdict::Unknown(all) = &self.verdict else { return Vec::new() };
@@ -56,7 +55,6 @@ impl Command {
     }
 
     /// The warning for a reader who does not see the step, if a precondition is false.
-    #[doc(hidden)]
     pub fn refusal(&self) -> Option<Text> {
         let Verdict::False(precondition) = &self.verdict else { return None };
         (!self.is_withdrawn()).then(|| match &self.precondition {

@@ -73,11 +73,9 @@ impl Fault {
             Self::NotEmpty => {
                 // A subPath hides what the volume holds, and the application starts empty.
                 let mut remedy = at.with_directory(fix);
-                remedy.edit_steps(|steps| {
-                    for step in steps.iter_mut() {
-                        *step = step.clone().or_when("if the application needs none of the files there");
-                    }
-                });
+                for step in remedy.steps.iter_mut() {
+                    *step = step.clone().or_when("if the application needs none of the files there");
+                }
                 (why, remedy)
             }
             Self::OpenToGroup => (why, at.patched(fix, &on_root_mismatch())),

@@ -86,7 +86,7 @@ pub(crate) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding
     let mut remedy = finding.remedy.clone();
     remedy.summary =
         say!("remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}", remedy.summary);
-    remedy.edit_steps(|steps| steps.insert(0, set_limit(cluster, None)));
+    remedy.steps.insert(0, set_limit(cluster, None));
     let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
     Finding { summary, remedy, ..finding }.inferred().evidence([set])
 }
