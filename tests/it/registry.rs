@@ -184,7 +184,8 @@ fn gaps_are_not_swallowed() {
     {
         // rustfmt wraps a chain of calls before each dot.
         for line in wrapped.replace_all(&code, ".").lines() {
-            let reads = line.contains("facts.") && !line.contains("settled()") && !line.contains("optional(");
+            let reads = line.contains("facts.")
+                && !["settled()", "optional(", "if_available("].iter().any(|it| line.contains(it));
             let drops = [".ok()", "is_err()", "is_ok()", "unwrap_or", "Err(_)"].iter().any(|word| line.contains(word));
             if reads && drops {
                 wrong.push(format!("{path}: {}", line.trim()));

@@ -7,7 +7,7 @@ pub(crate) mod wrong;
 use serde_json::Value;
 
 use self::Referent::{CsiDriver, CsiSecret, Named, SnapshotClass};
-pub(crate) use self::classes::{BETA_CLASS, BUCKET_PROVISIONER};
+pub(crate) use self::classes::BETA_CLASS;
 pub(crate) use self::wrong::{Flaw, Wrong, of_class, wrong};
 use crate::check::{ObjectRef, Text};
 use crate::facts::{Each, Facts, Gap, Kind, Select, Unknown, kinds};

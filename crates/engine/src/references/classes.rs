@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::wrong::{Candidate, Flaw, Reference, Verdict};
 use crate::action::{Mutation, Object};
+use crate::cluster::ceph::gateways::BUCKET_PROVISIONER;
 use crate::facts::{Facts, Select, both, kinds};
 use crate::objects::kube::{Claim, CsiDriver, StorageClass};
 use crate::objects::snapshot::SnapshotClass;
@@ -14,8 +15,6 @@ use crate::say;
 
 /// The deprecated annotation, which takes precedence over `storageClassName`.
 pub(crate) const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
-/// The end of the name of every bucket provisioner of Rook.
-pub(crate) const BUCKET_PROVISIONER: &str = "ceph.rook.io/bucket";
 /// At most so many classes are offered as the model of a missing one.
 const COPIED: usize = 2;
 

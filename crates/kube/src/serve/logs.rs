@@ -9,6 +9,7 @@ use super::resources::Target;
 use super::state::State;
 use super::{Asked, Server};
 use crate::facts::archive::LOG_BYTES;
+use crate::facts::file_errors;
 use crate::facts::{MALFORMED, NOT_CAPTURED};
 
 /// The client's log options.
@@ -82,6 +83,8 @@ pub fn writer(pod: &Value, container: &str, previous: bool) -> Result<String, St
 fn recorded(state: &State, target: &Target<'_>, container: &str, previous: bool) -> Result<Option<Vec<u8>>, String> {
     let (ns, pod) = (target.ns.as_deref().unwrap_or_default(), &target.name);
     let names: &[&str] = if previous { &["previous.log", "previous.insecure.log"] } else { &["current.log"] };
+    // Of an application, a capture has only the errors.
+    let names = [names, &[file_errors::name(previous)]].concat();
     let mut log = None;
     for name in names {
         let path = format!("namespaces/{ns}/pods/{pod}/{container}/{container}/logs/{name}");

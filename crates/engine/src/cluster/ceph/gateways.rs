@@ -6,10 +6,11 @@ use super::gateway_logs;
 use crate::facts::access_log::Request;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select};
-use crate::objects::kube::Pod;
-use crate::objects::kube::StorageClass;
+use crate::objects::kube::{Pod, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
-use crate::references::BUCKET_PROVISIONER as PROVISIONER;
+
+/// The end of the name of every bucket provisioner of Rook.
+pub(crate) const BUCKET_PROVISIONER: &str = "ceph.rook.io/bucket";
 
 /// The name of its CephObjectStore, if that belongs to this cluster.
 pub fn store_of<'s>(facts: &Facts<'s>, obc: &BucketClaim) -> Result<Option<&'s str>, Gap> {
@@ -47,5 +48,5 @@ pub(crate) fn requests<'s>(facts: &Facts<'s>) -> Result<Vec<Logged<'s>>, Gap> {
 }
 
 pub(crate) fn is_of_cluster(class: &StorageClass, ns: &str) -> bool {
-    class.parameters.get("objectStoreNamespace").map_or(class.provisioner.ends_with(PROVISIONER), |of| of == ns)
+    class.parameters.get("objectStoreNamespace").map_or(class.provisioner.ends_with(BUCKET_PROVISIONER), |of| of == ns)
 }

@@ -1,11 +1,12 @@
 //! PVCs that nothing provisions, because their StorageClass names the wrong driver, or is one for buckets.
 
 use crate::check::{Finding, Text};
+use crate::cluster::ceph::gateways::BUCKET_PROVISIONER;
 use crate::cluster::csi::events::pvcs_named;
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, kinds, optional};
 use crate::objects::kube::StorageClass;
-use crate::references::{self, BUCKET_PROVISIONER, Flaw, Referent, Wrong};
+use crate::references::{self, Flaw, Referent, Wrong};
 use crate::say;
 
 pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
