@@ -63,9 +63,11 @@ fn no_finding_moves_data_unless_it_fits() {
     let scenarios = DIAGNOSES.iter().map(|(name, it)| (*name, *it, tree as fn(&str) -> Tree));
     let all = scenarios.chain(CAPTURED.iter().map(|(name, it)| (name.as_str(), it, capture as fn(&str) -> Tree)));
     let all = Vec::from_iter(all.filter(|(_, it, _)| moving(it).next().is_some()));
-    let refused = support::in_parallel(&all, |(name, diagnosis, open)| {
-        let (tree, run) = (open(name), |tree: Tree| support::run(&support::bundle(tree)));
+    for (name, diagnosis, _) in &all {
         moving(diagnosis).for_each(|step| assert!(!step.movements().is_empty(), "{name}: {}", step.text));
+    }
+    let refused = support::in_parallel(&support::one_in(5, 0, all), |(name, _, open)| {
+        let (tree, run) = (open(name), |tree: Tree| support::run(&support::bundle(tree)));
         // Fewer replicas need no space.
         for step in moving(&run(without_ceph_maps(&tree))).filter(|it| !it.text.contains(" size ")) {
             let line = step.line();
@@ -93,7 +95,7 @@ fn no_finding_moves_data_unless_it_fits() {
         let refused = moving(&full).filter(|it| it.line().contains(REFUSED));
         refused.inspect(|it| assert!(!it.is_runnable() && !it.may_be_planned(), "{name}: {}", it.text)).count()
     });
-    assert!(refused.iter().sum::<usize>() > 15, "{refused:?}");
+    assert!(!support::IS_NIGHTLY || refused.iter().sum::<usize>() > 15, "{refused:?}");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use serde_json::json;
 
 use crate::double::{Act, Double, Fault, Faults};
 use crate::fixes::{Fixture, Ran, after, capture, tree};
-use crate::support::{in_every_format, in_parallel};
+use crate::support::{in_every_format, in_parallel, one_in};
 
 /// The ways to ask for a verdict. A new command fails here until it is listed.
 fn questions(object: &str, node: &str) -> Vec<String> {
@@ -63,7 +63,10 @@ fn waiting_request_gets_no_all_clear() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn critical_cause_without_a_plan_gets_no_all_clear() {
-    assert_no_all_clear(&Fixture::serve(capture("bucket-fills-the-osds")), &questions("pvc/files", "node1"));
+    assert_no_all_clear(
+        &Fixture::serve(capture("bucket-fills-the-osds")),
+        &one_in(3, 0, questions("pvc/files", "node1")),
+    );
 }
 
 #[test]

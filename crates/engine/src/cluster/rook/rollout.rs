@@ -40,9 +40,10 @@ pub(crate) fn is_only_cluster(facts: &Facts<'_>) -> Result<bool, Gap> {
     let own = facts.as_recorded(Facts::ceph_clusters)?;
     let all = match facts.namespace() {
         Some(_) => optional(facts.fresh().list::<CephCluster>(None, Select::all()))?,
-        None => Some(own),
+        None => None,
     };
-    Ok(all.is_some_and(|it| it.len() == 1))
+    // A denied list is no sign of a second one.
+    Ok(all.unwrap_or(own).len() == 1)
 }
 
 pub(crate) struct Replaced(Vec<Update>);
