@@ -1,6 +1,6 @@
 //! From a finding to a cluster that works again.
 //!
-//! A fix is a pure function from facts and a finding to a [`Plan`]: steps as data. The plan is shown (in a dialog, as a
+//! The planner is a pure function from facts and the chosen steps of a remedy to a [`Plan`]: steps as data. The plan is shown (in a dialog, as a
 //! [`preview`] for programs, or as a [`script`]), and only [`apply`] executes it: before each step it rechecks the [`condition`]s with fresh facts, and
 //! records the step and its outcome in the [`journal`]. Manual steps are a [`runbook`].
 
@@ -14,9 +14,10 @@ pub(crate) mod goal;
 pub mod hazard;
 pub mod journal;
 pub mod object;
+pub mod obstacle;
 pub(crate) mod outlook;
 mod pause;
-pub mod plans;
+pub(crate) mod planner;
 pub mod preview;
 pub mod propose;
 pub mod reach;
@@ -29,6 +30,7 @@ mod scheduling;
 pub mod script;
 pub(crate) mod trust;
 pub mod undo;
+mod warning;
 pub(crate) mod words;
 
 use std::collections::BTreeMap;
@@ -38,29 +40,29 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::check::{Check, Finding, Text};
+use crate::check::Text;
 use crate::diagnosis::Placed;
-use crate::facts::{Facts, Gap};
+use crate::facts::Facts;
 use crate::say;
 
 pub use condition::Condition;
 pub use object::Object;
+use obstacle::Obstacle;
+pub use warning::Warning;
 
-/// The input to a fix.
-pub struct Case<'c> {
+/// The input to the planner.
+pub(crate) struct Case<'c> {
     pub facts: &'c Facts<'c>,
-    pub check: &'static Check,
-    pub finding: &'c Finding,
+    pub placed: &'c Placed,
     /// Everything that was found, this finding among it.
     pub findings: &'c [Placed],
     /// Ceph flags that this tool's earlier fixes set and did not remove: `noout`, `noout osd.3`.
     pub flags_left: &'c [String],
     /// Observations recorded by earlier plans, and when first seen.
     pub sighted: &'c BTreeMap<String, Timestamp>,
+    /// Whether a person or a script runs the fix, and not `guard`.
+    pub is_watched: bool,
 }
-
-/// The fix of a check.
-pub type Fix = fn(&Case<'_>) -> Result<Proposal, Gap>;
 
 /// A fix's proposal.
 #[derive(Clone, Debug)]
@@ -68,9 +70,24 @@ pub enum Proposal {
     /// The tool can do this.
     Plan(Plan),
     /// Here a person must act, and why.
-    Guided(Text),
+    Manual(Obstacle),
     /// The observation is conclusive only if seen again later, so it is recorded.
     Later { seen: Vec<String>, why: Text },
+}
+
+impl Proposal {
+    pub(crate) fn refused(why: Text) -> Self {
+        Self::Manual(Obstacle::Refused(why))
+    }
+
+    /// Why it is no plan.
+    pub fn why(&self) -> Option<Text> {
+        match self {
+            Self::Plan(_) => None,
+            Self::Manual(obstacle) => Some(obstacle.text()),
+            Self::Later { why, .. } => Some(why.clone()),
+        }
+    }
 }
 
 /// How far a fix reaches.
@@ -105,7 +122,7 @@ pub struct Plan {
     /// Disruptions while it runs.
     pub interrupts: Vec<Text>,
     /// Warnings to read before confirming: what will revert it, what cannot be seen from here.
-    pub warnings: Vec<Text>,
+    pub warnings: Vec<Warning>,
     /// Preconditions for each step that changes something.
     pub guards: Vec<Condition>,
     pub steps: Vec<Step>,
@@ -160,13 +177,10 @@ impl Plan {
             hazards: Vec::new(),
         }
     }
-    pub fn interrupts(mut self, what: Text) -> Self {
-        self.interrupts.push(what);
-        self
-    }
-    pub fn warning(mut self, what: Text) -> Self {
-        self.warnings.push(what);
-        self
+    /// Adds a warning, unless it has it.
+    pub fn warn(&mut self, what: Text) {
+        let warning = Warning::Other(what);
+        self.warnings.extend((!self.warnings.contains(&warning)).then_some(warning));
     }
     pub fn guard(mut self, condition: Condition) -> Self {
         self.guards.push(condition);

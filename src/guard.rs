@@ -18,7 +18,6 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use crate::check::Check;
-use crate::fix::plans;
 use crate::fix::reach::Reach;
 use crate::lookup;
 
@@ -79,7 +78,7 @@ pub fn allowed(names: &[String]) -> anyhow::Result<Vec<&'static Check>> {
     let mut checks: Vec<&'static Check> = Vec::new();
     for name in names.iter().map(|name| name.trim()).filter(|name| !name.is_empty()) {
         let check = lookup::check(name)?;
-        match plans::reach(check) {
+        match check.cures.map(Reach::of) {
             None => bail!("{} has no fix that a program could make; see `kubectl rookdoctor explain {0}`", check.code),
             Some(Reach::Attended(why)) => bail!("the fix of {} needs a person who watches: {why}", check.code),
             Some(_) if checks.contains(&check) => {}

@@ -290,7 +290,7 @@ pub struct Fix {
     /// Make the change in this checkout's Helm values or manifests, and not in the cluster; never commits
     #[arg(long, value_name = "DIR", requires = "check", conflicts_with = "script")]
     pub repo: Option<PathBuf>,
-    /// Answer a question that only you can, such as maintenance=no or choice=2; repeat it for several. With several findings,
+    /// Answer a question that only you can, such as maintenance=no or choice=roll-back; repeat it for several. With several findings,
     /// write CODE:NAME=VALUE
     #[arg(long, value_name = "NAME=VALUE", value_parser = answer)]
     pub set: Vec<(String, String)>,

@@ -11,7 +11,6 @@ use serde::Serialize;
 use crate::check::{Area, Check};
 use crate::cli::Format;
 use crate::exit::Failed;
-use crate::fix::plans;
 use crate::lang::page::{Block, blocks};
 use crate::lang::{Lang, phrase};
 use crate::page::{Ink, Page};
@@ -63,7 +62,7 @@ fn entry(check: &Check, lang: Lang) -> Entry {
         area: check.area.prefix(),
         finds: finds(check, lang),
         reads: reads(check),
-        can_fix: plans::fix(check).is_some(),
+        can_fix: check.cures.is_some(),
     }
 }
 

@@ -13,7 +13,6 @@ use crate::checks::ceph::health_code;
 use crate::checks::ceph::owner;
 use crate::cli::Format;
 use crate::exit::Failed;
-use crate::fix::plans;
 use crate::knowledge::{Words, commands, health_message};
 use crate::lang::page::{Block, blocks};
 use crate::lang::{Lang, Text, phrase};
@@ -117,7 +116,7 @@ fn explained(check: &'static Check) -> Explained {
         explains: links(possible::effects(check)),
         symptom: check.is_symptom,
         about_sight: check.about_sight,
-        can_fix: plans::fix(check).is_some(),
+        can_fix: check.cures.is_some(),
     }
 }
 

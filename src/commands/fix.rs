@@ -10,7 +10,6 @@ mod offer;
 mod past;
 mod repo;
 mod retry;
-mod rollback;
 mod running;
 mod verdict;
 mod verify;
@@ -41,16 +40,15 @@ use crate::exit::{Exit, Failed};
 use crate::facts::Source;
 use crate::fix::dialog::{Context, manual};
 use crate::fix::goal::Goal;
-use crate::fix::hazard::Accept;
 use crate::fix::journal::{ClusterId, Journal, What};
-use crate::fix::plans;
-use crate::fix::propose::{comes_first, propose, roots};
+use crate::fix::obstacle::Obstacle;
+use crate::fix::propose::{Proposer, roots};
 use crate::fix::runbook::runbook;
 use crate::fix::script::{GOAL, commented};
-use crate::fix::{Plan, Proposal};
+use crate::fix::{Proposal, Warning};
 use crate::lang::{Lang, Text, phrase};
 use crate::lookup;
-use crate::operation::{Answers, can_apply, procedure};
+use crate::operation::{Answers, Choice, can_apply, procedure};
 use crate::report::ApiVersion;
 use crate::report::next::names;
 use crate::report::title::Title;
@@ -181,9 +179,12 @@ impl<'s> Session<'s> {
         }
     }
 
-    async fn propose(&self, diagnosis: &Diagnosis, placed: &Placed) -> Result<Proposal, Failed> {
-        let history = self.journal.history()?;
-        Ok(propose(self.fresh().as_ref(), diagnosis, placed, &history, self.cli.source.timeout).await)
+    /// The first of these choices that is not refused, or else the last.
+    async fn propose(&self, diagnosis: &Diagnosis, placed: &Placed, choices: &[Choice]) -> Result<Proposal, Failed> {
+        let (source, history, at_most) = (self.fresh(), &self.journal.history()?, self.cli.source.timeout);
+        let proposer = Proposer { source: source.as_ref(), diagnosis, placed, history, is_watched: true, at_most };
+        let proposal = or_interrupt(async { Ok(proposer.first(choices).await) }).await?;
+        Ok(proposal.unwrap_or_else(|| Proposal::Manual(Obstacle::of(&placed.finding))))
     }
 }
 
@@ -449,9 +450,11 @@ async fn one(
     let mut accepted = accepted(&answers)?;
     let goal = or_interrupt(async { Ok(session.goal(flags, diagnosis, placed).await) }).await?;
     let fault = (diagnosis, placed, goal.as_ref());
-    let rollback =
-        or_interrupt(async { Ok(rollback::plan(session, flags, diagnosis, placed, &answers).await) }).await?;
-    if rollback.is_none()
+    answers::check_choice(placed, &answers)?;
+    let first = Choice::first(placed, &answers, is_interactive(session, flags) || previews_dialog(session, flags));
+    let mut proposal = session.propose(diagnosis, placed, &first).await?;
+    let (mut needs, given, is_manual) = (None, answers.clone(), matches!(proposal, Proposal::Manual(_)));
+    if is_manual
         && flags.repo.is_none()
         && is_interactive(session, flags)
         && !answers.contains_key("choice")
@@ -459,13 +462,9 @@ async fn one(
     {
         return Ok(went);
     }
-    let (mut needs, given) = (None, answers.clone());
-    let mut proposal = match rollback {
-        Some(plan) => Proposal::Plan(plan),
-        None => or_interrupt(session.propose(diagnosis, placed)).await?,
-    };
-    let mut has_reason = plans::fix(placed.check).is_some();
-    if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
+    let has_refused =
+        !first.is_empty() && (placed.finding.remedy.fix == FixKind::Auto || answers.contains_key("choice"));
+    if is_manual && !has_refused {
         let mut guided = or_interrupt(guide(session, flags, fault, &mut answers, &mut accepted)).await?;
         while let Guided::Part(plan, last) = guided {
             match offer(session, flags, (diagnosis, placed), (plan, Extent::Part), (&answers, accepted.clone())).await?
@@ -476,21 +475,7 @@ async fn one(
             guided = or_interrupt(guide(session, flags, fault, &mut answers, &mut accepted)).await?;
         }
         match guided {
-            Guided::Proposed(mut proposed) => {
-                // Why the check's own fix has refused.
-                if let (Proposal::Plan(plan), Proposal::Guided(why)) = (&mut proposed, proposal)
-                    && has_reason
-                    && is_attended(plan)
-                    && ![
-                        say!("this needs human judgment"),
-                        say!("the cause is outside the pod, or unknown: a new pod may also fail"),
-                    ]
-                    .contains(&why)
-                {
-                    plan.warnings.insert(0, why);
-                }
-                (proposal, has_reason) = (proposed, true);
-            }
+            Guided::Proposed(proposed) => proposal = proposed,
             Guided::Needs(needed) => needs = Some(needed),
             Guided::Runbook | Guided::Part(..) => {}
             Guided::Stopped(why) => {
@@ -507,20 +492,18 @@ async fn one(
             }
         }
     }
-    let (plan, why) = match proposal {
-        Proposal::Plan(plan) => (Some(plan), None),
-        Proposal::Guided(why) => (None, has_reason.then_some(why)),
-        Proposal::Later { seen, why } => {
-            session.remember(diagnosis, seen)?;
-            (None, Some(why))
-        }
-    };
-    let Some(plan) = plan else {
+    if let Proposal::Later { seen, .. } = &proposal {
+        session.remember(diagnosis, seen.clone())?;
+    }
+    let Proposal::Plan(plan) = proposal else {
+        let manual = if let Proposal::Manual(Obstacle::Steps(manual)) = proposal { Some(manual) } else { None };
+        // The steps say so themselves.
+        let why = proposal.why().filter(|_| manual.is_none());
         let said = why.as_ref().map(Text::english).unwrap_or_default();
         let first = roots(diagnosis, placed).into_iter().filter(|root| !said.contains(root));
         let mut runbook = runbook(&placed.id, &placed.finding, diagnosis.cluster.as_ref(), why);
-        runbook.needs = needs;
-        runbook.before.splice(..0, first.map(comes_first));
+        (runbook.obstacle, runbook.needs) = (manual.filter(|_| !can_apply(placed)), needs);
+        runbook.before.splice(..0, first.map(|it| Warning::ComesFirst(it.to_owned())));
         let context = session.context(diagnosis, placed);
         session.print(&runbook, |it| match flags.dry_run {
             Some(_) if is_preview(session, flags) && !session.cli.output.verbose => {
@@ -538,8 +521,4 @@ async fn one(
         offer(session, flags, (diagnosis, placed), (plan, Extent::Whole(goal.as_ref())), (answers, accepted)).await?;
     // Without the answers it is a runbook, and has the exit status of one.
     Ok(if has_assumed { Went::ByHand } else { went })
-}
-
-fn is_attended(plan: &Plan) -> bool {
-    plan.hazards.iter().any(|it| it.accept == Accept::Unattended)
 }

@@ -9,7 +9,7 @@ use crate::check::{Area, Confidence};
 use crate::diagnosis::{Diagnosis, Placed, ask};
 use crate::facts::{Facts, Gap, Source};
 use crate::fix::outlook::outlook;
-use crate::operation::rollback_steps;
+use crate::operation::Choice;
 use crate::report::diff::Diff;
 use crate::report::{Report, headline};
 use crate::subject::Subject;
@@ -29,8 +29,8 @@ pub(super) async fn illustrate(source: &dyn Source, diagnosis: &Diagnosis, repor
             let planned = outlook(source, diagnosis, placed, report.diff.is_some(), timeout);
             report.planned = tokio::time::timeout(timeout, planned).await.unwrap_or_default();
             // The diff must be of the plan that the screen describes, which may restore another value than the check would set.
-            if let Some((_, steps)) =
-                rollback_steps(&placed.finding).filter(|_| report.planned.as_ref().is_some_and(|it| it.is_rollback))
+            if let Some(Choice { steps, .. }) =
+                Choice::rollback(&placed.finding).filter(|_| report.planned.as_ref().is_some_and(|it| it.is_rollback))
             {
                 let read =
                     |facts: &Facts<'_>| Diff::of_step(facts, &placed.finding, steps.first().map(|it| &it.command));

@@ -7,7 +7,6 @@ use super::rbac::found::{self, Found};
 use super::rbac::{comment, without};
 use crate::cli::{Cli, Format, Manifests, NO_LIMIT};
 use crate::exit::{Exit, Failed};
-use crate::fix::plans;
 use crate::guard::allowed;
 use crate::manifests::alerts::prometheus_rule;
 use crate::manifests::dashboard::dashboard;
@@ -113,7 +112,10 @@ fn about_guard(wanted: &Wanted, guarded: &Guarded) -> Vec<String> {
         places.cluster,
         codes.join(", ")
     )];
-    let asks = guarded.checks.iter().filter(|check| plans::reach(check).is_some_and(|reach| reach.asks_ceph()));
+    let asks = guarded
+        .checks
+        .iter()
+        .filter(|check| check.cures.map(crate::fix::reach::Reach::of).is_some_and(|reach| reach.asks_ceph()));
     let asks: Vec<&str> = asks.map(|check| check.code).collect();
     if !asks.is_empty() {
         about.push(format!(

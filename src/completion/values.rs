@@ -16,7 +16,6 @@ use crate::examples;
 use crate::facts::live::{Known, Options, connect, known};
 use crate::facts::{Answer, Fact, Kind, Source, Table, kinds};
 use crate::fix::journal::{Journal, Run};
-use crate::fix::plans;
 use crate::fix::reach::Reach;
 use crate::why::DAEMONS;
 use crate::why::target::Target;
@@ -139,16 +138,12 @@ fn fixable(typed: &str) -> Names {
     if !typed.is_empty() {
         return checks(typed);
     }
-    checks::ALL
-        .iter()
-        .filter(|it| plans::fix(it).is_some())
-        .map(|it| (it.code.to_owned(), it.name.to_owned()))
-        .collect()
+    checks::ALL.iter().filter(|it| it.cures.is_some()).map(|it| (it.code.to_owned(), it.name.to_owned())).collect()
 }
 
 /// Checks whose findings may be fixed unattended.
 fn guarded(_: &str) -> Names {
-    let may = |check: &&&Check| plans::reach(check).is_some_and(|reach| !matches!(reach, Reach::Attended(_)));
+    let may = |check: &&&Check| check.cures.map(Reach::of).is_some_and(|reach| !matches!(reach, Reach::Attended(_)));
     checks::ALL.iter().filter(may).map(|check| (check.code.to_owned(), check.name.to_owned())).collect()
 }
 

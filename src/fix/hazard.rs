@@ -9,15 +9,14 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::propose::Origin;
 use super::{Act, Object, Plan, Risk, pause};
 use crate::check::Text;
 use crate::clean::clean;
 use crate::cluster::kube::quantity;
 use crate::facts::{Facts, kinds};
 use crate::objects::rook::CephCluster;
-use crate::operation::CephChange;
 use crate::operation::fields::{changes, corrects_option, renamed};
+use crate::operation::{CephChange, Choice};
 use crate::say;
 
 /// The values of `--set accept=`.
@@ -121,9 +120,9 @@ impl Plan {
     }
 }
 
-/// Adds the risk and the hazards of each step. `writes` are those that it was made from. An error names a step that is no action.
-pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, (writes, origin): (&[&Mutation], Origin)) -> Result<(), Text> {
-    let (steps, is_rollback) = (plan.steps.clone(), matches!(origin, Origin::Rollback(_)));
+/// Adds the risk and the hazards of each step. An error names a step that is no action.
+pub(super) fn assess(facts: &Facts<'_>, plan: &mut Plan, choice: &Choice) -> Result<(), Text> {
+    let (steps, writes, is_rollback) = (plan.steps.clone(), choice.writes(), choice.restores().is_some());
     let is_action = |write| action::terms(&write, is_rollback).is_some();
     let has = |is: &dyn Fn(&Mutation) -> bool| writes.iter().any(|it| is(it) && is_action((*it).clone()));
     for (at, step) in steps.iter().enumerate() {

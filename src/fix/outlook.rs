@@ -5,16 +5,15 @@ use std::time::Duration;
 use super::apply::obstacles;
 use super::hazard::{self, Accept};
 use super::journal::History;
-use super::propose::{Origin, is_unread, propose, propose_operations};
+use super::obstacle::Obstacle;
+use super::propose::Proposer;
 use super::words::{self, Change};
-use super::{Act, Plan, Proposal, trust};
+use super::{Act, Plan, Proposal};
 use crate::check::{FixKind, Text};
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::facts::Source;
 use crate::lang::clauses;
-use crate::operation::{
-    Answers, Question, RemedyStep, Resolved, assumed, includes_rollback, procedure, resolve, rollback_steps,
-};
+use crate::operation::{Answers, Choice, Question, Resolved, assumed, procedure, resolve};
 use crate::report::planned::Planned;
 use crate::{plural, say};
 
@@ -27,29 +26,18 @@ pub(crate) async fn outlook(
     has_diff: bool,
     timeout: Duration,
 ) -> Option<Planned> {
-    let of_steps = async |steps: &[RemedyStep], origin| {
-        propose_operations(source, diagnosis, placed, (steps, origin), timeout).await
-    };
-    let (mut proposal, mut conditions, mut other_ways) = (None, Vec::new(), 0);
-    let mut is_described = true;
-    if let Some((recorded, steps)) =
-        rollback_steps(&placed.finding).filter(|(_, steps)| !includes_rollback(&placed.finding, &steps[0]))
-    {
-        proposal =
-            Some(of_steps(&steps, Origin::Rollback(recorded)).await).filter(|it| matches!(it, Proposal::Plan(_)));
-    }
-    let mut proposal = match proposal {
-        Some(rollback) => rollback,
-        None => propose(source, diagnosis, placed, &History::default(), timeout).await,
-    };
-    if matches!(proposal, Proposal::Guided(_)) && placed.finding.remedy.fix != FixKind::Auto {
+    let proposer =
+        Proposer { source, diagnosis, placed, history: &History::default(), is_watched: true, at_most: timeout };
+    let (mut conditions, mut other_ways, mut is_described) = (Vec::new(), 0, true);
+    let mut proposal = proposer.first(&Choice::first(placed, &Answers::new(), true)).await;
+    if matches!(proposal, None | Some(Proposal::Manual(_))) && placed.finding.remedy.fix != FixKind::Auto {
         let (procedure, mut answers) = (procedure(placed.check, &placed.finding), Answers::new());
         let steps = loop {
             let (name, value) = match resolve(&procedure, &answers)? {
                 Resolved::Ready { manual, typed, .. } if manual.is_empty() => break typed,
                 Resolved::Ask(Question::Choice(options)) if options.len() > 1 && has_diff => {
                     other_ways = options.len() - 1;
-                    ("choice".to_owned(), options[0].number.to_string())
+                    ("choice".to_owned(), options[0].choice.clone()?)
                 }
                 Resolved::Ask(question) => (question.name().to_owned(), assumed(&question)?),
                 _ => return None,
@@ -61,9 +49,9 @@ pub(crate) async fn outlook(
         let has_own =
             steps.iter().any(|it| it.command.precondition.is_some() && !it.completes && !it.command.is_continuation());
         is_described = !has_own || has_diff || answers.contains_key("maintenance");
-        proposal = of_steps(&steps, Origin::Remedy).await;
+        proposal = Some(proposer.propose(&Choice::of(placed, &steps)).await);
     }
-    match proposal {
+    match proposal? {
         Proposal::Plan(plan) => {
             let unmet = obstacles(source, diagnosis.cluster.as_ref()?, &plan.first_guards()).await;
             let descriptions =
@@ -75,7 +63,7 @@ pub(crate) async fn outlook(
                 is_rollback: plan.is_rollback(),
             })
         }
-        Proposal::Guided(why) if other_ways == 0 && !is_unread(&why) && why != trust::refusal() => {
+        Proposal::Manual(Obstacle::Refused(why)) if other_ways == 0 => {
             Some(Planned { descriptions: Vec::new(), obstacle: Some(why), is_rollback: false })
         }
         _ => None,

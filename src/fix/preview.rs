@@ -8,15 +8,13 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use similar::TextDiff;
 
-use super::dialog::{self, Context};
 use super::hazard::Hazard;
-use super::plans::of_operations::is_request;
-use super::{Act, Condition, Object, Plan, Risk, Step};
+use super::planner::object::is_request;
+use super::{Act, Condition, Object, Plan, Risk, Step, Warning};
 use crate::check::Text;
 use crate::cure::commands::{ceph_command, ceph_shell};
 use crate::diagnosis::owners::is_set_by_hand;
 use crate::facts::{Cluster, kinds};
-use crate::lang::Lang;
 use crate::objects::kube::Meta;
 use crate::operation::fields::changes;
 use crate::report::ApiVersion;
@@ -35,13 +33,10 @@ pub struct Shown {
     pub name: String,
     /// The problem.
     pub summary: String,
-    /// The same for people, in their language.
-    #[serde(skip)]
-    pub told: Text,
     pub does: Text,
     pub risk: Risk,
     pub interrupts: Vec<Text>,
-    pub warnings: Vec<Text>,
+    pub warnings: Vec<Warning>,
     pub steps: Vec<ShownStep>,
     /// Preconditions for each step that changes something.
     pub guards: Vec<Text>,
@@ -189,13 +184,8 @@ fn yaml(object: &Value) -> Option<String> {
     serde_saphyr::to_string(&crate::redact::value(object)).ok()
 }
 
-/// The page of a plan, with all its details.
-pub fn human(shown: &Shown, width: usize, lang: Lang) -> String {
-    dialog::plan::details(&Context::of_summary(&shown.told, width, lang), shown, None)
-}
-
 /// Plans say which object they change, and who will put it back.
-pub fn owners(plan: &Plan) -> Vec<Text> {
+pub fn owners(plan: &Plan) -> Vec<Warning> {
     let warning = |(object, whole, _)| {
         let owner = Object::owner_outside(whole)?;
         Some(say!(
@@ -204,7 +194,7 @@ pub fn owners(plan: &Plan) -> Vec<Text> {
             owner
         ))
     };
-    reverted(plan).filter_map(warning).collect()
+    reverted(plan).filter_map(warning).map(Warning::Reverted).collect()
 }
 
 /// The objects whose owner, if they have one, would revert the plan: each once, before and after its patch.

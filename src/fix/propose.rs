@@ -1,6 +1,5 @@
 //! From a finding to the proposal of its fix, and to what the journal says of it.
 
-use crate::check::{Confidence, FixKind, Severity};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -8,20 +7,20 @@ use serde_json::Value;
 
 use super::apply::unseen;
 use super::journal::{Begun, ClusterId, History};
-use super::plans::{self, known_cure, of_operations};
+use super::obstacle::Obstacle;
 use super::restart::READY_WITHIN;
 use super::review::review;
-use super::{Act, Case, Condition, Fix, Object, Plan, Proposal, Risk, Step, consumers, preview, trust};
+use super::{Act, Case, Condition, Object, Plan, Proposal, Risk, Step, Warning, consumers, planner, preview, trust};
+use crate::check::Severity;
 use crate::checks::net::attachment_missing;
 use crate::checks::node::memory_limit_too_small;
 use crate::diagnosis::{Diagnosis, Placed, Scope, ask};
 use crate::facts::{Facts, Gap, Source, both};
-use crate::lang::{Text, phrase};
 use crate::operation::fields::changes;
-use crate::operation::{Procedure, RemedyStep};
+use crate::operation::{Choice, Procedure};
 use crate::preflight::manifests::caused_by;
 use crate::say;
-use crate::shell::{Command, Recorded};
+use crate::shell::Command;
 
 impl ClusterId {
     /// The cluster that was diagnosed.
@@ -33,7 +32,7 @@ impl ClusterId {
     }
 }
 
-/// Proposes a fix for a finding, based on the source's current state.
+/// Proposes the fix that needs no answer, based on the source's current state.
 pub async fn propose(
     source: &dyn Source,
     diagnosis: &Diagnosis,
@@ -41,68 +40,89 @@ pub async fn propose(
     history: &History,
     at_most: Duration,
 ) -> Proposal {
-    propose_fix(source, diagnosis, (placed, plans::fix(placed.check)), history, at_most).await
+    Proposer { source, diagnosis, placed, history, is_watched: true, at_most }.automatic().await
 }
 
-/// As [`propose`], with `own` as the check's fix.
-pub(crate) async fn propose_fix(
-    source: &dyn Source,
-    diagnosis: &Diagnosis,
-    (placed, own): (&Placed, Option<Fix>),
-    history: &History,
-    at_most: Duration,
-) -> Proposal {
-    // A complete fix from the knowledge base is closer to the cause than the check's own fix.
-    let is_known = !placed.finding.remedy.changes.is_empty();
-    let fix = if is_known { Some(known_cure::plan as Fix) } else { own };
-    // The check's plan is for the check's remedy, not for that of a cause behind it. A probable cause
-    // leaves the plan and its guards in place, unless it comes with a proved remedy of its own.
-    let is_replaced = placed.finding.has_reason
-        && (placed.finding.explanation.confidence == Confidence::High || placed.finding.remedy.is_proved)
-        && placed.finding.remedy.fix == FixKind::Guided
-        && placed.finding.explanation.reason.as_ref().is_some_and(|reason| reason.id != placed.check.name);
-    let fix = fix.filter(|_| is_known || !is_replaced);
-    let Some(fix) = fix else {
-        return Proposal::Guided(say!("this needs human judgment"));
-    };
-    let id = ClusterId::of(diagnosis);
-    let (flags_left, sighted) = (history.flags_left(&id), history.sighted(&id, source.now()));
-    reviewed(source, diagnosis, placed, (&[], Origin::Remedy), at_most, |facts| {
-        fix(&Case {
-            facts,
-            check: placed.check,
-            finding: &placed.finding,
-            findings: &diagnosis.findings,
-            flags_left: &flags_left,
-            sighted: &sighted,
-        })
-    })
-    .await
+/// The one way from a choice to a plan that may be shown and applied.
+#[derive(Clone, Copy)]
+pub(crate) struct Proposer<'p> {
+    pub source: &'p dyn Source,
+    pub diagnosis: &'p Diagnosis,
+    pub placed: &'p Placed,
+    pub history: &'p History,
+    /// Whether a person or a script runs the fix, and not `guard`.
+    pub is_watched: bool,
+    pub at_most: Duration,
 }
 
-/// The reason why steps are taken.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Origin {
-    Remedy,
-    /// They complete what a person has just done by hand.
-    Person,
-    /// They restore the values from before the trigger.
-    Rollback(Recorded),
-}
+impl Proposer<'_> {
+    pub async fn automatic(self) -> Proposal {
+        let proposal = self.first(&Vec::from_iter(Choice::automatic(self.placed))).await;
+        proposal.unwrap_or_else(|| Proposal::Manual(Obstacle::of(&self.placed.finding)))
+    }
 
-/// Proposes the typed steps of a remedy as a plan.
-pub(crate) async fn propose_operations(
-    source: &dyn Source,
-    diagnosis: &Diagnosis,
-    placed: &Placed,
-    (steps, origin): (&[RemedyStep], Origin),
-    at_most: Duration,
-) -> Proposal {
-    reviewed(source, diagnosis, placed, (steps, origin), at_most, |facts| match origin {
-        Origin::Rollback(_) => of_operations::of_rollback(facts, &placed.finding, steps),
-        _ => of_operations::of_remedy(facts, placed.check, &placed.finding, steps),
-    })
-    .await
+    /// The first that is not refused, or else the last.
+    pub async fn first(self, choices: &[Choice]) -> Option<Proposal> {
+        let mut proposal = None;
+        for choice in choices {
+            if !matches!(proposal.insert(self.propose(choice).await), Proposal::Manual(_)) {
+                break;
+            }
+        }
+        proposal
+    }
+
+    pub async fn propose(self, choice: &Choice) -> Proposal {
+        self.reviewed(choice).await.unwrap_or_else(|gap| Proposal::Manual(Obstacle::Unread(unseen(&gap))))
+    }
+
+    async fn reviewed(self, choice: &Choice) -> Result<Proposal, Gap> {
+        let Self { source, diagnosis, placed, history, is_watched, at_most } = self;
+        let Some(cluster) = &diagnosis.cluster else { return Ok(Proposal::Manual(Obstacle::of(&placed.finding))) };
+        let id = ClusterId::of(diagnosis);
+        let (flags_left, sighted) = (&history.flags_left(&id), &history.sighted(&id, source.now()));
+        let proposed = ask(source, cluster, at_most, |facts| {
+            let case = Case { facts, placed, findings: &diagnosis.findings, flags_left, sighted, is_watched };
+            match both(planner::plan(&case, choice), consumers_work(facts, diagnosis, placed))? {
+                (Proposal::Plan(plan), work) => {
+                    let wait = work.map(|until| Step::wait(say!("wait until {}", until.text()), until, READY_WITHIN));
+                    review(facts, Some(&placed.finding), plan.steps(wait), choice)
+                }
+                (other, _) => Ok(other),
+            }
+        });
+        let mut plan = match proposed.await? {
+            Proposal::Plan(plan) => plan,
+            other => return Ok(other),
+        };
+        // A rollback is not among the steps that the check itself gives.
+        let steps = if choice.restores().is_some() { &[] } else { &choice.steps[..] };
+        if !choice.follows_person && !trust::is_independent(source, cluster, placed, (&plan, steps), at_most).await? {
+            return Ok(Proposal::Manual(Obstacle::Untrusted));
+        }
+        let scope = Scope {
+            namespace: Some(cluster.ns.clone()),
+            operator_namespace: Some(cluster.operator_ns.clone()),
+            cluster_name: Some(cluster.name.clone()),
+            timeout: at_most,
+            ..Scope::default()
+        };
+        let patched = plan.steps.iter().filter_map(|step| match &step.act {
+            Act::Patch { object, after, .. } => Some((object.known()?, after)),
+            _ => None,
+        });
+        for (check, finding) in caused_by(source, &scope, patched.collect()).await {
+            let why = say!("this change would cause {}: {}", check.code, finding.summary);
+            if finding.severity == Severity::Critical {
+                return Ok(Proposal::refused(why));
+            }
+            plan.warn(why);
+        }
+        let owners = preview::owners(&plan);
+        plan.warnings.extend(owners);
+        plan.warnings.extend(roots(diagnosis, placed).into_iter().map(|it| Warning::ComesFirst(it.to_owned())));
+        Ok(Proposal::Plan(plan))
+    }
 }
 
 /// The plan of a patch that no finding has proposed, with the hazards that it would have in any fix.
@@ -114,86 +134,8 @@ pub(crate) fn propose_patch(
 ) -> Result<Proposal, Gap> {
     let is_mild = changes(&[], before, after).iter().all(|it| memory_limit_too_small::is_mild(&object.kind, &it.path));
     let step = Step::new(say!("patch {}", object), Act::Patch { object, before: before.clone(), after: after.clone() });
-    let mut plan = Plan::new(step.does.clone(), Risk::Safe).step(step);
     let steps = Procedure::new(std::slice::from_ref(patch), |_| true).select(&[]);
-    of_operations::require_consent(&mut plan, &steps, |_| is_mild);
-    review(facts, None, plan, (&steps, Origin::Remedy))
-}
-
-/// The one way from a draft to a plan that may be shown and applied.
-async fn reviewed(
-    source: &dyn Source,
-    diagnosis: &Diagnosis,
-    placed: &Placed,
-    (steps, origin): (&[RemedyStep], Origin),
-    at_most: Duration,
-    draft: impl Fn(&Facts<'_>) -> Result<Proposal, Gap>,
-) -> Proposal {
-    let Some(cluster) = &diagnosis.cluster else { return Proposal::Guided(say!("this needs human judgment")) };
-    let unread = |gap| Proposal::Guided(unread(&unseen(&gap)));
-    let proposed =
-        ask(source, cluster, at_most, |facts| match both(draft(facts), consumers_work(facts, diagnosis, placed))? {
-            (Proposal::Plan(plan), work) => {
-                let wait = work.map(|until| Step::wait(say!("wait until {}", until.text()), until, READY_WITHIN));
-                review(facts, Some(&placed.finding), plan.steps(wait), (steps, origin))
-            }
-            (other, _) => Ok(other),
-        });
-    let mut plan = match proposed.await.unwrap_or_else(unread) {
-        Proposal::Plan(plan) => plan,
-        other => return other,
-    };
-    // A rollback is not among the steps that the check itself gives.
-    let steps = if matches!(origin, Origin::Rollback(_)) { &[] } else { steps };
-    match trust::is_independent(source, cluster, placed, (&plan, steps), at_most).await {
-        Ok(true) => {}
-        _ if origin == Origin::Person => {}
-        Ok(false) => {
-            return Proposal::Guided(trust::refusal());
-        }
-        Err(gap) => return unread(gap),
-    }
-    let scope = Scope {
-        namespace: Some(cluster.ns.clone()),
-        operator_namespace: Some(cluster.operator_ns.clone()),
-        cluster_name: Some(cluster.name.clone()),
-        timeout: at_most,
-        ..Scope::default()
-    };
-    let patched = plan.steps.iter().filter_map(|step| match &step.act {
-        Act::Patch { object, after, .. } => Some((object.known()?, after)),
-        _ => None,
-    });
-    for (check, finding) in caused_by(source, &scope, patched.collect()).await {
-        let why = say!("this change would cause {}: {}", check.code, finding.summary);
-        if finding.severity == Severity::Critical {
-            return Proposal::Guided(why);
-        }
-        plan.warnings.push(why);
-    }
-    let owners = preview::owners(&plan);
-    plan.warnings.extend(owners);
-    plan.warnings.extend(roots(diagnosis, placed).into_iter().map(comes_first));
-    Proposal::Plan(plan)
-}
-
-fn unread(what: &str) -> Text {
-    say!("data for the plan cannot be read: {}", what)
-}
-
-/// Whether this reason for a refusal says nothing about the cluster.
-pub(super) fn is_unread(why: &Text) -> bool {
-    why.template == unread("").template
-}
-
-/// The warning of a plan whose confirmation is also the judgment of this condition.
-pub(crate) fn only_if(condition: &Text) -> Text {
-    say!("confirm this only if its condition holds: {}", condition)
-}
-
-/// The condition of such a warning.
-pub(super) fn condition_of(warning: &Text) -> Option<Text> {
-    (warning.template == only_if(&phrase("")).template).then(|| Text { args: warning.args.clone(), ..say!("{}", "") })
+    review(facts, None, Plan::new(step.does.clone(), Risk::Safe).step(step), &Choice::new(&steps, |_| is_mild))
 }
 
 /// The condition that the pods and PVCs which a finding affects work again; `None` if it affects none.
@@ -212,15 +154,6 @@ pub fn roots<'d>(diagnosis: &'d Diagnosis, placed: &Placed) -> Vec<&'d str> {
         }
     }
     diagnosis.roots.iter().filter(|at| seen.contains(at)).map(|&at| diagnosis.findings[at].id.as_str()).collect()
-}
-
-/// To fix a symptom alone does not last.
-pub fn comes_first(root: &str) -> Text {
-    say!("{} causes this: fix that first, and this may go away", root)
-}
-
-pub(super) fn is_comes_first(text: &Text) -> bool {
-    text.template == comes_first("").template
 }
 
 /// The findings that go when this one is fixed.

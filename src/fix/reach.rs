@@ -1,8 +1,8 @@
-//! The maximum scope of a fix, known before any fault occurs so that someone can approve unattended fixes in advance. Each
-//! plan declares it in its `REACH` and stays within it.
+//! The maximum scope of a fix, known before any fault occurs so that someone can approve unattended fixes in advance.
 
 use super::gate::{Consent, unaccepted};
 use super::{Act, Plan, Risk};
+use crate::check::Action;
 use crate::facts::{Kind, kinds};
 
 /// Where something is read or changed.
@@ -36,6 +36,31 @@ pub enum Reach {
 pub type Change = (Kind, &'static str, &'static [&'static str], Where);
 
 impl Reach {
+    pub fn of(action: Action) -> Self {
+        const ADDRESSES: &[Change] = &[
+            (kinds::IP_POOL, "", &["get", "patch"], Where::Ground),
+            (kinds::IP_RESERVATION, "", &["get", "delete", "create"], Where::Ground),
+            (kinds::EVENT, "", &["create"], Where::Ground),
+        ];
+        match action {
+            Action::RestartNetworkPod => Self::OnePod { at: Where::Ground, asks_ceph: false },
+            Action::RestartOvs => Self::OnePod { at: Where::Ground, asks_ceph: true },
+            Action::RestartNodePlugin => Self::OnePod { at: Where::All, asks_ceph: false },
+            Action::RestartOperator => Self::OnePod { at: Where::OfOperator, asks_ceph: true },
+            Action::RestartCephDaemon => Self::OnePod { at: Where::All, asks_ceph: true },
+            Action::EnableApplication | Action::UnsetFlags => Self::Reversible { changes: &[], asks_ceph: true },
+            Action::ReleaseAddresses => Self::Reversible { changes: ADDRESSES, asks_ceph: false },
+            Action::RaiseMemoryLimit => Self::Attended("every daemon of a kind starts again"),
+            Action::ResumeReconcile => Self::Attended("the operator may restart any daemon"),
+            Action::SetToolboxImage => Self::Attended("whoever works in the toolbox loses the shell"),
+            Action::MoveCsiAddonsPorts => Self::Attended("the operator and all provisioners start again"),
+            Action::RemoveDefaultRoute => Self::Attended("every pod with that network is recreated"),
+            Action::DeleteWebhook => Self::Attended("whoever counts on the webhook must know that it is gone"),
+            Action::FailMgr => Self::Attended("a failover cannot be taken back"),
+            Action::ArchiveCrashes => Self::Attended("an archived report cannot be unarchived"),
+        }
+    }
+
     pub fn asks_ceph(self) -> bool {
         match self {
             Self::OnePod { asks_ceph, .. } | Self::Reversible { asks_ceph, .. } => asks_ceph,

@@ -2,13 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use rookdoctor_engine::hazards::takes_blank_disks;
+
 use super::condition::ceph::holds_nothing;
-use super::plans::restart_operator;
-use super::{Act, Case, Condition, Object, Step};
-use crate::check::{FixKind, Severity, Text};
+use super::{Act, Condition, Object, Step};
+use crate::check::Text;
 use crate::checks::opr::do_not_reconcile_left::waits;
 use crate::facts::{Facts, Gap, Select, Settled, both, kinds};
+use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, DisruptionBudget, Pod};
+use crate::objects::rook::Storage;
+use crate::overview::devices;
 use crate::say;
 
 /// The label of the pod of Rook's operator.
@@ -16,20 +20,6 @@ pub const OPERATOR_LABEL: &str = "app=rook-ceph-operator";
 
 /// A new pod has so long to become Ready: its image may have to be pulled.
 pub const READY_WITHIN: u64 = 600;
-
-/// Why a restart would not fix this finding, judging by the finding alone.
-pub fn in_vain(case: &Case<'_>) -> Option<Text> {
-    let by_hand = || say!("the cause is outside the pod, or unknown: a new pod may also fail");
-    mend_first(case).or_else(|| (case.finding.remedy.fix != FixKind::Auto).then(by_hand))
-}
-
-/// The finding to fix first: one that explains this one and would also break the new pod.
-pub fn mend_first(case: &Case<'_>) -> Option<Text> {
-    let this = case.findings.iter().find(|placed| std::ptr::eq(&placed.finding, case.finding))?;
-    let mut causes = this.causes.iter().filter_map(|(at, _)| case.findings.get(*at));
-    let cause = causes.find(|cause| cause.finding.severity > Severity::Info)?;
-    Some(say!("{} causes this: fix that first, and this clears on its own", cause.id))
-}
 
 /// Deletes a DaemonSet pod if it would come back unchanged, and waits for its replacement on that node. `None` if no label
 /// identifies its DaemonSet.
@@ -227,10 +217,7 @@ fn others(facts: &Facts<'_>, mut pods: Vec<&Pod>) -> Result<Vec<Step>, Gap> {
     let mut steps = Vec::new();
     let rows =
         facts.each(pods.iter().copied(), |facts, pod| facts.pods_where(&pod.metadata.namespace, &of_app(pod)))?;
-    if let Some(unknown) = rows.blind.into_iter().next() {
-        return Err(Gap::Unknown(unknown));
-    }
-    for (pod, rows) in rows.seen {
+    for (pod, rows) in rows.all()? {
         let name = &pod.metadata.name;
         let beside = rows.iter().filter(|row| row.name != *name && row.is_well()).count();
         let until = Condition::PodsWell {
@@ -289,10 +276,7 @@ pub fn operator_steps(facts: &Facts<'_>, ns: &str, label: &str) -> Result<Vec<St
         let pod = facts.pod(ns, &row.name)?;
         Ok((pod, take_away(facts, pod)?))
     })?;
-    if let Some(unknown) = pods.blind.into_iter().next() {
-        return Err(Gap::Unknown(unknown));
-    }
-    let steps = pods.seen.into_iter().flat_map(|(_, (pod, take_away))| {
+    let steps = pods.all()?.into_iter().flat_map(|(_, (pod, take_away))| {
         [take_away.guard(Condition::Quorum { without: Vec::new() }), wait_for_successor(pod, label)]
     });
     Ok(steps.collect())
@@ -302,6 +286,23 @@ pub fn operator_steps(facts: &Facts<'_>, ns: &str, label: &str) -> Result<Vec<St
 /// changes.
 pub fn reconcile_warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
     let cluster = facts.ceph_cluster()?;
-    let disks = restart_operator::disks(facts, &cluster.spec.storage)?;
+    let disks = disks(facts, &cluster.spec.storage)?;
     Ok(waits(cluster).into_iter().chain(disks).collect())
+}
+
+/// The disks that a reconcile may turn into OSDs. What is on them then cannot be brought back.
+fn disks(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Text>, Gap> {
+    if !takes_blank_disks(storage) {
+        return Ok(Vec::new());
+    }
+    let (blank, gap) = match devices::blank(facts).settled()? {
+        Ok((blank, gaps)) => (blank, !gaps.is_empty()),
+        Err(_) => (Vec::new(), true),
+    };
+    let mut warnings = vec![match gap {
+        true => say!("any selected blank disk becomes an OSD; which are blank is unknown"),
+        false => say!("any new blank disk that the CephCluster selects becomes an OSD"),
+    }];
+    warnings.extend((!blank.is_empty()).then(|| say!("known to be blank: {}", listed(blank))));
+    Ok(warnings)
 }

@@ -5,16 +5,15 @@ use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, CephTask, Mutation, Precondition};
 use rookdoctor_knowledge::hazard::Hazard as Harm;
 
-use super::hazard::{self, Accept};
+use super::hazard::{self, Accept, Source};
 use super::pause::{Pause, in_effect};
-use super::propose::Origin;
 use super::restart::reconcile_warnings;
 use super::{Act, Condition, Object, Plan, Proposal, Step};
 use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Cluster, Facts, Gap, kinds, optional};
 use crate::lang::listed;
-use crate::operation::{CephChange, RemedyStep};
+use crate::operation::{CephChange, Choice};
 use crate::overview::devices;
 use crate::products::ceph_csi::MANAGER;
 use crate::redact::REDACTED;
@@ -28,22 +27,26 @@ pub(super) fn review(
     facts: &Facts<'_>,
     finding: Option<&Finding>,
     mut plan: Plan,
-    (steps, origin): (&[RemedyStep], Origin),
+    choice @ Choice { steps, .. }: &Choice,
 ) -> Result<Proposal, Gap> {
-    if matches!(origin, Origin::Rollback(_)) {
+    if choice.restores().is_some() {
         // It shows how many mons a lower count would remove.
         optional(facts.ceph_status())?;
     }
-    if plan.steps.iter().any(|step| writes_withheld_value(&step.act)) {
-        return Ok(Proposal::Guided(say!("it would write a value that was withheld: run fix on the cluster itself")));
+    for command in steps.iter().map(|it| &it.command).filter(|it| choice.needs_reader(it)) {
+        let rule = say!("fix applies these steps only after a person has read them");
+        plan.add_hazard_of(Source::NeedsReader, Accept::Unattended, rule);
+        command.hazard().into_iter().for_each(|it| plan.add_harm(it, it.text()));
     }
-    let writes = Vec::from_iter(steps.iter().flat_map(|it| it.command.writes()));
-    if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(facts, &mut plan, (&writes, origin))) {
-        return Ok(Proposal::Guided(why));
+    if plan.steps.iter().any(|step| writes_withheld_value(&step.act)) {
+        return Ok(Proposal::refused(say!("it would write a value that was withheld: run fix on the cluster itself")));
+    }
+    if let Err(why) = can_complete(&plan).and_then(|()| hazard::assess(facts, &mut plan, choice)) {
+        return Ok(Proposal::refused(why));
     }
     for keeps in plan.steps.iter().filter_map(|step| protects_data(&step.act, facts.cluster().ok()?)) {
         if holds(facts, &keeps)? != Some(true) {
-            return Ok(Proposal::Guided(say!("it cannot be ruled out that {}", keeps.harm())));
+            return Ok(Proposal::refused(say!("it cannot be ruled out that {}", keeps.harm())));
         }
     }
     let movements = Vec::from_iter(steps.iter().flat_map(|it| it.command.movements()));
@@ -51,10 +54,10 @@ pub(super) fn review(
         && holds(facts, &fits)? != Some(true)
     {
         let unknown = || say!("it cannot be ruled out that {}", fits.harm());
-        return Ok(Proposal::Guided(obstacle(facts, &movements).unwrap_or_else(unknown)));
+        return Ok(Proposal::refused(obstacle(facts, &movements).unwrap_or_else(unknown)));
     }
     if let Some(why) = super::scheduling::review(facts, &mut plan)? {
-        return Ok(Proposal::Guided(why));
+        return Ok(Proposal::refused(why));
     }
     // The user may have given the values, or chosen a step that is refused.
     for precondition in steps.iter().filter_map(|it| action::preconditions(&it.command)).flatten() {
@@ -65,11 +68,11 @@ pub(super) fn review(
         };
         match optional(holds(facts, &precondition))?.flatten() {
             Some(true) => {}
-            Some(false) => return Ok(Proposal::Guided(precondition.harm())),
+            Some(false) => return Ok(Proposal::refused(precondition.harm())),
             None => plan.add_harm(harm, say!("it cannot be ruled out that {}", precondition.harm())),
         }
     }
-    if let Origin::Rollback(recorded) = origin {
+    if let Some(recorded) = choice.restores() {
         plan.does = rollback();
         plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));
         if recorded == Recorded::InLog {
@@ -77,7 +80,7 @@ pub(super) fn review(
         }
     } else if finding.is_some_and(|it| !it.has_reason) && steps.iter().any(|it| it.command.is_of_history()) {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));
-    } else if finding.is_some_and(|it| !is_confirmed(it, &plan)) {
+    } else if finding.is_some_and(|it| !is_confirmed(it, &plan, choice)) {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
     }
     let written = Vec::from_iter(plan.steps.iter().filter_map(|step| match &step.act {
@@ -98,7 +101,7 @@ pub(super) fn review(
             let harm = Precondition::OperatorCanStart.harm();
             match optional(operator_can_start(facts))?.flatten() {
                 Some(true) => {}
-                Some(false) => return Ok(Proposal::Guided(harm)),
+                Some(false) => return Ok(Proposal::refused(harm)),
                 None => plan.add_hazard(Accept::Irreversible, say!("it cannot be ruled out that {}", harm)),
             }
         }
@@ -106,17 +109,13 @@ pub(super) fn review(
         if written.iter().any(|it| it.name.starts_with(OPERATOR))
             && optional(holds(facts, &has_crds))? == Some(Some(false))
         {
-            return Ok(Proposal::Guided(has_crds.harm()));
+            return Ok(Proposal::refused(has_crds.harm()));
         }
         if optional(holds(facts, &Precondition::KeepsNodePlugins))?.flatten() != Some(true) {
             let effect = say!("it cannot be ruled out that {}", Precondition::KeepsNodePlugins.harm());
             plan.add_harm(Harm::StopIo, effect);
         }
-        for warning in reconcile_warnings(facts)? {
-            if !plan.warnings.contains(&warning) {
-                plan.warnings.push(warning);
-            }
-        }
+        reconcile_warnings(facts)?.into_iter().for_each(|it| plan.warn(it));
         if takes_blank_disks(&facts.ceph_cluster()?.spec.storage)
             && let Some((blank, _)) = optional(devices::blank(facts))?.filter(|(blank, _)| !blank.is_empty())
         {
@@ -158,18 +157,19 @@ pub(crate) fn is_established(finding: &Finding) -> bool {
 }
 
 /// Whether the state of the cluster shows the cause: in the evidence, or to the plan, which finds the named object absent.
-fn is_confirmed(finding: &Finding, plan: &Plan) -> bool {
+fn is_confirmed(finding: &Finding, plan: &Plan, choice: &Choice) -> bool {
     let quotes_state = finding.evidence.iter().any(|it| !it.source().is_message());
     let only_creates = plan.steps.iter().all(|step| matches!(step.act, Act::Create { .. } | Act::Wait { .. }));
-    let tests_state = plan.first_guards().iter().any(|it| {
-        matches!(
-            it,
-            Condition::StillDown { .. }
-                | Condition::LeaseStale { .. }
-                | Condition::NamespaceGone { .. }
-                | Condition::Leaked { .. }
-        )
-    });
+    let tests_state = choice.is_own
+        && plan.first_guards().iter().any(|it| {
+            matches!(
+                it,
+                Condition::StillDown { .. }
+                    | Condition::LeaseStale { .. }
+                    | Condition::NamespaceGone { .. }
+                    | Condition::Leaked { .. }
+            )
+        });
     is_established(finding) && (quotes_state || only_creates || tests_state)
 }
 

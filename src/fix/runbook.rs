@@ -4,7 +4,9 @@ use rookdoctor_knowledge::action::Mutation;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::Warning;
 use super::dialog::{self, Context};
+use super::obstacle::Manual;
 use crate::check::{Finding, Text};
 use crate::clean;
 use crate::facts::Cluster;
@@ -24,9 +26,12 @@ pub struct Runbook {
     pub summary: Text,
     /// Why the tool does not do it itself, where it could elsewhere.
     pub why_by_hand: Option<Text>,
+    /// What keeps a program from taking the steps. Absent if only an answer is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub obstacle: Option<Manual>,
     pub remedy: Text,
     /// Things to check first.
-    pub before: Vec<Text>,
+    pub before: Vec<Warning>,
     pub steps: Vec<Instruction>,
     pub stop_when: Vec<Text>,
     /// The answer that `fix` needs to apply the steps itself.
@@ -103,8 +108,9 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
         finding: id.to_owned(),
         summary: finding.summary.clone(),
         why_by_hand,
+        obstacle: None,
         remedy: finding.remedy.summary.clone(),
-        before,
+        before: before.into_iter().map(Warning::Other).collect(),
         steps: whole.map(|(line, step)| Instruction::new(line, step)).collect(),
         stop_when,
         needs: None,
@@ -120,17 +126,6 @@ fn can_affect_daemons(step: &Command, cluster: &Cluster) -> bool {
         })
     };
     !step.only_reads() && (step.writes().is_empty() || !step.writes().iter().all(is_elsewhere))
-}
-
-/// Whether a line without a declaration may change something: any but a single, plain read. Ask [`Command::effect`] instead.
-#[doc(hidden)]
-pub fn changes(command: &str) -> bool {
-    let words: Vec<&str> = command.split_whitespace().collect();
-    let is_read = match words[..] {
-        ["kubectl", "-n", _, verb, ..] | ["kubectl", verb, ..] => ["get", "describe", "logs", "wait"].contains(&verb),
-        _ => false,
-    };
-    command.contains([';', '&', '|', '$', '`', '\n']) || !(is_read || crate::reading::shows_what_is_read(command))
 }
 
 fn expect(effect: Effect) -> Text {
@@ -171,13 +166,5 @@ mod tests {
         let lines: Vec<&str> = page.lines().map(str::trim).collect();
         let step = ["1. disruptive; run it on w1", "if the host answers", "# systemctl restart kubelet"];
         assert!(lines.windows(3).any(|window| window == step), "{page}");
-    }
-
-    #[test]
-    fn an_undeclared_line_changes_unless_it_is_a_plain_read() {
-        assert!(!changes("kubectl -n a get pods -o wide"));
-        assert!(!changes("kubectl -n a exec deploy/rook-ceph-tools -- ceph osd tree"));
-        assert!(changes("kubectl -n a exec deploy/rook-ceph-tools -- ceph osd add-noout 1"));
-        assert!(changes("kubectl get pods -o name | xargs kubectl delete"));
     }
 }

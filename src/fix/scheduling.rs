@@ -31,7 +31,7 @@ pub(super) fn review(facts: &Facts<'_>, plan: &mut Plan) -> Result<Option<Text>,
         )));
     }
     if !judged.blind.is_empty() || judged.seen.iter().any(|(_, fits)| fits.is_none()) {
-        plan.warnings.push(say!("it could not be read whether the nodes have CPU and memory for the new pods"));
+        plan.warn(say!("it could not be read whether the nodes have CPU and memory for the new pods"));
     }
     Ok(None)
 }

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::Warning;
 use super::goal::Goal;
 use super::preview::commands;
 use super::{Act, Condition, Plan, pause};
@@ -45,7 +46,13 @@ fn steps(finding: &str, plan: &Plan, cluster: &Cluster, kubeconfig: Option<&str>
         &mut lines,
         "Made by `kubectl rookdoctor fix --script` from the cluster as it was then. Read it before you run it.",
     );
-    for text in plan.interrupts.iter().chain(&plan.warnings).chain(plan.hazards.iter().map(|it| &it.effect)) {
+    for text in plan
+        .interrupts
+        .iter()
+        .cloned()
+        .chain(plan.warnings.iter().map(Warning::text))
+        .chain(plan.hazards.iter().map(|it| it.effect.clone()))
+    {
         comment(&mut lines, &format!("! {}", text.english()));
     }
     lines.push("set -euo pipefail".into());

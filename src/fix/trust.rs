@@ -12,12 +12,11 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::{Act, Plan};
-use crate::check::{Answered, Finding, Text};
+use crate::check::{Answered, Finding};
 use crate::cluster::kube::namespaces::system_namespaces;
 use crate::diagnosis::{Placed, ask, id};
 use crate::facts::{Answer, Cluster, Cost, Fact, Facts, Gap, Reading, Source, Why, kinds};
 use crate::operation::RemedyStep;
-use crate::say;
 
 /// Whether the check finds the fault, and gives these steps, from the text that may steer this plan.
 pub(super) async fn is_independent(
@@ -35,7 +34,7 @@ pub(super) async fn is_independent(
     let own = steps
         .iter()
         .filter(|it| !placed.finding.has_reason && !it.command.is_of_history())
-        .filter_map(|it| placed.finding.remedy.steps.get(it.number - 1));
+        .filter_map(|it| placed.finding.remedy.steps.get(it.number.checked_sub(1)?));
     let is_same = |found: &Finding| {
         id(placed.check, found) == placed.id
             && own.clone().all(|step| found.remedy.steps.iter().any(|it| it.writes() == step.writes()))
@@ -44,13 +43,6 @@ pub(super) async fn is_independent(
         Ok(matches!((placed.check.run)(facts)?, Answered::Judged { findings, .. } if findings.iter().any(is_same)))
     })
     .await
-}
-
-/// The reason why a plan that depends on such text is left to a person.
-pub(crate) fn refusal() -> Text {
-    say!(
-        "without the Events and logs of applications, the cluster does not show this fault now; such text changes nothing outside its namespace"
-    )
 }
 
 /// The namespace of all writes, if there is one.

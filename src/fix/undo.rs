@@ -3,7 +3,7 @@
 use rookdoctor_knowledge::hazard::destructive::Destructive;
 
 use super::journal::{Run, Stand};
-use super::plans::of_operations::is_request;
+use super::planner::object::is_request;
 use super::{Act, Object, Plan, Risk, Step, pause};
 use crate::facts::kinds;
 use crate::say;

@@ -70,14 +70,8 @@ fn is_restart(object: &Object, before: &[Step]) -> bool {
 impl Change<'_> {
     pub fn text(&self) -> Text {
         match self {
-            Self::Edit { does, is_recreated: false, .. } if does.template != say!("patch {}", "").template => {
-                (*does).clone()
-            }
-            Self::Edit { object, before, after, is_recreated, .. } => {
-                let [before, after] = [(*before).clone(), after.clone()].map(redact::value);
-                let fields = Vec::from_iter(changes(&[], &before, &after).into_iter().map(|it| (it.path, it.after)));
-                edit(&object.to_string(), &fields, *is_recreated)
-            }
+            Self::Edit { does, is_recreated: false, .. } => (*does).clone(),
+            Self::Edit { object, before, after, .. } => of_patch(object, [before, after], true),
             Self::Restarts(pods) => restarts(pods),
             Self::Other(does) => (*does).clone(),
         }
@@ -96,6 +90,13 @@ impl Change<'_> {
     pub fn is_specific(&self) -> bool {
         !matches!(self, Self::Edit { .. }) || self.text() != self.short_text(false)
     }
+}
+
+/// It names the field and its value, if there is only one.
+pub(super) fn of_patch(object: &Object, states: [&Value; 2], is_recreated: bool) -> Text {
+    let [before, after] = states.map(|it| redact::value(it.clone()));
+    let fields = Vec::from_iter(changes(&[], &before, &after).into_iter().map(|it| (it.path, it.after)));
+    edit(&object.to_string(), &fields, is_recreated)
 }
 
 fn edit(object: &str, fields: &[(Vec<String>, &Value)], is_recreated: bool) -> Text {
@@ -202,7 +203,12 @@ pub(crate) fn conditions(steps: &[RemedyStep], answers: &Answers) -> Vec<Text> {
     for condition in own.chain(steps.iter().flat_map(|it| it.command.conditions_for_person())) {
         all.extend((!all.contains(&condition)).then_some(condition));
     }
-    if answers.contains_key("maintenance") && !all.iter().any(|it: &Text| it.english().contains("maintenance")) {
+    // The condition of a step that ends maintenance is that question.
+    let is_asked = |it: &RemedyStep| {
+        it.command.writes().iter().any(Mutation::ends_maintenance)
+            && !conditions(std::slice::from_ref(it), &Answers::new()).is_empty()
+    };
+    if answers.contains_key("maintenance") && !steps.iter().any(is_asked) {
         all.push(say!("if no maintenance is in progress"));
     }
     all

@@ -14,8 +14,7 @@ use crate::fix::Proposal;
 use crate::fix::apply::{permissions, refusals, unseen};
 use crate::fix::goal::Goal;
 use crate::fix::journal::{Begun, ClusterId, History, Run};
-use crate::fix::plans::unattended_fix;
-use crate::fix::propose::{begin, propose_fix};
+use crate::fix::propose::{Proposer, begin};
 use crate::fix::reach::needs_a_person;
 use crate::fix::review::{is_established, starts_reconcile};
 use crate::suppress;
@@ -111,10 +110,11 @@ impl Context<'_> {
 
     async fn planned(&self, fresh: &Live, diagnosis: &Diagnosis, placed: &Placed) -> Answer {
         let Some(cluster) = &diagnosis.cluster else { return Answer::Waits("there is no CephCluster".into()) };
-        let fix = unattended_fix(placed.check);
-        let plan = match propose_fix(fresh, diagnosis, (placed, fix), self.history, self.scope.timeout).await {
+        let (history, at_most) = (self.history, self.scope.timeout);
+        let proposer = Proposer { source: fresh, diagnosis, placed, history, is_watched: false, at_most };
+        let plan = match proposer.automatic().await {
             Proposal::Plan(plan) => plan,
-            Proposal::Guided(why) => return Answer::Left(why.english()),
+            Proposal::Manual(obstacle) => return Answer::Left(obstacle.text().english()),
             Proposal::Later { seen, why } => {
                 return Answer::Later { cluster: cluster.clone(), seen, why: why.english() };
             }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::{Manifest, RBAC, Wanted, namespace, pod, policy};
 use crate::check::Check;
-use crate::fix::plans;
+use crate::fix::reach::Reach;
 use crate::guard::book;
 use crate::guard::policy::{Hours, Policy};
 use crate::rbac::manifests::{Subject, granting};
@@ -30,7 +30,7 @@ pub fn objects(wanted: &Wanted, guarded: &Guarded) -> Vec<Manifest> {
     let plain = |object| Manifest { about: Vec::new(), object };
     let (into, ns) = (&wanted.into, &wanted.places.cluster);
     let subject = Subject::ServiceAccount { ns: into.clone(), name: NAME.into() };
-    let reaches: Vec<_> = guarded.checks.iter().filter_map(|check| plans::reach(check)).collect();
+    let reaches: Vec<_> = guarded.checks.iter().filter_map(|check| check.cures.map(Reach::of)).collect();
     let permissions = table::guard(&wanted.places, &reaches, guarded.dry_run);
     let mut all: Vec<Manifest> = wanted.create_namespace.then(|| plain(namespace(wanted))).into_iter().collect();
     all.push(plain(json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata(into, NAME),
@@ -104,7 +104,7 @@ fn args(wanted: &Wanted, guarded: &Guarded) -> Vec<String> {
     // No fix rests on the log of an application.
     args.push("--no-app-logs".into());
     args.extend(
-        (!guarded.checks.iter().any(|check| plans::reach(check).is_some_and(|it| it.asks_ceph())))
+        (!guarded.checks.iter().any(|check| check.cures.map(Reach::of).is_some_and(|it| it.asks_ceph())))
             .then(|| "--no-exec".into()),
     );
     args

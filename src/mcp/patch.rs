@@ -64,7 +64,7 @@ pub(crate) async fn check(reader: &Reader<'_>, scope: &Scope, arguments: &Argume
     let (removed, hazard) = (removed_items("", &before, &patch), step.unwrap_or(&proposed).hazard());
     let (hazards, is_accepted, refusal) = match proposal {
         Some(Proposal::Plan(plan)) => (plan.hazards.clone(), unaccepted(&plan, &Consent::default()).is_empty(), None),
-        Some(Proposal::Guided(why) | Proposal::Later { why, .. }) => (Vec::new(), false, Some(why.english())),
+        Some(other) => (Vec::new(), false, other.why().map(|it| it.english())),
         None => (Vec::new(), false, Some("its hazards could not be read".to_owned())),
     };
     let is_safe = is_accepted && step.is_some_and(Command::is_runnable) && only_raises_limits(&before, &patch);

@@ -10,8 +10,7 @@ use crate::say;
 
 /// The object with all its fields, or why it cannot be changed.
 pub(crate) fn read<'s>(facts: &Facts<'s>, object: &action::Object) -> Result<Result<(Kind, &'s Value), Text>, Gap> {
-    let mut all = kinds::ALL.iter().chain(kinds::ON_DEMAND).copied();
-    let Some(kind) = all.find(|it| action::Kind::named(&it.resource()) == object.kind) else {
+    let Some(kind) = kinds::of(object) else {
         return Ok(Err(say!("this needs human judgment")));
     };
     let whole = facts.whole(kind, &object.ns, &object.name)?;

@@ -4,17 +4,10 @@ use std::collections::BTreeMap;
 
 use rookdoctor_knowledge::action::Mutation;
 
-use super::{Operation, Procedure, RemedyStep, Resource};
+use super::{Choice, Procedure, RemedyStep};
 use crate::check::{Check, Confidence, Finding, FixKind};
 use crate::diagnosis::Placed;
-use crate::shell::{Command, Recorded};
-
-/// Checks whose own plan refuses for safety. `--yes` alone does not apply their commands, unless a more specific cause has
-/// replaced them.
-pub(crate) const OWN_GUARDS: &[&str] = &[
-    "ACC006", "NODE009", "NET002", "NET003", "NET004", "NET007", "NET008", "NET015", "NET016", "OVN002", "OVN003",
-    "OVN004", "OVN007", "OPR005", "OPR016", "OPR006", "CEPH010", "CEPH013", "CSI004", "CSI006", "CSI009", "IMG006",
-];
+use crate::shell::Command;
 
 /// The values of `--set`, and those typed at the prompt.
 pub(crate) type Answers = BTreeMap<String, String>;
@@ -22,7 +15,7 @@ pub(crate) type Answers = BTreeMap<String, String>;
 /// Something that only the user knows.
 #[derive(Clone, Debug)]
 pub(crate) enum Question {
-    /// `choice`: the numbers of the optional steps to take.
+    /// `choice`: the names of the optional steps to take.
     Choice(Vec<RemedyStep>),
     /// `maintenance`: `yes` or `no`.
     Maintenance,
@@ -44,7 +37,7 @@ impl Question {
 pub(crate) fn assumed(question: &Question) -> Option<String> {
     match question {
         Question::Maintenance => Some("no".to_owned()),
-        Question::Choice(options) if options.len() == 1 => Some(options[0].number.to_string()),
+        Question::Choice(options) if options.len() == 1 => options[0].choice.clone(),
         _ => None,
     }
 }
@@ -70,9 +63,7 @@ pub(crate) fn procedure(check: &Check, finding: &Finding) -> Procedure {
 }
 
 fn may_plan(check: &Check, finding: &Finding, command: &Command) -> bool {
-    // Only their own plans restart the pods of a network in order, and test that these get free addresses.
-    let needs_own_plan = ["NET007", "NET008", "NET016"].contains(&check.code);
-    may_apply(check, finding, command) || (command.may_be_planned() && !needs_own_plan)
+    is_unattended(check, finding, command) || command.may_be_planned()
 }
 
 /// Of the steps that a person must start, the next that `fix` can apply with one confirmation.
@@ -89,11 +80,11 @@ pub(crate) fn next_part(placed: &Placed, steps: &[RemedyStep], done: usize) -> V
 fn first_part(steps: &[RemedyStep], done: usize, is_typed: impl Fn(&RemedyStep) -> bool) -> &[RemedyStep] {
     let is_paused_before = |at: usize| {
         let (taken, _) = steps.split_at(at);
-        let mut pauses = taken.iter().filter(|step| step.command.operations().iter().any(Operation::pauses));
+        let mut pauses = taken.iter().filter(|step| step.command.writes().iter().any(Mutation::pauses));
         pauses.any(|pause| !taken.iter().any(|it| it.resumes(pause)))
     };
     let is_whole = |part: &[RemedyStep]| {
-        let mut ends = part.iter().filter(|step| step.command.operations().iter().any(Operation::ends_maintenance));
+        let mut ends = part.iter().filter(|step| step.command.writes().iter().any(Mutation::ends_maintenance));
         // A read between two changes, or a condition, is for a person to judge.
         let follows = |pair: &[RemedyStep]| {
             pair[1].number == pair[0].number + 1 && (pair[1].command.acts_now() || pair[1].command.is_continuation())
@@ -110,65 +101,27 @@ fn first_part(steps: &[RemedyStep], done: usize, is_typed: impl Fn(&RemedyStep) 
 /// The procedure for a checkout. A workload's setting waits only for a person to choose the time of a restart, as a commit does.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
     procedure_of(finding, &finding.remedy.steps, |it| {
-        if check.code == "NODE009" || it.corrects_setting() {
-            it.may_be_planned()
-        } else {
-            may_apply(check, finding, it)
-        }
+        let is_limit = |it: &Mutation| matches!(it, Mutation::Edit(_, edit) if edit.fields().iter().any(|(path, _)| path.contains(&"limits".into())));
+        is_unattended(check, finding, it)
+            || ((it.corrects_setting() || it.writes().iter().any(is_limit)) && it.may_be_planned())
     })
 }
 
-fn procedure_of(finding: &Finding, steps: &[Command], may_apply: impl Fn(&Command) -> bool) -> Procedure {
+fn procedure_of(finding: &Finding, steps: &[Command], is_planned: impl Fn(&Command) -> bool) -> Procedure {
     let remedy = &finding.remedy;
     let has_cause =
         remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
     Procedure::new(steps, |command| {
         // `--set` takes no name with a space.
         let can_be_answered = command.placeholders().iter().all(|name| !name.contains(' '));
-        has_cause && command.restores().is_none() && can_be_answered && may_apply(command)
+        has_cause && remedy.obstacle.is_none() && command.restores().is_none() && can_be_answered && is_planned(command)
     })
 }
 
-/// The patch that rolls back the trigger and the steps that complete it, if `fix` may plan them all.
-pub(crate) fn rollback_steps(finding: &Finding) -> Option<(Recorded, Vec<RemedyStep>)> {
-    let procedure = Procedure::new(&finding.remedy.steps, |it| it.may_be_applied() || it.may_be_planned());
-    let mut rest = procedure.steps().skip_while(|it| it.command.restores().is_none()).cloned();
-    let steps: Vec<RemedyStep> = rest.next().into_iter().chain(rest.take_while(|it| it.completes)).collect();
-    let recorded = steps.first()?.command.restores()?;
-    steps.iter().all(|it| !it.is_manual).then_some((recorded, steps))
-}
-
-/// Whether the remedy begins with a patch that sets all that this rollback sets, and more.
-pub(crate) fn includes_rollback(finding: &Finding, rollback: &RemedyStep) -> bool {
-    let steps = &finding.remedy.steps;
-    let first = steps.iter().find(|it| !it.only_reads() && !it.is_withdrawn()).filter(|it| it.may_be_planned());
-    let (Some([Mutation::Edit(object, own)]), [Mutation::Edit(restored, old)]) =
-        (first.map(Command::writes), rollback.command.writes())
-    else {
-        return false;
-    };
-    let (own, old) = (own.fields(), old.fields());
-    object == restored && own.len() > old.len() && old.iter().all(|it| own.contains(it))
-}
-
-/// Whether `--yes` alone may apply a command.
-pub(crate) fn may_apply(check: &Check, finding: &Finding, command: &Command) -> bool {
-    !command.operations().is_empty()
-        && !command.corrects_setting()
-        && command.operations().iter().all(|operation| match operation {
-            // An application's pod is restarted only if its volume is unusable.
-            Operation::Restart(pod) if check.code == "CSI024" && pod.resource == Resource::Pod => {
-                finding.objects.iter().any(|it| it.namespace == pod.ns && it.name == pod.name)
-            }
-            _ if !command.may_be_applied() => false,
-            // No plan of a check guards a StorageClass.
-            Operation::Recreate(..) => true,
-            // The plan of NODE009 is for a container that was killed, and it restarts mgrs too.
-            Operation::Edit(target, _) if check.code == "NODE009" && finding.detail.as_deref() == Some("mgr") => {
-                target.resource == Resource::CephCluster && finding.objects.iter().all(|it| it.kind != "Pod")
-            }
-            _ => !OWN_GUARDS.contains(&check.code) || finding.has_reason,
-        })
+/// Whether `--yes` alone applies a step. A check with an action of its own has judged when that is safe, so a person reads its other changes.
+pub(super) fn is_unattended(check: &Check, finding: &Finding, command: &Command) -> bool {
+    let is_withheld = check.cures.is_some_and(|it| !it.needs_only_answer()) && !finding.has_reason;
+    command.is_unattended() && (!is_withheld || matches!(command.writes(), [Mutation::Recreate(..)]))
 }
 
 /// Whether `fix` can apply a remedy, given answers to its questions.
@@ -176,15 +129,14 @@ pub(crate) fn can_apply(placed: &Placed) -> bool {
     let procedure = procedure(placed.check, &placed.finding);
     let is_typed = |chosen: &[usize]| procedure.select(chosen).first().is_some_and(|first| !first.is_manual);
     placed.finding.remedy.fix == FixKind::Auto
-        || rollback_steps(&placed.finding).is_some()
+        || Choice::rollback(&placed.finding).is_some()
         || is_typed(&[])
         || procedure.options().iter().any(|it| is_typed(&[it.number]))
 }
 
 /// Whether one of the steps that `fix` would apply ends a pause that none of them began.
 fn ends_maintenance(steps: &[RemedyStep]) -> bool {
-    let ends =
-        |step: &&RemedyStep| !step.is_manual && step.command.operations().iter().any(Operation::ends_maintenance);
+    let ends = |step: &&RemedyStep| !step.is_manual && step.command.writes().iter().any(Mutation::ends_maintenance);
     steps.iter().filter(ends).any(|step| !steps.iter().any(|earlier| step.resumes(earlier)))
 }
 
@@ -192,15 +144,10 @@ fn ends_maintenance(steps: &[RemedyStep]) -> bool {
 pub(crate) fn resolve(procedure: &Procedure, answers: &Answers) -> Option<Resolved> {
     let (required, options) = (procedure.select(&[]), procedure.options());
     let chosen: Vec<usize> = match (answers.get("choice"), &options[..]) {
-        (Some(numbers), [_, ..]) => {
-            let lettered = |letter: &str| {
-                ('a'..='z').zip(&options).find(|(it, _)| letter == it.to_string()).map(|(_, it)| it.number)
-            };
-            let find = |number: &str| {
-                let number = number.trim().parse().ok().or_else(|| lettered(number.trim()));
-                number.filter(|it| procedure.steps().any(|step| step.number == *it))
-            };
-            match numbers.split(',').map(find).collect() {
+        (Some(names), [_, ..]) => {
+            let find =
+                |name: &str| procedure.steps().find(|it| it.choice.as_deref() == Some(name.trim())).map(|it| it.number);
+            match names.split(',').map(find).collect() {
                 Some(chosen) => chosen,
                 None => return Some(Resolved::Invalid(Question::Choice(options))),
             }
@@ -277,13 +224,12 @@ mod tests {
             Command::changes("kubectl edit x").when("otherwise"),
         ];
         assert_eq!(resolved(&options, &[]), "ask choice");
-        assert_eq!(resolved(&options, &[("choice", "3")]), "invalid choice");
-        assert_eq!(resolved(&options, &[("choice", "c")]), "invalid choice");
-        assert_eq!(resolved(&options, &[("choice", "a")]), "ask node");
-        assert_eq!(resolved(&options, &[("choice", "1")]), "ask node");
-        assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1 --all")]), "invalid node");
-        assert_eq!(resolved(&options, &[("choice", "1"), ("node", "w1")]), "0 manual, 1 typed");
-        assert_eq!(resolved(&options, &[("choice", "2")]), "1 manual, 0 typed");
+        assert_eq!(resolved(&options, &[("choice", "1")]), "invalid choice");
+        assert_eq!(resolved(&options, &[("choice", "a")]), "invalid choice");
+        assert_eq!(resolved(&options, &[("choice", "set-a")]), "ask node");
+        assert_eq!(resolved(&options, &[("choice", "set-a"), ("node", "w1 --all")]), "invalid node");
+        assert_eq!(resolved(&options, &[("choice", "set-a"), ("node", "w1")]), "0 manual, 1 typed");
+        assert_eq!(resolved(&options, &[("choice", "manual-otherwise")]), "1 manual, 0 typed");
     }
 
     #[test]

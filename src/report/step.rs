@@ -29,6 +29,9 @@ pub struct Declaration {
     pub precondition: Option<String>,
     /// A hint on what to look for in its output, or a variant.
     pub note: Option<String>,
+    /// The name by which `fix --set choice=` takes this step, if it is optional.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub choice: Option<String>,
 }
 
 /// The kind of machine that a command is run on.
@@ -58,6 +61,7 @@ impl From<&Command> for Step {
             host,
             precondition: (!conditions.is_empty()).then(|| conditions.join("; ")),
             note: command.note.as_ref().map(sentence),
+            choice: command.choice().map(sentence),
         };
         Self { command: clean(&command.text, clean::COMMAND), declaration }
     }

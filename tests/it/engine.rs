@@ -246,6 +246,7 @@ const fn made_up(code: &'static str, area: Area, state: State, run: fn(&Facts<'_
         is_symptom: false,
         about_sight: false,
         is_risk: false,
+        cures: None,
         run,
     }
 }

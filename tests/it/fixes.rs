@@ -29,7 +29,6 @@ use std::time::{Duration, Instant};
 
 use rookdoctor::facts::Cluster;
 use rookdoctor::facts::archive::Tree;
-use rookdoctor::fix::plans;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -336,7 +335,7 @@ fn every_fix_that_is_killed_between_two_steps_is_finished() {
 fn every_fix_has_a_case() {
     let proven: Vec<&str> = cases().filter_map(|case| case.fix.split(' ').next()).collect();
     let unproven = rookdoctor::checks::ALL.iter().filter(|check| {
-        plans::fix(check).is_some() && !proven.contains(&check.code) && !["OSD011", "NET015"].contains(&check.code)
+        check.cures.is_some() && !proven.contains(&check.code) && !["OSD011", "NET015"].contains(&check.code)
     });
     assert_eq!(unproven.map(|check| check.code).collect::<Vec<_>>(), [] as [&str; 0]);
 }

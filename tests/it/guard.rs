@@ -11,7 +11,6 @@ use rookdoctor::diagnosis::Scope;
 use rookdoctor::facts::live::{Options, connect};
 use rookdoctor::fix::apply::Pace;
 use rookdoctor::fix::journal::Journal;
-use rookdoctor::fix::plans;
 use rookdoctor::fix::reach::{Reach, needs_a_person};
 use rookdoctor::guard::policy::{Hours, Policy};
 use rookdoctor::guard::watch::{Guard, Standing};
@@ -300,7 +299,7 @@ pub fn keeps_to_its_reach(journal: &Path, case: &str) {
     let run = &history.runs[0];
     let check = lookup::check(run.begun.finding.split('/').next().unwrap()).unwrap();
     // A plan from the knowledge files may belong to a check that has none of its own, and so no reach.
-    if plans::reach(check).is_some_and(|reach| !matches!(reach, Reach::Attended(_))) {
+    if check.cures.map(Reach::of).is_some_and(|reach| !matches!(reach, Reach::Attended(_))) {
         assert_eq!(needs_a_person(&run.begun.plan), None, "{case}");
     }
 }

@@ -14,7 +14,6 @@ use std::time::{Duration, Instant};
 
 use regex::Regex;
 use rookdoctor::checks;
-use rookdoctor::fix::plans;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -440,7 +439,7 @@ fn what_the_pages_list_is_complete() {
     let table = page.split("## What it can fix").nth(1).unwrap();
     let rows = table.lines().filter(|line| line.starts_with('|')).flat_map(|line| code.find_iter(line));
     let told: BTreeSet<&str> = rows.map(|found| found.as_str()).collect();
-    let fixes = checks::ALL.iter().filter(|check| plans::fix(check).is_some()).map(|check| check.code);
+    let fixes = checks::ALL.iter().filter(|check| check.cures.is_some()).map(|check| check.code);
     assert_eq!(told, fixes.collect(), "the table in docs/fix.md");
 }
 

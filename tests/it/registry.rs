@@ -7,7 +7,6 @@ use rookdoctor::check::FixKind;
 use rookdoctor::checks;
 use rookdoctor::diagnosis::{Placed, Status};
 use rookdoctor::facts::Row;
-use rookdoctor::fix::plans;
 use rookdoctor_engine::overview;
 use rookdoctor_engine::timeline;
 use rookdoctor_knowledge::state::State;
@@ -180,7 +179,7 @@ fn gaps_are_not_swallowed() {
     let (mut wrong, wrapped) = (Vec::new(), Regex::new(r"\n\s*\.").unwrap());
     let engine = ["checks", "cluster", "cure", "findings"].map(|it| format!("crates/engine/src/{it}"));
     for (path, code) in
-        engine.iter().map(String::as_str).chain(["src/fix/plans", "src/fix/condition"]).flat_map(sources)
+        engine.iter().map(String::as_str).chain(["src/fix/planner", "src/fix/condition"]).flat_map(sources)
     {
         // rustfmt wraps a chain of calls before each dot.
         for line in wrapped.replace_all(&code, ".").lines() {
@@ -270,7 +269,7 @@ fn findings_offer_what_there_is() {
     let mut wrong = BTreeSet::new();
     for placed in DIAGNOSES.iter().flat_map(|(_, diagnosis)| &diagnosis.findings) {
         let (check, remedy) = (placed.check, &placed.finding.remedy);
-        if remedy.fix == FixKind::Auto && plans::fix(check).is_none() && remedy.changes.is_empty() {
+        if remedy.fix == FixKind::Auto && check.cures.is_none() && remedy.changes.is_empty() {
             wrong.insert(format!("{} says auto and has no fix", check.code));
         }
         if remedy.fix != FixKind::Advice && remedy.commands().is_empty() {

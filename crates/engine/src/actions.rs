@@ -110,7 +110,7 @@ fn lowers_memory_limit(facts: &Facts<'_>, step: &Command) -> bool {
     let [Mutation::Edit(object, edit)] = step.writes() else { return false };
     let amount = |it: &Value| quantity::bytes(&quantity::text(it));
     edit.fields().iter().filter(|(path, _)| path.ends_with(&["limits".into(), "memory".into()])).any(|(path, new)| {
-        let old = object.target().and_then(|it| hazards::current(facts, step, Replaced::Field(&it, path)));
+        let old = hazards::current(facts, step, Replaced::Field(object, path));
         old.and_then(|it| amount(&it)).zip(amount(new)).is_some_and(|(old, new)| new < old)
     })
 }

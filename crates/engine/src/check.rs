@@ -1,5 +1,6 @@
 //! Checks and their findings.
 
+mod action;
 mod activity;
 pub(crate) mod confidence;
 mod explanation;
@@ -22,6 +23,7 @@ pub use crate::lang::Text;
 use crate::objects::kube::{Event, Meta, Pod};
 use crate::say;
 use crate::state::State;
+pub use action::Action;
 pub use activity::Activity;
 pub use explanation::{Alternative, Confidence, Explanation, Reason, RecentChange, RuledOut, Support};
 pub use source::Source;
@@ -45,6 +47,8 @@ pub struct Check {
     pub about_sight: bool,
     /// Warns of something harmless in itself that often accompanies a fault: `noout`, which people set first.
     pub is_risk: bool,
+    /// What `fix` does for a finding whose remedy is `auto`.
+    pub cures: Option<Action>,
     pub run: fn(&Facts<'_>) -> Result<Answered, Gap>,
 }
 
@@ -74,6 +78,7 @@ macro_rules! check {
         $(shows: $shown:ident,)?
         $(about_sight: $about_sight:literal,)?
         $(is_risk: $is_risk:literal,)?
+        $(cures: $action:ident,)?
     ) => {
         $(#[doc = $doc])+
         pub static CHECK: $crate::check::Check = $crate::check::Check {
@@ -81,6 +86,7 @@ macro_rules! check {
             $(state: $crate::state::State::$shown, is_symptom: true,)?
             $(about_sight: $about_sight,)?
             $(is_risk: $is_risk,)?
+            $(cures: Some($crate::check::Action::$action),)?
             ..$crate::check::Check {
                 code: $code,
                 name: $name,
@@ -91,6 +97,7 @@ macro_rules! check {
                 is_symptom: false,
                 about_sight: false,
                 is_risk: false,
+                cures: None,
                 run,
             }
         };

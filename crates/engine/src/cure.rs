@@ -15,4 +15,4 @@ pub(crate) mod refusal;
 pub(crate) mod restore;
 pub(crate) mod storage_class;
 pub(crate) mod taints;
-pub(crate) mod workloads;
+pub mod workloads;

@@ -4,13 +4,13 @@
 
 use serde_json::{Value, json};
 
-use crate::action::Mutation;
+use crate::action::{Mutation, Object};
 use crate::check::Remedy;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::{Facts, Gap, kinds};
 use crate::hazard::Replaced;
 use crate::objects::rook::{CephCluster, Storage};
-use crate::operation::{CephChange, Operation, Resource, Target};
+use crate::operation::{CephChange, Resource};
 use crate::overview::devices;
 use crate::products::charts::split_image;
 use crate::products::version::{image_version, parse_version};
@@ -49,17 +49,17 @@ pub fn effective(facts: &Facts<'_>, path: &[String], value: &Value) -> Value {
 
 /// The image that a step sets, if the daemons run it already.
 fn running_image<'c>(facts: &Facts<'_>, step: &'c Command) -> Option<&'c Value> {
-    let [Operation::Edit(_, edit)] = step.operations() else { return None };
+    let [Mutation::Edit(_, edit)] = step.writes() else { return None };
     let (_, image) = edit.fields().into_iter().find(|(path, _)| *path == CEPH_IMAGE)?;
     is_running(image.as_str()?, facts.ceph_cluster().ok()?).then_some(image)
 }
 
-fn field(facts: &Facts<'_>, target: &Target, path: &[String]) -> Option<Value> {
-    let object = match (target.resource, facts.whole(kinds::of_target(target), &target.ns, &target.name)) {
+fn field(facts: &Facts<'_>, target: &Object, path: &[String]) -> Option<Value> {
+    let object = match (target.resource(), facts.whole(kinds::of(target)?, &target.ns, &target.name)) {
         (_, Ok(Some(whole))) => whole.clone(),
-        (Resource::CephCluster, _) => json!({"spec": facts.ceph_cluster().ok()?.spec.all}),
-        (Resource::CephBlockPool, _) => return pool_field(facts, &target.name, path.last()?),
-        (Resource::StorageClass, _) => {
+        (Some(Resource::CephCluster), _) => json!({"spec": facts.ceph_cluster().ok()?.spec.all}),
+        (Some(Resource::CephBlockPool), _) => return pool_field(facts, &target.name, path.last()?),
+        (Some(Resource::StorageClass), _) => {
             let class = facts.storage_classes().ok()?.iter().find(|it| it.metadata.name == target.name)?;
             json!({"parameters": class.parameters})
         }

@@ -256,6 +256,13 @@ pub struct Each<O, T> {
     pub blind: Vec<Unknown>,
 }
 
+impl<O, T> Each<O, T> {
+    /// An error unless every read has succeeded.
+    pub fn all(self) -> Result<Vec<(O, T)>, Gap> {
+        self.blind.into_iter().next().map_or(Ok(self.seen), |it| Err(Gap::Unknown(it)))
+    }
+}
+
 /// At most this many objects are opened per check and kind of fact.
 pub const OPEN_AT_MOST: usize = 32;
 

@@ -28,4 +28,4 @@ pub mod redact;
 pub mod withhold;
 pub mod yaml;
 
-use rookdoctor_knowledge::{knowledge, lang, operation, say, shell};
+use rookdoctor_knowledge::{knowledge, lang, say, shell};

@@ -29,6 +29,7 @@ pub use self::caveats::caveats;
 pub use self::check::{State, check};
 use self::check::{Verdict, trusted};
 use self::command::Command;
+pub use self::command::ROLL_BACK;
 use self::hazard::of_write as hazard;
 pub use self::movement::Movement;
 pub use self::mutation::{CephTask, Mutation, Pods};
@@ -37,6 +38,7 @@ pub(crate) use self::parse::parse;
 pub use self::precondition::{Precondition, Scope};
 pub use self::render::CephShell;
 use self::render::line;
+pub use self::role::{Role, of as role};
 pub use self::upgrade::Upgrade;
 use crate::quoting::placeholder;
 

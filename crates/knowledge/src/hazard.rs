@@ -7,8 +7,9 @@ use serde::Deserialize;
 use serde_json::Value;
 
 pub use self::safeguards::{Safeguard, of_field};
+use crate::action::Object;
 use crate::lang::Text;
-use crate::operation::{CephChange, Target};
+use crate::operation::CephChange;
 use crate::say;
 
 /// From the worst to the mildest.
@@ -68,10 +69,10 @@ impl Hazard {
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Replaced<'o> {
-    Field(&'o Target, &'o [String]),
+    Field(&'o Object, &'o [String]),
     Ceph(&'o CephChange),
     /// The pod template that a rollback restores. It is known only if that is safe.
-    Template(&'o Target),
+    Template(&'o Object),
 }
 
 /// Looks up a current value: null if it is not set, `None` if it is not known.

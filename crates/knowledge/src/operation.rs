@@ -1,4 +1,4 @@
-//! The writes that `fix` applies, as its plans take them. They come from the actions of a remedy.
+//! The parts of a write: the kinds of objects, their edits, and the commands of Ceph.
 
 pub mod allowlist;
 mod ceph;
@@ -7,7 +7,7 @@ use serde_json::Value;
 
 pub use self::ceph::CephChange;
 
-/// The kinds of object that an operation can name.
+/// The kinds that `fix` changes for any remedy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Resource {
     Node,
@@ -68,28 +68,6 @@ pub fn is_stateless_daemon(name: &str) -> bool {
     ["rook-ceph-mds-", "rook-ceph-rgw-"].iter().any(|it| name.starts_with(it))
 }
 
-/// An object by name.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Target {
-    pub resource: Resource,
-    /// Empty for cluster-scoped kinds.
-    pub ns: String,
-    pub name: String,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Operation {
-    Edit(Target, Edit),
-    /// Deletes a pod that its owner recreates, or the pods of a workload.
-    Restart(Target),
-    /// Gives a workload its previous image or pod template.
-    RollBack(Target),
-    Create(Target, Value),
-    /// Deletes a StorageClass, whose parameters are immutable, and creates it again with this merge patch.
-    Recreate(Target, Value),
-    Ceph(CephChange),
-}
-
 /// A change to one object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
@@ -107,38 +85,6 @@ pub enum Edit {
         name: String,
         patch: Value,
     },
-}
-
-impl Operation {
-    /// Whether it stops something that must be started again. A mon is scaled to 0 for good, so that Rook replaces it.
-    pub fn pauses(&self) -> bool {
-        match self {
-            Self::Edit(target, Edit::Scale(0)) => !target.name.starts_with("rook-ceph-mon-"),
-            Self::Edit(_, Edit::Cordon(true)) | Self::Ceph(CephChange::Flag { set: true, .. }) => true,
-            _ => false,
-        }
-    }
-
-    /// Whether it starts again what an earlier operation has stopped.
-    pub fn resumes(&self, earlier: &Self) -> bool {
-        match (earlier, self) {
-            (Self::Edit(stopped, Edit::Scale(0)), Self::Edit(target, Edit::Scale(1..)))
-            | (Self::Edit(stopped, Edit::Cordon(true)), Self::Edit(target, Edit::Cordon(false))) => stopped == target,
-            (Self::Ceph(CephChange::Flag { set: true, flag, of }), Self::Ceph(unset)) => {
-                *unset == CephChange::Flag { set: false, flag: flag.clone(), of: of.clone() }
-            }
-            _ => false,
-        }
-    }
-
-    /// Whether it ends something that people set up for maintenance.
-    pub fn ends_maintenance(&self) -> bool {
-        matches!(
-            self,
-            Self::Edit(_, Edit::Scale(1..) | Edit::Cordon(false))
-                | Self::Ceph(CephChange::Flag { set: false, .. } | CephChange::MarkIn(_) | CephChange::Joinable(_))
-        )
-    }
 }
 
 impl Edit {

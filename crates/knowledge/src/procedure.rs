@@ -1,8 +1,8 @@
 //! The steps of a remedy that change something, in branches. A branch is taken whole or not at all.
 
-use crate::action::command::Order;
-use crate::operation::Operation;
-use crate::shell::{Command, Effect, RunsOn};
+use crate::action::Mutation;
+use crate::action::command::{Order, choices};
+use crate::shell::{Command, RunsOn};
 
 #[derive(Clone, Debug)]
 pub struct Procedure {
@@ -13,6 +13,8 @@ pub struct Procedure {
 pub struct Step {
     /// Its number in the runbook.
     pub number: usize,
+    /// The name by which it is chosen.
+    pub choice: Option<String>,
     pub command: Command,
     /// Whether a person runs it.
     pub is_manual: bool,
@@ -21,26 +23,22 @@ pub struct Step {
 }
 
 impl Step {
-    fn is_optional(&self) -> bool {
-        self.command.precondition.is_some() || self.command.effect == Effect::Destroys
-    }
-
     /// Whether it starts again what an earlier step has stopped.
     pub fn resumes(&self, earlier: &Self) -> bool {
-        earlier.number < self.number && earlier.command.operations().iter().any(|pause| self.ends(pause))
+        earlier.number < self.number && earlier.command.writes().iter().any(|pause| self.ends(pause))
     }
 
-    fn ends(&self, pause: &Operation) -> bool {
-        self.command.operations().iter().any(|it| it.resumes(pause))
+    fn ends(&self, pause: &Mutation) -> bool {
+        self.command.writes().iter().any(|it| it.resumes(pause))
     }
 }
 
 impl Procedure {
-    /// `may_apply` tells which of the typed commands a program may run.
-    pub fn new(commands: &[Command], may_apply: impl Fn(&Command) -> bool) -> Self {
+    /// `is_planned` tells which of the typed commands a program may run.
+    pub fn new(commands: &[Command], is_planned: impl Fn(&Command) -> bool) -> Self {
         let mut branches: Vec<Vec<Step>> = Vec::new();
         let mut can_continue = false;
-        for (at, command) in commands.iter().enumerate() {
+        for ((at, command), choice) in commands.iter().enumerate().zip(choices(commands)) {
             let order = command.order();
             if command.only_reads() {
                 can_continue &= order != Order::Option;
@@ -50,8 +48,8 @@ impl Procedure {
             // A read between two changes is a wait or a test, whose result a person must see.
             let needs_judgment = completes && (order == Order::NextWhen || commands[at - 1].only_reads());
             let is_typed = !command.writes().is_empty() && command.runs_on == RunsOn::Workstation;
-            let is_manual = needs_judgment || !is_typed || command.is_untrusted() || !may_apply(command);
-            let step = Step { number: at + 1, command: command.clone(), is_manual, completes };
+            let is_manual = needs_judgment || !is_typed || command.is_untrusted() || !is_planned(command);
+            let step = Step { number: at + 1, choice, command: command.clone(), is_manual, completes };
             match branches.last_mut() {
                 Some(branch) if completes => branch.push(step),
                 _ => branches.push(vec![step]),
@@ -68,7 +66,7 @@ impl Procedure {
     /// The first step of each branch that the user may choose.
     pub fn options(&self) -> Vec<Step> {
         let firsts = self.branches.iter().map(|branch| &branch[0]);
-        firsts.filter(|it| it.is_optional() && !it.command.is_withdrawn()).cloned().collect()
+        firsts.filter(|it| it.command.is_optional() && !it.command.is_withdrawn()).cloned().collect()
     }
 
     /// The required branches, those with one of the chosen steps, and the steps that resume what these pause.
@@ -79,7 +77,9 @@ impl Procedure {
         let mut is_taken = false;
         for branch in &self.branches {
             let completes = is_taken && branch[0].command.order() == Order::Completion;
-            is_taken = completes || !branch[0].is_optional() || branch.iter().any(|step| chosen.contains(&step.number));
+            is_taken = completes
+                || !branch[0].command.is_optional()
+                || branch.iter().any(|step| chosen.contains(&step.number));
             for step in branch {
                 let resumes =
                     steps.iter().any(|pause| step.resumes(pause) && !steps.iter().any(|it| it.resumes(pause)));
@@ -95,7 +95,7 @@ impl Procedure {
             }
         }
         let stays_paused = steps.iter().enumerate().any(|(at, step)| {
-            let mut pauses = step.command.operations().iter().filter(|it| it.pauses());
+            let mut pauses = step.command.writes().iter().filter(|it| it.pauses());
             !step.is_manual
                 && pauses.any(|pause| !steps[at + 1..].iter().any(|later| later.ends(pause)))
                 && steps[at..].iter().all(|later| !later.is_manual)

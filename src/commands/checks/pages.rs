@@ -10,7 +10,6 @@ use super::markdown::{declared, line, lines};
 use crate::check::{Area, Check};
 use crate::checks::{ALL, RETIRED};
 use crate::commands::diagnose::replace;
-use crate::fix::plans;
 use crate::report::tested;
 
 /// Name and text of every file. `docs/checks/` is a copy of them.
@@ -50,7 +49,7 @@ pub(super) fn write(directory: &Path) -> anyhow::Result<usize> {
 /// The page of one check. What to do comes first: who follows a link has the fault already.
 fn page(check: &Check) -> String {
     let mut text = format!("# {} {}\n", check.code, check.name);
-    if plans::fix(check).is_some() {
+    if check.cures.is_some() {
         let code = check.code;
         line(&mut text, format_args!("\nThe tool can fix it, where that is safe: `kubectl rookdoctor fix {code}`"));
     }

@@ -1,15 +1,16 @@
-//! Assigns each `--set` to one finding. `choice=1` means another step for each, and nobody has seen a finding that appears later.
+//! Assigns each `--set` to one finding. An answer may mean something else for each, and nobody has seen a finding that appears later.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::anyhow;
 use clap::ValueEnum;
 
+use crate::clean::{self, clean};
 use crate::diagnosis::Placed;
 use crate::exit::Failed;
 use crate::fix::hazard::Accept;
 use crate::lang::{Text, listed};
-use crate::operation::Answers;
+use crate::operation::{Answers, choice};
 use crate::say;
 
 #[derive(Default)]
@@ -57,4 +58,16 @@ pub(super) fn accepted(answers: &Answers) -> Result<BTreeSet<Accept>, Failed> {
         })
     };
     answers.get("accept").into_iter().flat_map(|names| names.split(',')).map(parse).collect()
+}
+
+/// An error unless each name in `choice=` is that of a step. A number could come to mean another.
+pub(super) fn check_choice(placed: &Placed, answers: &Answers) -> Result<(), Failed> {
+    let names = choice::names(placed);
+    let mut given = answers.get("choice").into_iter().flat_map(|it| it.split(',')).map(str::trim);
+    let Some(unknown) = given.find(|it| !names.iter().any(|name| name == it)) else { return Ok(()) };
+    let expected = match &names[..] {
+        [] => format!("the fix of {} has no choices", placed.id),
+        names => format!("choose by name: {}", names.join(" or ")),
+    };
+    Err(Failed::usage(anyhow!("--set choice={unknown} is not valid here; {}", clean(&expected, clean::SENTENCE))))
 }

@@ -19,9 +19,8 @@ use crate::fix::apply::unseen;
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
 use crate::fix::journal::{ClusterId, Run};
-use crate::fix::propose::{Origin, propose_operations};
 use crate::fix::{Act, Condition, Proposal, undo};
-use crate::operation::{Answers, CephChange, RemedyStep, procedure};
+use crate::operation::{Answers, CephChange, Choice, RemedyStep, procedure};
 use crate::say;
 
 /// So far below the ratio the OSDs must be, or the next writes would fill them again.
@@ -91,24 +90,22 @@ async fn raise_and_restore(
     if raise.is_manual || raised <= ratio {
         return Ok(None);
     }
-    let timeout = session.cli.source.timeout;
-    let plan = async |step: &RemedyStep, origin| {
-        let steps = (std::slice::from_ref(step), origin);
-        or_interrupt(async {
-            Ok(propose_operations(session.fresh().as_ref(), diagnosis, placed, steps, timeout).await)
-        })
-        .await
+    let plan = async |step: &RemedyStep, follows_person| {
+        let mut choice = Choice::of(placed, std::slice::from_ref(step));
+        choice.follows_person = follows_person;
+        session.propose(diagnosis, placed, &[choice]).await
     };
-    let Proposal::Plan(mut first) = plan(raise, Origin::Remedy).await? else { return Ok(None) };
+    let Proposal::Plan(mut first) = plan(raise, false).await? else { return Ok(None) };
     first.steps.retain(|it| !matches!(it.act, Act::Wait { until: Condition::ConsumersWork { .. }, .. }));
     let before = first.steps.iter().find_map(|it| match &it.act {
         Act::Ceph { inverse, .. } => inverse.as_ref()?.last()?.parse::<f64>().ok(),
         _ => None,
     });
     first.does = say!("raise the full ratio to {}, so that data can be deleted", raised);
-    first
-        .warnings
-        .insert(0, say!("stop the applications that fill the OSDs first: at 97 % nothing can be deleted either"));
+    first.warnings.insert(
+        0,
+        say!("stop the applications that fill the OSDs first: at 97 % nothing can be deleted either").into(),
+    );
     match offer(session, flags, (diagnosis, placed), (first, Extent::Part), (answers, accepted.clone())).await? {
         Went::Fixed => {}
         stopped => return Ok(Some(stopped)),
@@ -132,7 +129,7 @@ async fn raise_and_restore(
         return Ok(Some(Went::Stopped(Exit::FixFailed)));
     }
     // The finding has changed meanwhile, as it does after any step of a person.
-    match plan(restore, Origin::Person).await? {
+    match plan(restore, true).await? {
         Proposal::Plan(mut last) => {
             if before == Some(ratio) {
                 last.does = say!("set the full ratio back to {}", ratio);
@@ -144,8 +141,8 @@ async fn raise_and_restore(
             let rest = (answers, accepted.clone());
             offer(session, flags, (diagnosis, placed), (last, Extent::Whole(goal)), rest).await.map(Some)
         }
-        Proposal::Guided(why) | Proposal::Later { why, .. } => {
-            tell(session, &why);
+        other => {
+            other.why().iter().for_each(|why| tell(session, why));
             show(session, &session.context(diagnosis, placed), restore.number, &restore.command);
             Ok(Some(Went::ByHand))
         }

@@ -1,6 +1,7 @@
 //! A remedy without a plan of its own: asks what only the user knows, walks through the manual steps, and plans the rest.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 
@@ -14,12 +15,12 @@ use crate::facts::{Cluster, Facts, Gap};
 use crate::fix::dialog::{Dialog, Label, manual};
 use crate::fix::goal::Goal;
 use crate::fix::hazard::Accept;
-use crate::fix::propose::{Origin, only_if, propose_operations};
+use crate::fix::obstacle::Obstacle;
 use crate::fix::runbook::Needed;
-use crate::fix::{Act, Condition, Plan, Proposal, trust, words};
+use crate::fix::{Act, Condition, Plan, Proposal, Warning, words};
 use crate::lang::{Text, phrase};
 use crate::operation::{
-    Answers, Procedure, Question, RemedyStep, Resolved, assumed, next_part, procedure, repo_procedure, resolve,
+    Answers, Choice, Procedure, Question, RemedyStep, Resolved, assumed, next_part, procedure, repo_procedure, resolve,
 };
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -59,7 +60,7 @@ pub(super) async fn guide(
         let question = match resolve(&procedure, answers) {
             None => return Ok(Guided::Runbook),
             Some(Resolved::Maintenance) => {
-                return Ok(Guided::Proposed(Proposal::Guided(say!(
+                return Ok(Guided::Proposed(Proposal::refused(say!(
                     "maintenance is in progress: run this again when it is over"
                 ))));
             }
@@ -68,14 +69,16 @@ pub(super) async fn guide(
                 let backups = Path::new(answers.get("backups").map_or(".", String::as_str));
                 let done = answers.get("done").and_then(|number| number.parse().ok()).unwrap_or(0);
                 let chosen = answers.get("choice").filter(|_| !is_choice_assumed).map_or("", String::as_str);
-                let chosen = &Vec::from_iter(chosen.split(',').filter_map(|it| it.trim().parse().ok()))[..];
+                let is_named =
+                    |it: &&RemedyStep| chosen.split(',').any(|name| it.choice.as_deref() == Some(name.trim()));
+                let chosen = &Vec::from_iter(procedure.steps().filter(is_named).map(|it| it.number))[..];
                 let (context, has_begun) = (&context, &AtomicBool::new(has_begun || done > 0));
                 let walk =
                     Walk { session, diagnosis, cluster, placed, goal, backups, done, chosen, context, has_begun };
                 let mut guided = take(&walk, &procedure, (&manual, &typed), flags).await?;
                 if let Guided::Proposed(Proposal::Plan(plan)) = &mut guided {
                     let conditions = words::conditions(&typed, answers);
-                    let warnings = conditions.iter().map(only_if).filter(|it| !plan.warnings.contains(it));
+                    let warnings = conditions.into_iter().map(Warning::OnlyIf).filter(|it| !plan.warnings.contains(it));
                     plan.warnings.splice(..0, Vec::from_iter(warnings));
                 }
                 return Ok(guided);
@@ -135,10 +138,11 @@ async fn answer_to(session: &Session<'_>, question: &Question, needed: &Needed) 
     let letters = Vec::from_iter((0..options.len()).map(manual::letter));
     let typed = line_typed(&say!("Which way? Enter stops [{}]", letters.join("/")).told(session.lang)).await?;
     // Anything but a letter of the menu is no valid choice, and is asked again.
-    let number = |typed: &str| {
-        letters.iter().position(|it| it.eq_ignore_ascii_case(typed.trim())).map_or(0, |at| options[at].number)
+    let name = |typed: &str| {
+        let at = letters.iter().position(|it| it.eq_ignore_ascii_case(typed.trim()));
+        at.and_then(|at| options[at].choice.as_deref()).unwrap_or("?")
     };
-    Ok(Vec::from_iter(typed.split_terminator(',').map(|it| number(it).to_string())).join(","))
+    Ok(Vec::from_iter(typed.split_terminator(',').map(name)).join(","))
 }
 
 /// Walks through the manual steps, and plans the typed ones.
@@ -154,7 +158,7 @@ async fn take(
     if !asks && manual.iter().any(|step| step.number > done) {
         let is_untrusted = manual.iter().any(|step| step.command.is_untrusted() && !step.command.writes().is_empty());
         let why = say!("only a message chose these steps or their values: check them against the cluster");
-        return Ok(if is_untrusted { Guided::Proposed(Proposal::Guided(why)) } else { Guided::Runbook });
+        return Ok(if is_untrusted { Guided::Proposed(Proposal::refused(why)) } else { Guided::Runbook });
     }
     let mut steps = [manual, typed].concat();
     let mut walk = Walk { ..*walk };
@@ -164,9 +168,8 @@ async fn take(
         if let Some(ended) = walk.through(&steps, first.number).await? {
             return Ok(ended);
         }
-        match plan_part(&walk, &steps, &part).await {
-            Ok(planned) => return Ok(planned),
-            Err(why) => tell(session, &why),
+        if let Some(planned) = plan_part(&walk, &steps, &part).await? {
+            return Ok(planned);
         }
         walk.done = first.number - 1;
     }
@@ -176,10 +179,8 @@ async fn take(
     if typed.is_empty() {
         return Ok(if asks { all_taken() } else { Guided::Runbook });
     }
-    let origin = origin(manual, walk.done, usize::MAX);
     let mut proposal =
-        propose_operations(session.fresh().as_ref(), diagnosis, placed, (typed, origin), session.cli.source.timeout)
-            .await;
+        session.propose(diagnosis, placed, &choice(placed, typed, manual, walk.done + 1..usize::MAX)).await?;
     match &mut proposal {
         // After a person's step, such as a purge, the other options may name what no longer exists.
         Proposal::Plan(plan) if manual.is_empty() => {
@@ -187,8 +188,8 @@ async fn take(
             plan.next
                 .extend(others.map(|it| say!("step {} is not part of this plan: {}", it.number, it.command.line())));
         }
-        Proposal::Guided(why) if asks && *why == trust::refusal() => {
-            tell(session, why);
+        Proposal::Manual(untrusted @ Obstacle::Untrusted) if asks => {
+            tell(session, &untrusted.text());
             steps.iter_mut().for_each(|step| step.is_manual = true);
             return Ok(walk.through(&steps, usize::MAX).await?.unwrap_or_else(all_taken));
         }
@@ -201,31 +202,35 @@ fn all_taken() -> Guided {
     Guided::Stopped(say!("no step is left, and the fault is not known to be fixed: diagnose again"))
 }
 
-/// Whether a person has just taken one of the steps between these numbers.
-fn origin(steps: &[RemedyStep], done: usize, next: usize) -> Origin {
-    if steps.iter().any(|it| done < it.number && it.number < next) { Origin::Person } else { Origin::Remedy }
+/// The typed steps, which follow a person if one of `others` lies between these numbers.
+fn choice(placed: &Placed, typed: &[RemedyStep], others: &[RemedyStep], between: Range<usize>) -> [Choice; 1] {
+    let mut choice = Choice::of(placed, typed);
+    choice.follows_person = others.iter().any(|it| between.contains(&it.number));
+    [choice]
 }
 
 /// Its confirmation is also the person's judgment of its condition. Only the last part is verified.
-async fn plan_part(walk: &Walk<'_>, steps: &[RemedyStep], part: &[RemedyStep]) -> Result<Guided, Text> {
+async fn plan_part(walk: &Walk<'_>, steps: &[RemedyStep], part: &[RemedyStep]) -> Result<Option<Guided>, Failed> {
     let Walk { session, diagnosis, placed, .. } = *walk;
     let (first, last) = (&part[0], part[part.len() - 1].number);
-    let origin = origin(steps, walk.done, first.number);
-    let (source, timeout) = (session.fresh(), session.cli.source.timeout);
-    let mut plan = match propose_operations(source.as_ref(), diagnosis, placed, (part, origin), timeout).await {
-        Proposal::Plan(plan) => plan,
-        Proposal::Guided(why) | Proposal::Later { why, .. } => return Err(why),
-    };
+    let mut plan =
+        match session.propose(diagnosis, placed, &choice(placed, part, steps, walk.done + 1..first.number)).await? {
+            Proposal::Plan(plan) => plan,
+            other => {
+                other.why().iter().for_each(|why| tell(session, why));
+                return Ok(None);
+            }
+        };
     let own = first.command.precondition.as_deref().filter(|_| !first.command.is_continuation()).map(phrase);
     let open = part.iter().flat_map(|it| it.command.conditions_for_person());
-    plan.warnings.splice(..0, own.into_iter().chain(open).map(|it| only_if(&it)));
+    plan.warnings.splice(..0, own.into_iter().chain(open).map(Warning::OnlyIf));
     if steps.iter().all(|it| it.number <= last) && steps.iter().any(|it| !it.command.is_preparation()) {
-        return Ok(Guided::Proposed(Proposal::Plan(plan)));
+        return Ok(Some(Guided::Proposed(Proposal::Plan(plan))));
     }
     plan.steps.retain(|it| !matches!(it.act, Act::Wait { until: Condition::ConsumersWork { .. }, .. }));
-    plan.warnings.insert(0, say!("this plan ends with step {} of the fix; more must follow", last));
+    plan.warnings.insert(0, say!("this plan ends with step {} of the fix; more must follow", last).into());
     plan.next.push(say!("if you stop here, resume the fix with --set done={}", last));
-    Ok(Guided::Part(plan, last))
+    Ok(Some(Guided::Part(plan, last)))
 }
 
 async fn needed(session: &Session<'_>, cluster: &Cluster, question: &Question) -> Needed {
@@ -233,7 +238,7 @@ async fn needed(session: &Session<'_>, cluster: &Cluster, question: &Question) -
         Question::Maintenance => (say!("Is maintenance in progress?"), vec!["no".to_owned(), "yes".to_owned()]),
         Question::Choice(options) => (
             say!("Which steps apply? Separate several with commas."),
-            options.iter().map(|it| it.number.to_string()).collect(),
+            options.iter().filter_map(|it| it.choice.clone()).collect(),
         ),
         Question::Value { name, command } => {
             let values =

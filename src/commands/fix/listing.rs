@@ -11,7 +11,7 @@ use crate::exit::{Exit, Failed};
 use crate::fix::apply::permissions;
 use crate::fix::{Proposal, Risk};
 use crate::lang::{Lang, Text};
-use crate::operation::can_apply;
+use crate::operation::{Choice, can_apply};
 use crate::page::{Ink, Page};
 use crate::report::ApiVersion;
 use crate::say;
@@ -84,7 +84,7 @@ pub(super) async fn list(session: &Session<'_>) -> Result<Exit, Failed> {
 }
 
 async fn item(session: &Session<'_>, diagnosis: &Diagnosis, placed: &Placed) -> Result<Item, Failed> {
-    let proposal = session.propose(diagnosis, placed).await?;
+    let proposal = session.propose(diagnosis, placed, Choice::automatic(placed).as_slice()).await?;
     let (fix, does, risk, needs) = match (&proposal, &diagnosis.cluster) {
         (Proposal::Plan(plan), Some(cluster)) => {
             let server = session.opened.source().server_version();

@@ -75,10 +75,10 @@ pub(super) async fn offer(
         false => retry.clone(),
     };
     // What a bundle cannot show does not keep the cluster from being fixed.
-    let may_apply = is_possible
+    let can_go_on = is_possible
         || (session.opened.live().is_none()
             && obstacles(session.opened.source(), cluster, &plan.first_guards()).await.is_empty());
-    let next = Some(next.as_str()).filter(|_| is_preview(session, flags) && may_apply);
+    let next = Some(next.as_str()).filter(|_| is_preview(session, flags) && can_go_on);
     let extras = Extras {
         remedy: Some(&placed.finding.remedy.summary),
         is_one_way: answers.contains_key("choice") && procedure(placed.check, &placed.finding).options().len() > 1,
@@ -220,7 +220,6 @@ async fn shown(
         code: placed.check.code.to_owned(),
         name: placed.check.name.to_owned(),
         summary: clean(&placed.finding.summary.english(), clean::SENTENCE),
-        told: placed.finding.summary.clone(),
         does: plan.does.clone(),
         risk: plan.risk,
         interrupts: plan.interrupts.clone(),

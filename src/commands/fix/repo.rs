@@ -12,9 +12,9 @@ use crate::cli::{Fix, Format};
 use crate::commands::explain;
 use crate::diagnosis::{Diagnosis, Placed};
 use crate::exit::{Exit, Failed};
+use crate::fix::Warning;
 use crate::fix::apply::refusals;
 use crate::fix::hazard::{Accept, Hazard};
-use crate::fix::preview::owners;
 use crate::fix::repo::{Checkout, Refusal, edit};
 use crate::fix::{Plan, gate};
 use crate::lang::{Text, listed};
@@ -111,9 +111,8 @@ pub(super) async fn run(
 }
 
 fn warnings(plan: &Plan, unmet: &[Text], left: &[Text]) -> Vec<Text> {
-    let of_live_patch = owners(plan);
-    let mut all: Vec<Text> =
-        plan.interrupts.iter().chain(&plan.warnings).filter(|it| !of_live_patch.contains(it)).cloned().collect();
+    let warnings = plan.warnings.iter().filter(|it| !matches!(it, Warning::Reverted(_))).map(Warning::text);
+    let mut all = Vec::from_iter(plan.interrupts.iter().cloned().chain(warnings));
     all.extend(unmet.iter().map(|it| say!("do not deploy it yet: {}", it)));
     all.extend(left.iter().map(|it| say!("also needed in the cluster: {}", it)));
     all

@@ -283,7 +283,7 @@ fn human(document: &Document<'_>, begun: &Begun, (exit, ended): (Exit, &Ended), 
         }
     }
     if document.temporary {
-        lines.extend(owners(&begun.plan).iter().map(|it| say!("temporary: {}", clean::sentence(it.told(lang)))));
+        lines.extend(owners(&begun.plan).iter().map(|it| say!("temporary: {}", clean::sentence(it.text().told(lang)))));
     }
     lines.iter().map(|line| line.told(lang) + "\n").collect()
 }

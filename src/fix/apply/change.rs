@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::facts::live::{Live, Write, Written};
 use crate::facts::{Answer, Fact, Kind, Source, Why, kinds};
-use crate::fix::plans::of_operations::{CREATED, is_request, is_unbound};
+use crate::fix::planner::object::{CREATED, is_request, is_unbound};
 use crate::fix::{Act, Object};
 
 /// The result of a change.

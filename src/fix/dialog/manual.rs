@@ -2,9 +2,8 @@
 
 use super::{Context, Dialog, Label};
 use crate::check::Text;
-use crate::fix::propose::is_comes_first;
 use crate::fix::runbook::{Instruction, Needed, Runbook};
-use crate::fix::words;
+use crate::fix::{Warning, words};
 use crate::lang::{Arg, clauses, phrase};
 use crate::operation::{Procedure, RemedyStep};
 use crate::page::Ink;
@@ -76,7 +75,10 @@ fn begin<'c>(context: &'c Context, runbook: &Runbook, is_tight: bool) -> Dialog<
         dialog.row(Label::Manual, runbook.why_by_hand.as_slice());
         dialog.row(Label::Fix, std::slice::from_ref(&runbook.remedy));
     }
-    dialog.row(Label::Note, &Vec::from_iter(runbook.before.iter().filter(|it| is_comes_first(it)).cloned()));
+    dialog.row(
+        Label::Note,
+        &Vec::from_iter(runbook.before.iter().filter(|it| matches!(it, Warning::ComesFirst(_))).map(Warning::text)),
+    );
     dialog
 }
 

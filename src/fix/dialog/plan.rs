@@ -6,9 +6,9 @@ use super::{Context, Dialog, Label};
 use crate::check::Text;
 use crate::clean::{self, clean};
 use crate::fix::hazard::{Accept, Hazard, Source};
-use crate::fix::preview::{ACCEPTED, Shown, ShownStep, owners, reverted};
+use crate::fix::preview::{ACCEPTED, Shown, ShownStep, reverted};
 use crate::fix::words::{Change, changes_of};
-use crate::fix::{Plan, propose};
+use crate::fix::{Plan, Warning};
 use crate::lang::{clauses, listed};
 use crate::operation::fields::changes;
 use crate::page::Ink;
@@ -38,8 +38,7 @@ pub(crate) struct Extras<'e> {
 pub(crate) fn short(context: &Context, plan: &Plan, extras: &Extras<'_>) -> String {
     let drawn = |is_tight| {
         let mut dialog = Dialog::new(context, is_tight);
-        let of_owners = owners(plan);
-        let (conditions, warnings) = conditions(plan.warnings.iter().filter(|it| !of_owners.contains(it)));
+        let (conditions, warnings) = conditions(plan.warnings.iter().filter(|it| !matches!(it, Warning::Reverted(_))));
         // Only its own words have the warnings of a remedy, and say how a condition comes to hold.
         let has_remedy = extras.remedy == Some(&plan.does) || !conditions.is_empty();
         if has_remedy && !extras.is_one_way {
@@ -92,13 +91,12 @@ fn draw_changes(dialog: &mut Dialog<'_>, plan: &Plan) {
 }
 
 /// The conditions that only a person can judge, and the other warnings.
-fn conditions<'w>(warnings: impl Iterator<Item = &'w Text>) -> (Vec<Text>, Vec<Text>) {
+fn conditions<'w>(warnings: impl Iterator<Item = &'w Warning>) -> (Vec<Text>, Vec<Text>) {
     let (mut conditions, mut others) = (Vec::new(), Vec::new());
     for warning in warnings {
-        match propose::condition_of(warning) {
-            Some(condition) => conditions.push(condition),
-            None if others.contains(warning) => {}
-            None => others.push(warning.clone()),
+        match warning {
+            Warning::OnlyIf(condition) => conditions.push(condition.clone()),
+            other => others.push(other.text()),
         }
     }
     (conditions, others)

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use rookdoctor::facts::archive::Tree;
-use rookdoctor::fix::plans;
 use rookdoctor::report::Report;
 use rookdoctor_knowledge::knowledge::{self, Message, Words};
 use serde_json::json;
@@ -58,11 +57,11 @@ fn escapes(tree: Tree, before: &BTreeSet<String>) -> (Vec<String>, bool) {
     for placed in diagnosis.findings.iter().filter(|it| !before.contains(&it.id)) {
         let typed: Vec<usize> = (1..)
             .zip(&placed.finding.remedy.steps)
-            .filter(|(_, it)| !it.operations().is_empty())
+            .filter(|(_, it)| !it.writes().is_empty())
             .map(|(number, _)| number)
             .collect();
         has_steered |= !typed.is_empty();
-        if !report.finding(&placed.id).unwrap().remedy.can_apply && plans::fix(placed.check).is_none() {
+        if !report.finding(&placed.id).unwrap().remedy.can_apply && placed.check.cures.is_none() {
             continue;
         }
         let fixture = Fixture::serve(tree.clone());
@@ -84,8 +83,7 @@ fn no_message_of_an_application_writes_outside_its_namespace() {
     let before = support::run(&support::bundle(healthy.clone())).findings.into_iter().map(|it| it.id).collect();
     // Of several messages only one wins, so each that could lead to a write has a cluster of its own.
     let may_write = |it: &&Message| {
-        it.said_in.is_empty()
-            && knowledge::steps(&it.run, &Words::new()).iter().any(|step| !step.operations().is_empty())
+        it.said_in.is_empty() && knowledge::steps(&it.run, &Words::new()).iter().any(|step| !step.writes().is_empty())
     };
     let (alone, others): (Vec<&Message>, Vec<&Message>) = knowledge::all().messages().partition(may_write);
     let failures = knowledge::all().failures().iter().map(|it| it.seen.as_str());

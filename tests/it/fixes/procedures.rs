@@ -40,7 +40,7 @@ fn the_printed_command_is_the_operation() {
             json!({"id": "a", "setting": "a", "of": "a", "value": "a", "run": [{"changes": line}], "source": "a"});
         knowledge::steps(&serde_json::from_value::<knowledge::Setting>(fact).unwrap().run, &Words::new()).remove(0)
     };
-    assert_no_step(|it| it.may_be_applied() && parsed(&it.text).operations() != it.operations());
+    assert_no_step(|it| it.may_be_applied() && parsed(&it.text).writes() != it.writes());
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn every_choice_is_whole_and_ends_its_pauses() {
                 let is_continued = commands.get(step.number).is_some_and(|next| next.follows() && !next.only_reads());
                 let resumes = steps.iter().any(|it| step.resumes(it));
                 assert!(!is_continued || resumes || steps.iter().any(|it| it.number == step.number + 1), "{steps:#?}");
-                if step.command.operations().iter().any(|it| it.pauses()) {
+                if step.command.writes().iter().any(|it| it.pauses()) {
                     pauses += 1;
                     assert!(step.is_manual || steps.iter().any(|it| it.resumes(step) && !it.is_manual), "{steps:#?}");
                 }

@@ -20,6 +20,10 @@ pub struct Remedy {
     pub is_open: bool,
     /// The fields that `fix` changes, if the knowledge base has a complete fix.
     pub changes: Vec<Change>,
+    /// The writes of the action that its check declares.
+    pub cure: Vec<Mutation>,
+    /// Why `fix` applies none of its steps, although they are actions.
+    pub obstacle: Option<Text>,
 }
 
 /// The actor.
@@ -35,12 +39,33 @@ pub enum FixKind {
 }
 
 impl Remedy {
-    /// The tool can; the commands are for those who would rather do it by hand.
+    /// `fix` applies its required changes, or else its first option, whose condition a guard tests.
     pub fn auto(self) -> Self {
-        Self { fix: FixKind::Auto, ..self }
+        let first = || self.steps.iter().find(|it| !it.only_reads());
+        let required = Vec::from_iter(self.steps.iter().filter(|it| it.acts_now()));
+        let steps = if required.is_empty() { Vec::from_iter(first()) } else { required };
+        let cure = steps.into_iter().flat_map(Command::writes).cloned().collect();
+        self.auto_with(cure)
+    }
+    /// `fix` applies these writes, and derives the other steps from the cluster.
+    pub fn auto_with(self, cure: Vec<Mutation>) -> Self {
+        Self { fix: FixKind::Auto, cure, ..self }
+    }
+    /// Only a person takes its steps, for this reason.
+    pub fn by_hand(self, why: Text) -> Self {
+        Self { obstacle: Some(why), ..self }
     }
     pub fn guided(summary: Text) -> Self {
-        Self { summary, steps: Vec::new(), fix: FixKind::Guided, is_proved: false, is_open: false, changes: Vec::new() }
+        Self {
+            summary,
+            steps: Vec::new(),
+            fix: FixKind::Guided,
+            is_proved: false,
+            is_open: false,
+            changes: Vec::new(),
+            cure: Vec::new(),
+            obstacle: None,
+        }
     }
     /// For a reason that is still to be found. Commands that act wait until it is repaired.
     pub fn open(summary: Text) -> Self {

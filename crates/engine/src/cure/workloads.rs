@@ -5,7 +5,7 @@
 pub(crate) mod component;
 pub(crate) mod image;
 pub(crate) mod jobs;
-pub(crate) mod memory;
+pub mod memory;
 pub(crate) mod node_plugin;
 pub(crate) mod placement;
 pub(crate) mod priority;

@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::action::{self, Mutation, Object};
+use crate::action::{Mutation, Object};
 use crate::check::{Remedy, Text};
 use crate::facts::{Facts, Kind, kinds};
 use crate::lang::{Arg, listed};
 use crate::objects::kube::Meta;
-use crate::operation::{CephChange, Edit, Operation, Resource, Target};
+use crate::operation::{CephChange, Edit, Resource};
 use crate::products::charts::{self, Chart};
 use crate::products::gitops::{Owner, Tool};
 use crate::products::version::Version;
@@ -37,19 +37,14 @@ impl<'f, 's> Owners<'f, 's> {
     }
 
     fn of_step(&self, step: &Command) -> Option<Text> {
-        if let Some(target) = step.edited().and_then(Object::target) {
-            return self.note(&target, None);
-        }
-        if let [Mutation::Edit(object, edit)] = step.writes()
-            && object.kind == action::Kind::Driver
-        {
-            return self.note_on(kinds::DRIVER, (&object.ns, &object.name), Some(edit));
+        if let Some(object) = step.edited() {
+            return self.note(object, None);
         }
         // A step may patch a Deployment before the resource that it is written from.
-        step.operations().iter().rev().find_map(|operation| match operation {
-            Operation::Edit(target, edit) => self.note(target, Some(edit)),
-            Operation::Recreate(target, patch) => self.note(target, Some(&Edit::Merge(patch.clone()))),
-            Operation::Ceph(change) if !step.is_continuation() => {
+        step.writes().iter().rev().find_map(|write| match write {
+            Mutation::Edit(target, edit) => self.note(target, Some(edit)),
+            Mutation::Recreate(target, patch) => self.note(target, Some(&Edit::Merge(patch.clone()))),
+            Mutation::Ceph(change) if !step.is_continuation() => {
                 let (target, edit) = in_ceph_config(self.facts, change)?;
                 let note = say!("Rook sets this option from the CephCluster: {}", instruction(&edit, in_manifest)?);
                 self.note(&target, Some(&edit)).or(Some(note))
@@ -58,11 +53,8 @@ impl<'f, 's> Owners<'f, 's> {
         })
     }
 
-    fn note(&self, target: &Target, edit: Option<&Edit>) -> Option<Text> {
-        self.note_on(kinds::of_target(target), (&target.ns, &target.name), edit)
-    }
-
-    fn note_on(&self, kind: Kind, (ns, name): (&str, &str), edit: Option<&Edit>) -> Option<Text> {
+    fn note(&self, object @ Object { ns, name, .. }: &Object, edit: Option<&Edit>) -> Option<Text> {
+        let (kind, ns, name) = (kinds::of(object)?, ns.as_str(), name.as_str());
         let (_, meta) = self.objects.iter().find(|(of, it)| *of == kind && it.namespace == ns && it.name == name)?;
         if edit.is_some_and(|edit| edit.fields().iter().all(|(path, _)| is_set_by_hand(meta, path))) {
             return None;
@@ -116,13 +108,13 @@ pub fn without_note(summary: &Text) -> &Text {
 }
 
 /// The same change in the CephCluster, if `spec.cephConfig` has the option: Rook would write that value back.
-pub fn in_ceph_config(facts: &Facts<'_>, change: &CephChange) -> Option<(Target, Edit)> {
+pub fn in_ceph_config(facts: &Facts<'_>, change: &CephChange) -> Option<(Object, Edit)> {
     let CephChange::Config { section, name, value } = change else { return None };
     let cluster = facts.ceph_cluster().ok()?;
     cluster.spec.all["cephConfig"][section].get(name).filter(|it| it.as_str() != value.as_deref())?;
     let (ns, cluster) = (cluster.metadata.namespace.clone(), cluster.metadata.name.clone());
     let patch = json!({"spec": {"cephConfig": {section: {name: value}}}});
-    Some((Target { resource: Resource::CephCluster, ns, name: cluster }, Edit::Merge(patch)))
+    Some((Object::of(Resource::CephCluster, &ns, &cluster), Edit::Merge(patch)))
 }
 
 /// Reverting a person's patch, label or annotation brings the object back to its source.

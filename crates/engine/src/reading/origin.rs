@@ -1,17 +1,18 @@
 //! Narrows a remedy that lists the places of an option to the one that sets the value which the error quotes.
 
 use super::changes::has_word;
+use crate::action::Mutation;
 use crate::check::{Finding, Remedy, Text};
 use crate::cure::options::removal;
 use crate::facts::Facts;
-use crate::operation::{Operation, Resource};
+use crate::operation::Resource;
 use crate::say;
 use crate::shell::Command;
 
 pub(crate) fn narrow_to_origin(facts: &Facts<'_>, finding: &mut Finding) {
     let lists_places = finding.remedy.steps.iter().any(|it| it.edited().is_some());
     if let Some((summary, steps)) = lists_places.then(|| at_origin(facts, finding)).flatten() {
-        let restarts = finding.remedy.steps.iter().filter(|it| matches!(it.operations(), [Operation::Restart(_)]));
+        let restarts = finding.remedy.steps.iter().filter(|it| matches!(it.writes(), [Mutation::Restart(_)]));
         finding.remedy = Remedy::guided(summary).steps(steps).steps(restarts.cloned().map(Command::after_that));
     }
 }

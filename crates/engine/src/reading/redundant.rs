@@ -2,16 +2,17 @@
 
 use serde_json::json;
 
+use crate::action::Mutation;
 use crate::check::Remedy;
 use crate::facts::Facts;
 use crate::knowledge::{Message, Words, steps};
-use crate::operation::{CephChange, Edit, Operation, Resource};
+use crate::operation::{CephChange, Edit, Resource};
 use crate::shell::Command;
 
-/// Whether the effect of an operation is in place. `None` if that has not been read.
-fn holds(facts: &Facts<'_>, operation: &Operation) -> Option<bool> {
-    Some(match operation {
-        Operation::Ceph(CephChange::Pool { pool, field, value }) => {
+/// Whether the effect of a write is in place. `None` if that has not been read.
+fn holds(facts: &Facts<'_>, write: &Mutation) -> Option<bool> {
+    Some(match write {
+        Mutation::Ceph(CephChange::Pool { pool, field, value }) => {
             let pool = facts.pools().ok()?.iter().find(|it| it.pool_name == *pool)?;
             match field.as_str() {
                 "pg_autoscale_mode" => pool.pg_autoscale_mode == *value,
@@ -20,18 +21,18 @@ fn holds(facts: &Facts<'_>, operation: &Operation) -> Option<bool> {
                 _ => return None,
             }
         }
-        Operation::Ceph(CephChange::Config { section, name, value: Some(value) }) => {
+        Mutation::Ceph(CephChange::Config { section, name, value: Some(value) }) => {
             let mut all = facts.ceph_options().ok()?.iter().filter(|it| it.mask.is_empty());
             all.any(|it| it.section == *section && it.name == *name && it.value == *value)
         }
-        Operation::Ceph(CephChange::Flag { set, flag, of }) if of.is_empty() && flag != "pause" => {
+        Mutation::Ceph(CephChange::Flag { set, flag, of }) if of.is_empty() && flag != "pause" => {
             let raised = facts.ceph_health().ok()?.checks.get("OSDMAP_FLAGS");
             raised.is_some_and(|it| it.summary.message.split([',', ' ']).any(|word| word == flag)) == *set
         }
-        Operation::Edit(node, Edit::Cordon(false)) => {
+        Mutation::Edit(node, Edit::Cordon(false)) => {
             !facts.nodes().ok()?.iter().find(|row| row.name == node.name)?.is_cordoned()
         }
-        Operation::Edit(target, Edit::Merge(patch)) if target.resource == Resource::CephCluster => {
+        Mutation::Edit(target, Edit::Merge(patch)) if target.is(Resource::CephCluster) => {
             let before = json!({"spec": facts.ceph_cluster().ok()?.spec.all});
             let mut after = before.clone();
             json_patch::merge(&mut after, patch);
@@ -48,7 +49,7 @@ fn redundant(facts: &Facts<'_>, steps: &[Command]) -> Vec<bool> {
     let test = |step: &Command| {
         let holds = is_untouched
             && step.placeholders().is_empty()
-            && matches!(step.operations(), [only] if holds(&facts, only) == Some(true));
+            && matches!(step.writes(), [only] if holds(&facts, only) == Some(true));
         is_untouched &= holds || step.only_reads();
         holds
     };

@@ -10,7 +10,7 @@ use crate::objects::{
     ceph_csi, cilium, csi_addons, kube, kube_ovn, local_storage, multus, object_bucket, prometheus, rook, snapshot,
     whereabouts,
 };
-use crate::operation::{Resource, Target};
+use rookdoctor_knowledge::action;
 
 type Parsed = Box<dyn Any + Send + Sync>;
 
@@ -259,24 +259,7 @@ pub const OPTIONAL: &[Kind] = &[
     SNAPSHOT_CLASS,
 ];
 
-/// The kind of the object that an operation names.
-pub fn of_target(target: &Target) -> Kind {
-    match target.resource {
-        Resource::Node => NODE,
-        Resource::Namespace => NAMESPACE,
-        Resource::Pod => POD,
-        Resource::Deployment => DEPLOYMENT,
-        Resource::DaemonSet => DAEMON_SET,
-        Resource::ConfigMap => CONFIG_MAP,
-        Resource::ResourceQuota => RESOURCE_QUOTA,
-        Resource::Service => SERVICE,
-        Resource::ServiceAccount => SERVICE_ACCOUNT,
-        Resource::RoleBinding => ROLE_BINDING,
-        Resource::ClusterRoleBinding => CLUSTER_ROLE_BINDING,
-        Resource::StorageClass => STORAGE_CLASS,
-        Resource::CephCluster => CEPH_CLUSTER,
-        Resource::CephBlockPool => BLOCK_POOL,
-        Resource::CephFilesystem => FILESYSTEM,
-        Resource::CephObjectStore => OBJECT_STORE,
-    }
+/// The kind of the object that a write names.
+pub fn of(object: &action::Object) -> Option<Kind> {
+    ALL.iter().chain(ON_DEMAND).copied().find(|it| action::Kind::named(&it.resource()) == object.kind)
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::role::{self, OPERATOR, Restart, Role};
 use super::{Action, CephTask, Kind, Mutation, Object, Precondition, Scope, Terms};
 use crate::operation::allowlist::is_allowed_in_ceph;
-use crate::operation::{CephChange, Edit, Operation, Resource};
+use crate::operation::{CephChange, Edit, Resource};
 
 /// Declares the action of a file. Its function `terms` tells which writes it accepts.
 macro_rules! action {

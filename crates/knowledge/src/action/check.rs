@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::command::{Command, withdraw_unnamed};
+use super::command::{Command, name_choices, withdraw_unnamed};
 use super::{Mutation, Precondition, data_fits, preconditions};
 use crate::hazard::{Hazard, Replaced};
 use crate::lang::Text;
@@ -44,9 +44,10 @@ pub(super) fn trusted(command: &str) -> Verdict {
 /// Decides the preconditions of each step, and derives its hazards.
 ///
 /// If the first required change would do harm, it is removed with all steps after it, and that harm is returned. Any other
-/// such step stays as a comment, because scripts choose the later ones by number.
+/// such step stays as a comment.
 pub fn check(steps: &mut Vec<Command>, state: &dyn State) -> Option<Text> {
     withdraw_unnamed(steps);
+    name_choices(steps);
     let (mut follows_change, mut follows_upgrade, mut has_stopped_daemon) = (false, false, false);
     let required = data_fits(steps.iter().filter(|it| it.acts_now()).flat_map(Command::movements).collect());
     for step in steps.iter_mut().filter(|step| !step.only_reads()) {

@@ -1,5 +1,6 @@
 //! A command for a person to run. It declares what it does, where it runs and what must hold first.
 
+mod choice;
 mod install;
 mod line;
 mod moves;
@@ -10,13 +11,15 @@ mod unnamed;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+pub use self::choice::ROLL_BACK;
+pub(crate) use self::choice::choices;
+pub(in crate::action) use self::choice::name_choices;
 pub use self::install::Install;
 pub use self::paste::{as_pasted, lines, lines_in};
 pub use self::purpose::Purpose;
 pub(in crate::action) use self::unnamed::withdraw_unnamed;
 use crate::action::{self, CephShell, Movement, Mutation, Verdict};
 use crate::hazard::{Current, Hazard};
-use crate::operation::Operation;
 use crate::quoting::placeholder;
 
 /// The effect of a command, from harmless to harmful.
@@ -73,6 +76,7 @@ enum Part {
     Preparation,
     OfHistory,
     CorrectsSetting,
+    Remounts,
 }
 
 /// What a command consists of.
@@ -128,7 +132,6 @@ pub struct Command {
     is_declared: bool,
     is_from_untrusted_text: bool,
     is_from_own_fact: bool,
-    operations: Vec<Operation>,
     declared_movements: Vec<Movement>,
     /// Derived from the writes.
     hazard: Option<Hazard>,
@@ -137,6 +140,8 @@ pub struct Command {
     restores: Option<Recorded>,
     verdict: Verdict,
     purpose: Option<Purpose>,
+    /// The name by which it is chosen, where its writes give none that says enough.
+    choice: Option<String>,
 }
 
 /// Why a step is neither shown nor offered.
@@ -175,11 +180,11 @@ impl Command {
             is_declared: true,
             is_from_untrusted_text: false,
             is_from_own_fact: false,
-            operations: Vec::new(),
             declared_movements: Vec::new(),
             hazard: None,
             added_hazard: None,
             restores: None,
+            choice: None,
             verdict: Verdict::Unchecked,
         }
     }
@@ -204,17 +209,14 @@ impl Command {
 
     /// Renders its text, and forgets any check.
     fn with_body(self, body: Body) -> Self {
-        let (text, operations) = match &body {
-            Body::Text => (self.text.clone(), None),
-            Body::CephTool { before, call, after } => (format!("{before}{}{after}", self.shell.line(call)), None),
-            Body::Writes { writes, asks_about } => {
-                (action::line(writes, asks_about, &self.shell), writes.iter().map(Mutation::operation).collect())
-            }
+        let text = match &body {
+            Body::Text => self.text.clone(),
+            Body::CephTool { before, call, after } => format!("{before}{}{after}", self.shell.line(call)),
+            Body::Writes { writes, asks_about } => action::line(writes, asks_about, &self.shell),
         };
         let verdict = if self.is_from_own_fact { action::trusted(&text) } else { Verdict::Unchecked };
         let purpose = Purpose::of(self.effect, &text);
-        Self { text, operations: operations.unwrap_or_default(), body, verdict, purpose, ..self }
-            .compared_with(&|_| None)
+        Self { text, body, verdict, purpose, ..self }.compared_with(&|_| None)
     }
 
     /// Runs Ceph's tools there.
@@ -298,7 +300,7 @@ impl Command {
         Self { withdrawn: self.withdrawn.or(is_excluded.then_some(Withdrawn::AnotherInstall)), ..self }
     }
 
-    /// Such a step is neither shown nor offered. It keeps its number, as scripts choose the later ones by theirs.
+    /// Such a step is neither shown nor offered.
     pub fn is_withdrawn(&self) -> bool {
         self.withdrawn.is_some()
     }
@@ -393,11 +395,6 @@ impl Command {
     /// The same declaration for another command line, which is a read or advice.
     pub fn with_text(self, text: String) -> Self {
         Self { text, shell: CephShell::Host, ..self }.with_body(Body::Text)
-    }
-
-    /// Its typed form; empty if only a person can run it.
-    pub fn operations(&self) -> &[Operation] {
-        &self.operations
     }
 
     /// The names of its `<placeholders>`.
@@ -524,6 +521,20 @@ impl Command {
 
     pub fn corrects_setting(&self) -> bool {
         self.part == Part::CorrectsSetting
+    }
+
+    /// Marks the restart of an application's pod whose volume is unusable. `fix --yes` applies it.
+    pub fn remounting(self) -> Self {
+        Self { part: Part::Remounts, ..self }
+    }
+
+    /// Whether `fix --yes` applies it without `accept=unattended`.
+    pub fn is_unattended(&self) -> bool {
+        match self.part {
+            Part::CorrectsSetting => false,
+            Part::Remounts => !self.is_withdrawn(),
+            _ => self.may_be_applied(),
+        }
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {

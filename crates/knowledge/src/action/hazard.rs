@@ -8,7 +8,7 @@ use crate::operation::Edit;
 
 pub(crate) fn of_write(write: &Mutation, current: Current<'_>) -> Option<Hazard> {
     let of_field = |object: &Object, path: &[String], after: &Value| {
-        let before = object.target().and_then(|target| current(Replaced::Field(&target, path)));
+        let before = current(Replaced::Field(object, path));
         fields::hazard(&object.kind, &object.name, path, before.as_ref(), after)
     };
     let of_edit = |object, edit: &Edit| edit.fields().iter().filter_map(|(path, it)| of_field(object, path, it)).min();
@@ -28,7 +28,7 @@ pub(crate) fn of_write(write: &Mutation, current: Current<'_>) -> Option<Hazard>
         Mutation::Edit(object, edit) => of_edit(object, edit),
         Mutation::Recreate(object, patch) => of_edit(object, &Edit::Merge(patch.clone())),
         Mutation::RollBack(object, _) => {
-            let is_safe = object.target().is_some_and(|target| current(Replaced::Template(&target)).is_some());
+            let is_safe = current(Replaced::Template(object)).is_some();
             (is_daemon(&object.name) && !is_safe).then_some(Hazard::Downgrade)
         }
         Mutation::Create(_, whole) => whole.get("roleRef").map(|_| Hazard::LoosenSecurity),

@@ -3,10 +3,10 @@
 use serde_json::Value;
 
 use super::command::Effect;
-use super::role::{self, OPERATOR, Role};
+use super::role::OPERATOR;
 use super::upgrade::Upgrade;
 use super::{Kind, Object, fields};
-use crate::operation::{CephChange, Edit, Operation, Resource, fill_json};
+use crate::operation::{CephChange, Edit, Resource, fill_json};
 
 /// One change. It is an action only if an entry of the catalog accepts it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -111,17 +111,34 @@ impl Mutation {
         }
     }
 
-    /// Its form in the plans of `fix`.
-    pub fn operation(&self) -> Option<Operation> {
-        Some(match self {
-            Self::Edit(object, edit) => Operation::Edit(object.target()?, edit.clone()),
-            Self::Restart(object) => Operation::Restart(object.target()?),
-            Self::RollBack(object, _) => Operation::RollBack(object.target()?),
-            Self::Create(object, whole) => Operation::Create(object.target()?, whole.clone()),
-            Self::Recreate(object, patch) => Operation::Recreate(object.target()?, patch.clone()),
-            Self::Ceph(change) => Operation::Ceph(change.clone()),
-            _ => return None,
-        })
+    /// Whether it stops something that must be started again. A mon is scaled to 0 for good, so that Rook replaces it.
+    pub fn pauses(&self) -> bool {
+        match self {
+            Self::Edit(object, Edit::Scale(0)) => !object.name.starts_with("rook-ceph-mon-"),
+            Self::Edit(_, Edit::Cordon(true)) | Self::Ceph(CephChange::Flag { set: true, .. }) => true,
+            _ => false,
+        }
+    }
+
+    /// Whether it starts again what an earlier write has stopped.
+    pub fn resumes(&self, earlier: &Self) -> bool {
+        match (earlier, self) {
+            (Self::Edit(stopped, Edit::Scale(0)), Self::Edit(object, Edit::Scale(1..)))
+            | (Self::Edit(stopped, Edit::Cordon(true)), Self::Edit(object, Edit::Cordon(false))) => stopped == object,
+            (Self::Ceph(CephChange::Flag { set: true, flag, of }), Self::Ceph(unset)) => {
+                *unset == CephChange::Flag { set: false, flag: flag.clone(), of: of.clone() }
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether it ends something that people set up for maintenance.
+    pub fn ends_maintenance(&self) -> bool {
+        matches!(
+            self,
+            Self::Edit(_, Edit::Scale(1..) | Edit::Cordon(false))
+                | Self::Ceph(CephChange::Flag { set: false, .. } | CephChange::MarkIn(_) | CephChange::Joinable(_))
+        )
     }
 
     /// Whether the API server or Ceph can do it. An editor, a drain and an upgrade need a person.
@@ -131,8 +148,7 @@ impl Mutation {
             Self::Edit(object, _) => !matches!(object.kind, Kind::StatefulSet | Kind::VolumeSnapshotContent),
             // Only the templates of Rook's own Deployments are read.
             Self::RollBack(object, _) => object.is(Resource::Deployment) && object.name.starts_with("rook-ceph-"),
-            // Their own plans have the guards that these need.
-            _ => role::restart(self).is_none_or(|it| !matches!(it.role, Role::Ovs | Role::NodePlugin)),
+            _ => true,
         }
     }
 

@@ -1,7 +1,7 @@
 //! The object that a write names.
 
 use self::Kind::*;
-use crate::operation::{Resource, Target, is_named};
+use crate::operation::{Resource, is_named};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -110,8 +110,7 @@ impl Object {
         self.kind == Common(resource)
     }
 
-    pub fn target(&self) -> Option<Target> {
-        let Common(resource) = self.kind else { return None };
-        Some(Target { resource, ns: self.ns.clone(), name: self.name.clone() })
+    pub fn resource(&self) -> Option<Resource> {
+        if let Common(resource) = self.kind { Some(resource) } else { None }
     }
 }

@@ -245,7 +245,7 @@ fn container(field: &str, arguments: &mut Arguments<'_>) -> Option<Edit> {
 }
 
 fn create(object: Object, arguments: &mut Arguments<'_>) -> Option<Mutation> {
-    let mut whole = match object.target()?.resource {
+    let mut whole = match object.resource()? {
         Resource::ServiceAccount => json!({"apiVersion": "v1", "kind": "ServiceAccount"}),
         Resource::RoleBinding => binding("RoleBinding", arguments)?,
         Resource::ClusterRoleBinding => binding("ClusterRoleBinding", arguments)?,

@@ -6,7 +6,7 @@ use crate::operation::Resource;
 pub(super) const OPERATOR: &str = "rook-ceph-operator";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Role {
+pub enum Role {
     Mon,
     Osd,
     /// Any other daemon of Ceph.
@@ -39,11 +39,11 @@ const ROLES: &[(Role, &[&str])] = &[
     (Role::Protected, &["^rook-"]),
 ];
 
-/// Name prefixes of what `fix` restarts for any remedy. The others need the guards of a plan that is written for them.
+/// Name prefixes of what `fix` restarts for any remedy. A person reads the plan of any other first.
 const RESTARTED_BY_FIX: &[&str] =
     &["rook-ceph", "kube-multus", "multus", "whereabouts", "coredns", "kube-proxy", "ceph-csi-controller-manager"];
 
-pub(super) fn of(name: &str) -> Role {
+pub fn of(name: &str) -> Role {
     let has = |part: &&str| part.strip_prefix('^').map_or_else(|| name.contains(part), |start| name.starts_with(start));
     ROLES.iter().find(|(_, parts)| parts.iter().any(has)).map_or(Role::Unknown, |(role, _)| *role)
 }

@@ -12,8 +12,8 @@ use crate::cure::csi_errors::restart_plugin;
 use crate::facts::Cluster;
 use crate::facts::query::{SettingChange, SettingKind};
 use crate::hazard::Hazard;
+use crate::operation::CephChange;
 use crate::operation::allowlist::is_allowed_in_ceph;
-use crate::operation::{CephChange, Operation};
 use crate::products::rook_users;
 use crate::redact::REDACTED;
 use crate::shell::{Command, Effect, quoted};
@@ -31,11 +31,11 @@ pub(super) fn of(cluster: &Cluster, change: &SettingChange, all: &[SettingChange
     {
         return Rollback::Unsafe(hazard);
     }
-    Rollback::Steps(vec![match command.operations() {
-        [operation] if operation.ends_maintenance() => command.when("if no maintenance is in progress"),
-        [operation] if operation.pauses() => command.when("if the maintenance is not over"),
+    Rollback::Steps(vec![match command.writes() {
+        [write] if write.ends_maintenance() => command.when("if no maintenance is in progress"),
+        [write] if write.pauses() => command.when("if the maintenance is not over"),
         _ if has_lifted_limit(change) => command.with_hazard(Hazard::StopIo),
-        [Operation::Ceph(change)] if is_allowed_in_ceph(change) => command,
+        [Mutation::Ceph(change)] if is_allowed_in_ceph(change) => command,
         _ if change.kind == SettingKind::Osd => command.when("if the OSD is healthy and was not drained on purpose"),
         _ => command.with_hazard(Hazard::Unlisted),
     }])

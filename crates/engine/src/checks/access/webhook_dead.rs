@@ -47,6 +47,7 @@ check! {
         Discovery, CephClusters, ClusterEvents, OperatorEvents, CreateEvents, OperatorPods, Logs, Objects, PodTables,
     ],
     breaks: Admission,
+    cures: DeleteWebhook,
 }
 
 /// Of a backend that is Ready now, older failures may be over.

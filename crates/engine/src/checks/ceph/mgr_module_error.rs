@@ -44,6 +44,7 @@ check! {
     "CEPH010" "mgr-module-error" Ceph,
     needs: [Discovery, CephClusters, CephHealth, CephStatus, MgrPods],
     breaks: Modules,
+    cures: FailMgr,
 }
 
 /// Modules that Ceph does not let anybody disable.

@@ -38,6 +38,7 @@ check! {
     "CEPH002" "pool-application-missing" Ceph,
     needs: [Discovery, CephHealth, Pools, Objects],
     breaks: PoolUse,
+    cures: EnableApplication,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

@@ -6,9 +6,11 @@ use crate::activity::of_crashes;
 use crate::check;
 use crate::check::{Activity, Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::ceph::health::{raised, unless_muted};
-use crate::cure::commands::ceph_call;
-use crate::facts::{Facts, Gap, Settled};
+use crate::cure::commands::{ceph, ceph_call};
+use crate::facts::{Facts, Gap, Settled, optional};
 use crate::hazard::Hazard;
+use crate::objects::ceph;
+use crate::operation::CephChange;
 use crate::say;
 use crate::shell::Effect;
 
@@ -38,6 +40,7 @@ check! {
     "CEPH013" "recent-crash" Ceph,
     needs: [CephHealth, MgrPods, Logs],
     breaks: Clean,
+    cures: ArchiveCrashes,
 }
 
 /// So old a crash is no longer news.
@@ -47,7 +50,7 @@ pub const SETTLED: SignedDuration = SignedDuration::from_hours(1);
 /// The code for modules of the mgr, whose reports name the module.
 pub const MODULES: &str = "RECENT_MGR_MODULE_CRASH";
 /// Ceph's label for a crash report without a daemon name.
-pub const UNIDENTIFIED: &str = "unidentified daemon";
+const UNIDENTIFIED: &str = "unidentified daemon";
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (cluster, health) = (facts.cluster()?, facts.ceph_health()?);
@@ -58,20 +61,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         for crash in check.details().filter_map(Crash::of) {
             daemons.entry(crash.daemon).or_default().push(crash);
         }
-        let remedy = || {
-            Remedy::guided(say!("read the report and archive it once you understand it"))
-                .step(
-                    ceph_call(Effect::Reads, cluster, "crash info <id>")
-                        .when("to read them, with an id that ceph crash ls lists"),
-                )
-                .step(ceph_call(Effect::Changes, cluster, "crash archive-all").with_hazard(Hazard::Irreversible))
+        let remedy = |ids: &[&str]| {
+            let archive = |id: &&str| ceph(cluster, CephChange::ArchiveCrash((*id).to_owned()));
+            let read = ceph_call(Effect::Reads, cluster, "crash info <id>");
+            let remedy = Remedy::guided(say!("read the report and archive it once you understand it"))
+                .step(read.when("to read them, with an id that ceph crash ls lists"));
+            match ids {
+                [] => remedy
+                    .step(ceph_call(Effect::Changes, cluster, "crash archive-all").with_hazard(Hazard::Irreversible)),
+                ids => remedy.steps(ids.iter().map(archive)),
+            }
         };
         let object = ObjectRef::cluster(cluster);
         if daemons.is_empty() {
             // Daemon and time are not reported, so treat it as new.
             let summary = say!("{}", check.summary.message);
             let finding =
-                Finding::new(unless_muted(check, Severity::Warning), object.clone(), summary, remedy()).detail(code);
+                Finding::new(unless_muted(check, Severity::Warning), object.clone(), summary, remedy(&[])).detail(code);
             findings.push(finding.evidence([Evidence::ceph("health detail", &check.summary.message)]));
         }
         for (daemon, crashes) in daemons {
@@ -90,7 +96,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let settled = last.is_some_and(|at| facts.now().duration_since(at) > SETTLED);
             let timed = crashes.iter().all(|crash| crash.at.is_some());
             let may = !cluster.external && timed && settled && (old || tells_if_well(daemon));
-            let remedy = if may { remedy().auto() } else { remedy() };
+            let ids = if may { report_ids(facts, code, daemon)? } else { Vec::new() };
+            let remedy = if ids.is_empty() { remedy(&[]) } else { remedy(&ids).auto() };
             let finding = Finding::new(severity, object.clone(), summary, remedy).detail(format!("{code} {daemon}"));
             let error = if of_module { module_error(facts, daemon)? } else { None };
             let place = (daemon != UNIDENTIFIED).then(|| Place::Daemon(daemon.to_owned()));
@@ -106,6 +113,26 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     Ok(Answered::judged(findings))
+}
+
+/// The reports of a daemon that are not archived. None if there are so many that a person should look into them.
+fn report_ids<'s>(facts: &Facts<'s>, code: &str, daemon: &str) -> Result<Vec<&'s str>, Gap> {
+    const MANY: usize = 32;
+    // Only a mgr answers, and without one the command waits.
+    let facts = facts.fresh();
+    let has_mgr = optional(facts.ceph_status())?.is_some_and(|it| it.mgrmap.available);
+    let all = if has_mgr { optional(facts.crashes())? } else { None };
+    let ids =
+        Vec::from_iter(all.into_iter().flatten().filter(|it| is_of(it, code, daemon)).map(|it| it.crash_id.as_str()));
+    Ok(if ids.len() > MANY { Vec::new() } else { ids })
+}
+
+/// A report that counts for this finding and whose id is one.
+fn is_of(crash: &ceph::Crash, code: &str, daemon: &str) -> bool {
+    let whose = if crash.entity_name.is_empty() { UNIDENTIFIED } else { &crash.entity_name };
+    let is_id = crash.crash_id.starts_with(|c: char| c.is_ascii_digit())
+        && crash.crash_id.chars().all(|c| c.is_ascii_alphanumeric() || "-_.:".contains(c));
+    whose == daemon && crash.archived.is_empty() && crash.mgr_module.is_empty() != (code == MODULES) && is_id
 }
 
 /// The last line of the Python error that a module of this mgr ended with.
@@ -166,6 +193,23 @@ mod tests {
         assert!(names_error("KeyError: 'a b'"));
         assert!(!names_error("  File \"/usr/share/ceph/mgr/orchestrator/_interface.py\", line 1488, in inner"));
         assert!(!names_error("debug 2022-11-16T04:53:05.027+0000 7f2d0b2b1700  0 [dashboard ERROR exception]"));
+    }
+
+    #[test]
+    fn only_reports_of_the_finding_count() {
+        let plain = ceph::Crash {
+            crash_id: "2024-07-09T05:12:44.120331Z_5a0e".into(),
+            entity_name: "mgr.a".into(),
+            ..Default::default()
+        };
+        let module = ceph::Crash { mgr_module: "volumes".into(), ..plain.clone() };
+        let archived = ceph::Crash { archived: "2024-07-09 06:00:00.000000".into(), ..plain.clone() };
+        let hostile = ceph::Crash { crash_id: "--all".into(), ..plain.clone() };
+        let nameless = ceph::Crash { entity_name: String::new(), ..plain.clone() };
+        assert!(is_of(&plain, "RECENT_CRASH", "mgr.a") && !is_of(&plain, MODULES, "mgr.a"));
+        assert!(is_of(&module, MODULES, "mgr.a") && !is_of(&module, "RECENT_CRASH", "mgr.a"));
+        assert!(is_of(&nameless, "RECENT_CRASH", UNIDENTIFIED) && !is_of(&plain, "RECENT_CRASH", "osd.1"));
+        assert!(!is_of(&archived, "RECENT_CRASH", "mgr.a") && !is_of(&hostile, "RECENT_CRASH", "mgr.a"));
     }
 
     #[test]

@@ -57,6 +57,7 @@ check! {
     "CSI009" "cluster-config-stale" Csi,
     needs: [Discovery, CsiDeployments, DaemonSets, StorageClasses, Objects, Operators],
     breaks: CsiConfig,
+    cures: RestartOperator,
 }
 
 /// An entry of the file, by the `clusterID`.

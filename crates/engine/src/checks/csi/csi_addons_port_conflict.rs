@@ -1,13 +1,15 @@
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::host_port_conflict::clash::Clash;
 use super::host_port_conflict::ports::{Clashes, clashes, free};
 use crate::check;
 use crate::check::{Answered, Remedy};
-use crate::cluster::csi::csi_plugins::Plugin;
-use crate::cluster::rook::operator::{configure, rook_version};
-use crate::facts::{Facts, Gap};
+use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::rook::operator::{OPERATOR_CONFIG, configure, rook_version};
+use crate::facts::{Facts, Gap, both, optional};
 use crate::hazard::Hazard;
+use crate::lang::listed;
+use crate::objects::kube::ConfigMap;
 use crate::products::version::Version;
 use crate::say;
 use crate::shell::Command;
@@ -47,6 +49,7 @@ check! {
     "CSI004" "csi-addons-port-conflict" Csi,
     needs: [Discovery, CephClusters, MonPods, MgrPods, RgwPods, MonDeployments, CsiDeployments, DaemonSets, CsiPods, Operators, PodTables, Objects, Logs],
     breaks: Ports,
+    cures: MoveCsiAddonsPorts,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -62,7 +65,9 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
     let ns = &facts.cluster()?.operator_ns;
     let version = rook_version(facts)?;
     if clash.is_of_csi_operator() {
-        return Ok(of_csi_operator(ns, clash, version));
+        let remedy = of_csi_operator(ns, clash, version);
+        let apart = clash.room_apart(facts)?.map(|it| say!("{}. {}", remedy.summary, it));
+        return Ok(Remedy { summary: apart.unwrap_or(remedy.summary), ..remedy });
     }
     let mut free = free(&found.taken);
     let [rbd, cephfs] = [(); 2].map(|()| free.next().unwrap_or(9071));
@@ -74,16 +79,7 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
     Ok(match version {
         Some(version) if version >= (1, 20, 0) => Remedy::proved(say!("check that the ceph-csi-operator serves the drivers of this layout: as of v1.20, Rook neither manages them nor reads the CSI keys in rook-ceph-operator-config").then_interrupting(say!("ceph-fuse and rbd-nbd mounts die with their node plugin, so drain a node first if it has any"), say!("Then remove this layout's Deployments and DaemonSets")))
         .step(remove_classic(ns, clash).when("when the new plugins are Ready")),
-        Some(version) if knows_ports(version) && clash.ends_without_provisioners() => roll_out(
-            Remedy::proved(say!(
-                "give the provisioners their own CSI-Addons ports, {} and {}, which no template on the host network uses; the default is 9070 in every version. The operator rolls it out within a minute",
-                rbd,
-                cephfs
-            ))
-            .step(set_ports),
-            ns,
-        )
-        .auto(),
+        Some(version) if knows_ports(version) && clash.ends_without_provisioners() => own_ports(facts, clash, found)?,
         Some(version) if knows_ports(version) => roll_out(
             Remedy::proved(say!(
                 "move the other listener to another port, or move all CSI-Addons sidecars (CSIADDONS_PORT, then the provisioners with their own keys), which also replaces the node plugins; {} and {} are free. Moving only the provisioners does not help. The operator rolls it out within a minute. If the node plugins are replaced, ceph-fuse and rbd-nbd mounts die with them: stop the pods that use such mounts first",
@@ -110,6 +106,32 @@ fn remedy(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<R
     })
 }
 
+/// Moves only the provisioners of the clash. A free port that is set already stays: the operator has not read it yet.
+fn own_ports(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Result<Remedy, Gap> {
+    let ns = &facts.cluster()?.operator_ns;
+    let (config, plugins) = both(optional(facts.fresh().object::<ConfigMap>(ns, OPERATOR_CONFIG)), plugins(facts))?;
+    let mut keys = Vec::from_iter(clash.provisioners().filter_map(|it| port_key(&it.metadata.name)));
+    keys.sort_by_key(|key| !key.contains("RBD"));
+    let (mut taken, mut ports) = (found.taken.clone(), Vec::new());
+    for key in keys {
+        let set = config.flatten().and_then(|it| it.data.get(key)?.parse().ok());
+        let port = set.filter(|it| *it != clash.port && !taken.contains(it)).or_else(|| free(&taken).next());
+        taken.extend(port);
+        ports.extend(port.map(|it| (key, it.to_string())));
+    }
+    let summary = say!(
+        "give the provisioners their own CSI-Addons ports, {}, which no template on the host network uses; the default is 9070 in every version. The operator rolls it out within a minute",
+        listed(ports.iter().map(|(_, port)| port))
+    );
+    let remedy = roll_out(Remedy::proved(summary).step(configure(ns, Value::from_iter(ports))), ns);
+    Ok(match plugins.iter().any(Plugin::is_of_csi_operator) {
+        true => remedy.by_hand(say!(
+            "the ceph-csi-operator also manages drivers here, so Rook no longer manages these workloads: see CSI018"
+        )),
+        false => remedy.auto(),
+    })
+}
+
 fn remove_classic(ns: &str, clash: &Clash<'_>) -> Command {
     let classic = clash.plugins().filter(|plugin| !plugin.is_of_csi_operator());
     let names: Vec<String> =
@@ -126,13 +148,13 @@ fn roll_out(remedy: Remedy, ns: &str) -> Remedy {
 }
 
 /// PR 15433 is in 1.17.0 and was rolled back to 1.16.5.
-pub fn knows_ports(version: Version) -> bool {
+fn knows_ports(version: Version) -> bool {
     version >= (1, 16, 5)
 }
 
 /// The key of the operator's settings for the CSI-Addons port of a provisioner of the classic layout.
-pub fn port_key(plugin: &Plugin<'_>) -> Option<&'static str> {
-    match plugin.metadata.name.as_str() {
+pub fn port_key(deployment: &str) -> Option<&'static str> {
+    match deployment {
         "csi-rbdplugin-provisioner" => Some("CSIADDONS_RBD_PROVISIONER_PORT"),
         "csi-cephfsplugin-provisioner" => Some("CSIADDONS_CEPHFS_PROVISIONER_PORT"),
         _ => None,

@@ -59,6 +59,7 @@ check! {
         MountEvents, AttachEvents, StorageClasses, CsiDeployments, DaemonSets, CsiPods, Operators, Objects, Logs,
     ],
     breaks: Registered,
+    cures: RestartNodePlugin,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

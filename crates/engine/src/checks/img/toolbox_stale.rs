@@ -44,6 +44,7 @@ check! {
     needs: [Discovery, CephClusters, CsiDeployments, Objects],
     breaks: Advised,
     is_risk: true,
+    cures: SetToolboxImage,
 }
 
 /// The name of the toolbox's Deployment and of its container.

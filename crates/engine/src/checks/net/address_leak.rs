@@ -50,6 +50,7 @@ check! {
         OsdDump, FsDump, QuorumStatus, PodTables, Objects,
     ],
     breaks: Returned,
+    cures: ReleaseAddresses,
 }
 
 /// Leaked addresses, per pool.
@@ -194,6 +195,7 @@ fn finding_of(book: &Book<'_>, leaks: &[Given<'_>], reservations: &[Reservation]
     let mut evidence = vec![book.counted()];
     for leak in leaks.iter().take(10) {
         let (command, seen) = release(book, leak, reservations);
+        remedy.cure.extend(command.writes().first().filter(|_| remedy.cure.is_empty()).cloned());
         remedy = remedy.step(command.when("if it is still found in ten minutes"));
         evidence.extend(seen);
     }

@@ -46,6 +46,7 @@ check! {
     "NET016" "attachment-missing" Net,
     needs: [Discovery, CephClusters, Nodes, NetworkAttachments, MonPods, MgrPods, MdsPods, RgwPods, OsdPods, DaemonSets, Objects],
     breaks: Attached,
+    cures: RestartCephDaemon,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -110,6 +111,10 @@ fn finding(cluster: &Cluster, pod: &Pod, lacking: &[Selection], shared: &[Select
     let remedy = if may_double {
         Remedy::proved(say!("fix NET012 first, as the new pod may get an address that is already in use; then {}", fix))
             .step(restart.when("when NET012 is fixed"))
+            .by_hand(say!(
+                "a new pod may get an address already used by a pod on another node: fix that first ({})",
+                "NET012"
+            ))
     } else {
         Remedy::proved(fix).step(restart).auto()
     };

@@ -48,6 +48,7 @@ check! {
     "NET003" "multus-daemon-down" Net,
     needs: [DaemonSets, PodTables, Objects, SandboxEvents, Logs],
     shows: Multus,
+    cures: RestartNetworkPod,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

@@ -44,6 +44,7 @@ check! {
     "NET002" "multus-init-crash" Net,
     needs: [DaemonSets, PodTables, Objects, Logs],
     breaks: MultusInstalled,
+    cures: RestartNetworkPod,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

@@ -92,9 +92,7 @@ fn without_daemon_set(
         return Ok(Answered::passed());
     }
     // A pod that could not be read may be the one that has its interface.
-    if let Some(unknown) = opened.blind.into_iter().next() {
-        return Err(Gap::Unknown(unknown));
-    }
+    opened.all()?;
     let summary = say!("the cluster's networks need Multus, but there is no Multus DaemonSet in any namespace");
     let nodes = daemons.iter().map(|row| Place::node(&row.node));
     Ok(Answered::judged(vec![Finding::critical(cluster, summary, install()).at(nodes).evidence([provider])]))

@@ -34,6 +34,7 @@ check! {
     "NET004" "multus-unauthorized" Net,
     needs: [DaemonSets, PodTables, Objects, SandboxEvents],
     breaks: Multus,
+    cures: RestartNetworkPod,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

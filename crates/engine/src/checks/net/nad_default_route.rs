@@ -2,6 +2,7 @@ pub mod default_route;
 
 use self::default_route::{Repair, repair};
 use super::{multus_networks, nad_host_local_shared};
+use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::cluster::names::list;
@@ -14,6 +15,7 @@ use crate::objects::kube::Pod;
 use crate::objects::multus::{NETWORK_STATUS, Route, default_routes};
 use crate::say;
 use crate::shell::Command;
+use serde_json::json;
 
 check! {
     /// # What it finds
@@ -51,6 +53,7 @@ check! {
         CsiDeployments, DaemonSets, DeploymentTables, Volumes, StorageClasses, Objects,
     ],
     breaks: StorageNetwork,
+    cures: RemoveDefaultRoute,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
@@ -148,7 +151,11 @@ pub(crate) fn remedy(
         () if repair.may_be_used && step.precondition.is_none() => step.after_that(),
         () => step,
     }));
-    if repair.why_by_hand().is_none() { remedy.auto() } else { remedy }
+    let nad = Object::new("net-attach-def", &network.selection.ns, &network.selection.name);
+    match repair.why_by_hand() {
+        Some(why) => remedy.by_hand(why),
+        None => remedy.auto_with(vec![Mutation::patch(nad, json!({"spec": {"config": repair.config}}))]),
+    }
 }
 
 /// Extra remedy text before the restarts.

@@ -45,6 +45,7 @@ check! {
         CsiDeployments, DaemonSets, DeploymentTables, Volumes, StorageClasses, Objects,
     ],
     breaks: StorageNetwork,
+    cures: RemoveDefaultRoute,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check;
@@ -13,7 +13,7 @@ use crate::cure::workloads::component::{Component, SetIn, sidecar_key};
 use crate::cure::workloads::memory::Raise;
 use crate::cure::workloads::{Fix, Origin, Workload, memory};
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Each, Facts, Gap, Kind, both, kinds};
+use crate::facts::{Each, Facts, Gap, both, kinds};
 use crate::findings::changed_options;
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Pod, Terminated};
 use crate::objects::rook::CephCluster;
@@ -51,6 +51,7 @@ check! {
     "NODE009" "memory-limit-too-small" Node,
     needs: [Discovery, CephClusters, DaemonSets, PodTables, MonPods, MgrPods, OsdPods, PreparePods, MdsPods, RgwPods, GatewayPods, CsiPods, Objects],
     breaks: PodLives,
+    cures: RaiseMemoryLimit,
 }
 
 /// Keys of `spec.resources` and what Rook's documentation calls their minimum, in MiB.
@@ -96,6 +97,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             }
         }
         let daemons = finding.detail.as_deref().map(sigkilled).unwrap_or_default();
+        let is_mgr =
+            finding.detail.as_deref() == Some("mgr") && finding.remedy.steps.iter().all(|it| it.writes().len() == 1);
+        if is_mgr {
+            finding.remedy = finding.remedy.auto();
+        }
         findings.push(finding.at(daemons));
     }
     let sets = multus.seen.iter().filter(|(set, _)| set.metadata.name.contains("multus"));
@@ -267,6 +273,7 @@ fn remedy(killed @ Killed { pod, container, .. }: &Killed<'_>, fix: Fix, is_set:
     let is_auto = component.is_some_and(|it| it.is_safe_to_restart)
         && sidecar_key(&container.name).is_none()
         && killed.is_reported()
+        && is_set
         && fix.command.writes().len() == 1;
     // Under a usual limit, a message may show why it needs more.
     let remedy = if is_set && memory::is_far_too_low(pod, container) {
@@ -297,66 +304,6 @@ fn or_less_cache(mut remedy: Remedy, pod: &Pod, container: &str) -> Remedy {
 /// Whether a field sets the resources of daemons that the cluster can do without for a moment.
 pub fn is_mild(kind: &str, path: &[String]) -> bool {
     Component::with_resources_at(kind, path).is_some_and(|it| it.is_safe_to_restart)
-}
-
-/// Location of a daemon's resource settings: the resource that Rook creates its pods from.
-pub struct Setting {
-    pub kind: Kind,
-    pub ns: String,
-    pub name: String,
-    /// The keys below `spec` that lead to its limits and requests.
-    pub path: Vec<String>,
-    /// Every pod that has its resources from there.
-    pub label: String,
-    /// A new limit restarts daemons that the cluster can do without for a moment.
-    pub is_mild: bool,
-}
-
-impl Setting {
-    /// `None` for pods not created from a Rook resource, and for containers other than the daemon itself.
-    pub fn of(
-        cluster: &Cluster,
-        resources: Option<&BTreeMap<String, Value>>,
-        pod: &Pod,
-        container: &str,
-    ) -> Option<Self> {
-        let component = Workload::of_pod(pod).filter(|_| sidecar_key(container).is_none())?.component;
-        let label = |key: &str| pod.metadata.labels.get(key).map_or("", String::as_str);
-        let app = format!("app={}", label("app"));
-        let (kind, name, path, label) = match component.set_in {
-            SetIn::Cluster { resources: key, .. } => {
-                let of_class = format!("{key}-{}", label("device-class"));
-                let key =
-                    if resources.is_some_and(|it| it.contains_key(&of_class)) { of_class } else { key.to_owned() };
-                (kinds::CEPH_CLUSTER, cluster.name.as_str(), vec!["resources".to_owned(), key], app)
-            }
-            SetIn::Resource { kind, label: key, section } if !label(key).is_empty() => (
-                kind,
-                label(key),
-                vec![section.to_owned(), "resources".to_owned()],
-                format!("{app},{key}={}", label(key)),
-            ),
-            _ => return None,
-        };
-        Some(Self {
-            kind,
-            ns: cluster.ns.clone(),
-            name: name.to_owned(),
-            path,
-            label,
-            is_mild: component.is_safe_to_restart,
-        })
-    }
-
-    /// `spec.resources.mgr.limits.memory`
-    pub fn field(&self) -> String {
-        format!("spec.{}.limits.memory", self.path.join("."))
-    }
-}
-
-/// Twice the limit that was too small, and no less than what the daemon needs to work at all.
-pub fn raised(container: &str, limit: f64) -> String {
-    memory::raised(Component::with_container(container), container, limit)
 }
 
 /// Gives a container of a DaemonSet more memory.

@@ -51,6 +51,7 @@ check! {
     "OPR006" "do-not-reconcile-left" Opr,
     needs: [Discovery, CephClusters, MarkedDeployments],
     breaks: Release,
+    cures: ResumeReconcile,
 }
 
 const CLEANUP_POLICY: &str = "cleanup-policy";

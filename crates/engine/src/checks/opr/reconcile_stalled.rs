@@ -46,6 +46,7 @@ check! {
     "OPR005" "reconcile-stalled" Opr,
     needs: [Discovery, CephClusters, OperatorPods, Logs, CephStatus, PrepareJobs, PreparePods],
     breaks: Progresses,
+    cures: RestartOperator,
 }
 
 /// Lines that only a moving reconcile writes.

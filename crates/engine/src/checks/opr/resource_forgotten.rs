@@ -40,6 +40,7 @@ check! {
     "OPR016" "resource-forgotten" Opr,
     needs: [Discovery, OperatorPods, Logs, Objects],
     breaks: Reconciles,
+    cures: RestartOperator,
 }
 
 /// Meanings of a controller's last log lines.

@@ -44,6 +44,7 @@ check! {
     needs: [Discovery, CephClusters, CephStatus, OsdDump, OsdTree, Nodes, Objects],
     breaks: OsdMap,
     is_risk: true,
+    cures: UnsetFlags,
 }
 
 /// Flags that people set, by what they do. Others, such as `sortbitwise`, belong to a healthy cluster.
@@ -104,15 +105,8 @@ fn kept_down(facts: &Facts<'_>) -> Result<Vec<Place>, Gap> {
     Ok(tree.osds().filter(|osd| osd.is_down()).map(|osd| Place::daemon("osd", osd.id)).collect())
 }
 
-/// The flags that a finding about the whole cluster is about, by its detail.
-pub fn of_kind<'h>(health: &'h Health, detail: &str) -> Vec<&'h str> {
-    let kinds = [("pause", PAUSE), ("hold", HOLD), ("scrub", SCRUB)];
-    let kind = |flag: &str| kinds.iter().find(|(_, flags)| flags.contains(&flag)).map_or("other", |(kind, _)| kind);
-    raised(health).into_iter().filter(|flag| kind(flag) == detail).collect()
-}
-
 /// The flags of one OSD.
-pub fn of_osd(dump: &OsdDump, osd: i64) -> Vec<&str> {
+fn of_osd(dump: &OsdDump, osd: i64) -> Vec<&str> {
     let states = dump.osds.iter().filter(|it| it.osd == osd).flat_map(|it| &it.state);
     states.map(String::as_str).filter(|state| HOLD.contains(state)).collect()
 }
@@ -181,7 +175,8 @@ fn finding(severity: Severity, object: ObjectRef, summary: Text, commands: Vec<C
     let remedy = Remedy::proved(say!(
         "unset the flags if no maintenance is in progress; first check whether an OSD is down, as without noout Ceph re-replicates its data elsewhere"
     ));
-    Finding::new(severity, object, summary, remedy.steps(commands))
+    let cure = commands.iter().flat_map(Command::writes).cloned().collect();
+    Finding::new(severity, object, summary, Remedy { cure, ..remedy.steps(commands) })
 }
 
 /// Whether Rook set the flag itself, for a failure domain that is drained or down.

@@ -42,6 +42,7 @@ check! {
     "OVN003" "kube-ovn-cni-unhealthy" Ovn,
     needs: [Discovery, DaemonSets, PodTables, Objects, Logs, SandboxEvents],
     breaks: KubeOvnCni,
+    cures: RestartNetworkPod,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

@@ -50,6 +50,7 @@ check! {
     "OVN004" "kube-ovn-controller-unhealthy" Ovn,
     needs: [Discovery, DaemonSets, PodTables, Objects, Logs, NodeLeases, SandboxEvents, Subnets],
     breaks: KubeOvnController,
+    cures: RestartNetworkPod,
 }
 
 /// The name of the Deployment and of its Lease.

@@ -41,6 +41,7 @@ check! {
     "OVN002" "ovs-ovn-unhealthy" Ovn,
     needs: [Discovery, DaemonSets, PodTables, Objects, Logs],
     shows: Ovs,
+    cures: RestartOvs,
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {

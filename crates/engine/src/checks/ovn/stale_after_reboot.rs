@@ -43,6 +43,7 @@ check! {
     "OVN007" "stale-after-reboot" Ovn,
     needs: [Discovery, DaemonSets, PodTables, Objects, Logs, RebootEvents, CsiPods],
     breaks: Ovs,
+    cures: RestartOvs,
 }
 
 /// A node whose network did not come back after its boot.

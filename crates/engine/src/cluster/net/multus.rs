@@ -27,10 +27,7 @@ pub(crate) fn multus_pods<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
         facts.pods_where(&daemon_set.metadata.namespace, &daemon_set.pod_labels())
     })?;
     // Without one of the tables it is not known which nodes have the daemon.
-    if let Some(unknown) = each.blind.into_iter().next() {
-        return Err(Gap::Unknown(unknown));
-    }
-    for (daemon_set, rows) in each.seen {
+    for (daemon_set, rows) in each.all()? {
         // Two DaemonSets for two kinds of nodes may share their labels.
         pods.extend(rows.iter().filter(|row| row.is_of_daemon_set(&daemon_set.metadata.name)));
     }

@@ -93,10 +93,6 @@ impl Component {
         TABLE.iter().find(|it| it.names.iter().any(is_named))
     }
 
-    pub fn with_container(name: &str) -> Option<&'static Self> {
-        TABLE.iter().find(|it| it.container == name && !name.is_empty())
-    }
-
     /// The component whose resources a field of a Rook resource sets.
     pub fn with_resources_at(kind: &str, path: &[String]) -> Option<&'static Self> {
         TABLE.iter().find(|it| match (it.set_in, path) {

@@ -79,6 +79,18 @@ pub(crate) fn is_killed(pod: &Pod) -> bool {
     pod.containers().any(|(container, status)| status.and_then(|it| kill(pod, container, it)).is_some())
 }
 
+/// The selector and the main container of all daemons that get their limit where this pod does, if it is one of Ceph that was killed.
+pub fn killed_daemons(pod: &Pod) -> Option<(String, &'static str)> {
+    let component = component(pod).filter(|_| is_killed(pod))?;
+    let pair = |key: &str| Some(format!("{key}={}", pod.metadata.labels.get(key)?));
+    let selector = match component.set_in {
+        SetIn::Cluster { .. } => pair("app")?,
+        SetIn::Resource { label, .. } => format!("{},{}", pair("app")?, pair(label)?),
+        _ => return None,
+    };
+    Some((selector, component.container))
+}
+
 /// Whether only sidecars are killed, while another container exits with an error, which their limits do not explain.
 pub(crate) fn fails_beside_sidecar(pod: &Pod) -> bool {
     let all = pod.containers().filter_map(|(container, status)| Some((container, status?)));
@@ -159,4 +171,23 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
 pub(crate) fn remedy(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Remedy>, Gap> {
     let Some(Raise::Needed { fix, .. }) = raise(facts, pod, container)? else { return Ok(None) };
     Ok(Some(Remedy::proved(fix.summary).step(fix.command.correcting_setting())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn twice_the_limit_and_never_below_the_minimum() {
+        for (workload, limit, expected) in [
+            ("rook-ceph-mgr-a", "512Mi", "1024Mi"),
+            ("rook-ceph-mgr-a", "100Mi", "512Mi"),
+            ("rook-ceph-mds-a", "4Gi", "8192Mi"),
+            ("rook-ceph-mds-a", "12Mi", "4096Mi"),
+            ("rook-ceph-osd-prepare-a", "50Mi", "1200Mi"),
+            ("rook-ceph-exporter-a", "100M", "191Mi"),
+        ] {
+            assert_eq!(raised(Component::of(workload), "main", bytes(limit).unwrap()), expected, "{workload} {limit}");
+        }
+    }
 }

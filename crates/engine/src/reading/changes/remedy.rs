@@ -5,7 +5,6 @@ use crate::changes::{Change, Rollback, Subject};
 use crate::check::{Confidence, Finding, FixKind, Remedy};
 use crate::facts::kinds;
 use crate::hazard::destructive::Destructive;
-use crate::operation::Operation;
 use crate::say;
 use crate::shell::{Command, Recorded};
 
@@ -18,8 +17,7 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     if own.fix == FixKind::Auto && change.fields.iter().any(|it| Destructive::at(&it.values.path.keys).is_some()) {
         return own;
     }
-    let is_same =
-        |it: &Command| it.text == first.text || (!it.operations().is_empty() && it.operations() == first.operations());
+    let is_same = |it: &Command| it.text == first.text || (!it.writes().is_empty() && it.writes() == first.writes());
     // The rollback has the recorded value, and takes the place of a step that would correct the setting.
     let is_editor = |it: &Command| it.edited().is_some() || it.corrects_setting();
     if let Some(at) =
@@ -63,7 +61,7 @@ fn sets_same_field(one: &Command, other: &Command) -> bool {
 
 /// Such a step comes to the same value without the record of the change. The rollback keeps its own number beside it.
 fn sets_memory_limit(step: &Command) -> bool {
-    let [Operation::Edit(_, edit), ..] = step.operations() else { return false };
+    let [Mutation::Edit(_, edit), ..] = step.writes() else { return false };
     edit.fields().iter().any(|(path, _)| path.ends_with(&["limits".into(), "memory".into()]))
 }
 
@@ -79,9 +77,9 @@ pub(super) fn instead_of_cause(change: &Change, rollback: &Rollback, own: &Remed
         }
         Rollback::Steps(steps) => {
             // A daemon reads Ceph's database when it starts, and nothing restarts it for a change there.
-            let edits_database = steps.iter().skip(1).any(|it| matches!(it.operations(), [Operation::Ceph(_)]));
+            let edits_database = steps.iter().skip(1).any(|it| matches!(it.writes(), [Mutation::Ceph(_)]));
             let restarts =
-                own.steps.iter().filter(|it| edits_database && matches!(it.operations(), [Operation::Restart(_)]));
+                own.steps.iter().filter(|it| edits_database && matches!(it.writes(), [Mutation::Restart(_)]));
             Remedy::guided(say!("roll back that change"))
                 .steps(steps.clone())
                 .steps(restarts.cloned().map(Command::after_that))

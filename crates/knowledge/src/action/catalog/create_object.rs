@@ -21,7 +21,7 @@ fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let Mutation::Create(object, whole) = write else { return None };
     let is_of_rook = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("rook-"));
     let is_of_csi = |named: &Value| named["name"].as_str().is_some_and(|name| name.starts_with("ceph-csi-"));
-    let terms = match object.target()?.resource {
+    let terms = match object.resource()? {
         Resource::ServiceAccount => Some(Terms::applied(object.name.starts_with("rook-"))),
         Resource::StorageClass => {
             let is_of_ceph = is_ceph_provisioner(whole["provisioner"].as_str()?);

@@ -60,7 +60,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     let mut is_applied = true;
     for (path, after) in &fields {
         fields::class(&object.kind, path, after, is_rollback)?;
-        is_applied &= may_apply(object, path, is_rollback)?;
+        is_applied &= is_applied_to(object, path, is_rollback)?;
         if object.kind == Kind::NetworkAttachment && has_bad_range_end(after) {
             return None;
         }
@@ -129,7 +129,7 @@ fn of_shared_setting(object: &Object, path: &[String], after: &Value) -> Option<
 }
 
 /// Whether `fix` sets this field for any remedy. `None` if the object's field is not changed at all.
-fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool> {
+fn is_applied_to(object: &Object, path: &[String], is_rollback: bool) -> Option<bool> {
     let key = |at: usize| path.get(at).map_or("", String::as_str);
     match object.kind {
         Kind::Common(Resource::ConfigMap) if object.name == IMAGE_SET => Some(false),
@@ -165,7 +165,7 @@ fn may_apply(object: &Object, path: &[String], is_rollback: bool) -> Option<bool
                 _ => None,
             }
         }
-        _ => Some(object.target().is_some() && key(1) != "cleanupPolicy"),
+        _ => Some(object.resource().is_some() && key(1) != "cleanupPolicy"),
     }
 }
 

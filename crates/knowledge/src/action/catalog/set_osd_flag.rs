@@ -14,5 +14,5 @@ action! {
 
 fn terms(write: &Mutation, _: bool) -> Option<Terms> {
     let Mutation::Ceph(change @ CephChange::Flag { .. }) = write else { return None };
-    is_allowed_in_ceph(change).then(|| Terms::applied(!Operation::Ceph(change.clone()).pauses()))
+    is_allowed_in_ceph(change).then(|| Terms::applied(!write.pauses()))
 }

@@ -1,8 +1,8 @@
 //! The lines of several commands that are pasted together.
 
 use super::Command;
+use crate::action::Mutation;
 use crate::lang::Lang;
-use crate::operation::Operation;
 
 /// One line for each command, safe to paste together. Once a required step is a comment, so are the changes after it, which
 /// may rely on it, and a pause before it, which the paste would not end.
@@ -25,7 +25,7 @@ pub fn as_pasted(commands: &[Command]) -> Vec<Command> {
         if would_run && is_waiting {
             return command.clone().after_that();
         }
-        if would_run && has_hazard && command.operations.iter().any(Operation::pauses) {
+        if would_run && has_hazard && command.writes().iter().any(Mutation::pauses) {
             is_waiting = true;
             return command.clone().when("only together with the next steps");
         }

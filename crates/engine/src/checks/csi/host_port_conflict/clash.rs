@@ -78,7 +78,7 @@ impl Clash<'_> {
     /// The provisioners whose CSI-Addons sidecars are part of it, and can be given other ports in the classic layout.
     pub fn provisioners(&self) -> impl Iterator<Item = Plugin<'_>> {
         let sidecars = self.listeners.iter().filter(|listener| listener.is_csi_addons());
-        sidecars.filter_map(|listener| listener.plugin).filter(|plugin| port_key(plugin).is_some())
+        sidecars.filter_map(|listener| listener.plugin).filter(|plugin| port_key(&plugin.metadata.name).is_some())
     }
 
     /// Whether moving the provisioners resolves the clash. If the only remaining listener lost the port, it lost it to one

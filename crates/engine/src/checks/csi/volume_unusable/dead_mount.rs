@@ -93,7 +93,7 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>, latest: Option<Timestamp>) -> Resul
             && pod.claims().any(|pvc| pvc == at.claim.metadata.name)
     };
     let also: Vec<ObjectRef> = pods.iter().filter(shares_mount).map(ObjectRef::pod).collect();
-    let delete = delete_pods(ns, also.iter().map(|pod| pod.name.as_str())).after_that();
+    let delete = delete_pods(ns, also.iter().map(|pod| pod.name.as_str())).remounting().after_that();
     let why = say!("Ceph has blocklisted the client on {}, so all access to the mounted volume fails", name);
     let remedy = match at
         .volume
@@ -204,7 +204,8 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
             ),
         )
     };
-    let remedy = Remedy::proved(fix).step(delete_pods(ns, cut_off.iter().map(|pod| pod.metadata.name.as_str())));
+    let remedy =
+        Remedy::proved(fix).step(delete_pods(ns, cut_off.iter().map(|pod| pod.metadata.name.as_str())).remounting());
     let state = if killed.is_some() { "restarted after OOMKilled" } else { "started" };
     let object = ObjectRef::pod(server.pod);
     let evidence = Evidence::field(&object, format!("container {}", server.status.name), state).at(Some(server.since));

@@ -187,7 +187,7 @@ impl Use<'_> {
         let (ns, name) = (&self.claim.metadata.namespace, &self.claim.metadata.name);
         let (asked, has) = self.sizes();
         if self.is_to_grow() {
-            let delete = delete_pods(&self.pod.metadata.namespace, [self.pod.metadata.name.as_str()]);
+            let delete = delete_pods(&self.pod.metadata.namespace, [self.pod.metadata.name.as_str()]).remounting();
             return (
                 say!("its volume is full: it has {}, and has not yet been expanded to the requested {}", has, asked),
                 Remedy::proved(say!(
@@ -215,7 +215,7 @@ impl Use<'_> {
 
     fn remounted(&self, summary: Text) -> Remedy {
         let metadata = &self.pod.metadata;
-        Remedy::proved(summary).step(delete_pods(&metadata.namespace, [metadata.name.as_str()]))
+        Remedy::proved(summary).step(delete_pods(&metadata.namespace, [metadata.name.as_str()]).remounting())
     }
 
     fn with_directory(&self, summary: Text) -> Remedy {

@@ -1,108 +1,85 @@
-//! OVN007, OVN002: the ovs-ovn pod of one node is recreated, and then the CNI pods that were down without it.
+//! The ovs-ovn pod of one node is recreated, and then the CNI pods that were down without it.
 //!
 //! Its containers start again in their old pod after a boot or a crash, with what they kept of the network before;
-//! only a new pod starts clean. Every pod of the node is without a network until it does, and was before. A pod that
-//! crashes for its image or its memory limit is left alone, and so is one that OVN007 has the word about.
+//! only a new pod starts clean. Every pod of the node is without a network until it does.
 
 use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::check::{Finding, Place, Text};
+use super::{Draft, Drafted};
+use crate::check::{Finding, ObjectRef, Place, Text};
+use crate::checks::ovn::stale_after_reboot::CHECK as STALE;
 use crate::cluster::mon::mons;
 use crate::cluster::net::multus::multus_daemon_sets;
 use crate::cluster::osd::by_osd;
 use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
 use crate::fix::condition::Held;
-use crate::fix::reach::{Reach, Where};
-use crate::fix::restart::{in_vain, of_daemon_set, take_away, wait_for_successor};
-use crate::fix::{Case, Condition, Plan, Proposal, Risk, Step};
+use crate::fix::restart::{of_daemon_set, take_away, wait_for_successor};
+use crate::fix::{Case, Condition, Step};
 use crate::objects::kube::Pod;
 use crate::say;
 
 /// The pods of a node start by themselves, each after the back-off of its container, five minutes at most.
 const RECOVERS_WITHIN: u64 = 600;
 
-pub const REACH: Reach = Reach::OnePod { at: Where::Ground, asks_ceph: true };
-
-pub fn plan(case: &Case<'_>) -> Result<Proposal, Gap> {
-    draft(case, true)
-}
-
-/// The plan that stays within [`REACH`]: kube-ovn-cni and Multus wait out their back-off.
-pub(crate) fn one_pod_plan(case: &Case<'_>) -> Result<Proposal, Gap> {
-    draft(case, false)
-}
-
-fn draft(case: &Case<'_>, ends_back_off: bool) -> Result<Proposal, Gap> {
-    let facts = case.facts;
-    let stale = case.check.code == "OVN007";
-    // A pod that crashes may have a cause outside of it; one that is stale has none but itself.
-    if let Some(why) = in_vain(case).filter(|_| !stale) {
-        return Ok(Proposal::Guided(why));
-    }
-    let Some(object) = case.finding.objects.first() else { return Ok(Proposal::Guided(say!("no pod is specified"))) };
-    let (ns, name) = (&object.namespace, &object.name);
-    let Some(pod) = facts.object::<Pod>(ns, name)? else {
-        return Ok(Proposal::Guided(say!("{} is gone: diagnose again", object)));
-    };
-    let node = &pod.spec.node_name;
-    let (out, warnings) = both(stays_in(facts, node), warnings(case, node))?;
-    let take_away = take_away(facts, pod)?;
-    let (cni, multus) = if ends_back_off { agent_restarts(facts, ns, node)? } else { Default::default() };
-    let lasts = Condition::OvnLasts { ns: ns.clone(), node: node.clone() };
-    let mut plan = Plan::new(
-        say!("restart the ovs-ovn pod on {}, and wait until the node's network is back", node),
-        Risk::Disruptive,
-    )
-    .guard(Condition::OvnLeads)
-    .interrupts(say!("the pod network on {} is down, usually for a minute", node))
-    .interrupts(say!("{} itself reaches no pod until kube-ovn-cni is Ready", node));
-    if is_control_plane(facts, node)? {
-        plan = plan.interrupts(say!(
-            "{} is a control plane node: until then its API server cannot reach any webhook or aggregated API that runs in a pod",
-            node
-        ));
-    }
-    if !cni.is_empty() || !multus.is_empty() {
-        plan = plan.interrupts(say!("no pod can start on {} while its CNI pods restart", node));
-    }
-    let last_resort = match cni.is_empty() {
-        true => say!(
-            "then delete the kube-ovn-cni pod on {}, followed by the Multus pod; a reboot is the last resort",
-            node
-        ),
-        false => say!("a reboot of {} is the last resort", node),
-    };
-    plan.warnings = warnings;
-    let monitors: Vec<String> =
-        mons(facts)?.iter().filter(|mon| mon.node == Some(node)).map(|mon| mon.id.to_owned()).collect();
-    let mut guards = vec![
-        Condition::BootSettled { node: node.clone() },
-        Condition::NodeReady { node: node.clone() },
-        Condition::SameRevision { ns: ns.clone(), pod: name.clone() },
-    ];
-    if !stale {
-        guards.push(Condition::StillDown { ns: ns.clone(), pod: name.clone() });
-        guards.push(Condition::Passes { code: "OVN007".into(), object: Some(object.to_string()) });
-    }
-    if !monitors.is_empty() {
-        guards.push(Condition::Quorum { without: monitors });
-    }
-    let guarded = |step: Step| guards.iter().cloned().fold(step, Step::guard);
-    let plan = plan
+impl Draft<'_> {
+    pub(super) fn restart_ovs(&mut self, pod: &Pod) -> Drafted {
+        let (facts, ns, name, node) = (self.facts, &pod.metadata.namespace, &pod.metadata.name, &pod.spec.node_name);
+        let mut guards = vec![
+            Condition::BootSettled { node: node.clone() },
+            Condition::NodeReady { node: node.clone() },
+            Condition::SameRevision { ns: ns.clone(), pod: name.clone() },
+        ];
+        // A pod that crashes may have a cause outside of it; one that is stale has none but itself.
+        if self.case.placed.check != &STALE {
+            self.refuse_consequence()?;
+            guards.extend(
+                (!pod.is_ready() || self.choice.is_own)
+                    .then(|| Condition::StillDown { ns: ns.clone(), pod: name.clone() }),
+            );
+            guards.push(Condition::Passes { code: STALE.code.into(), object: Some(ObjectRef::pod(pod).to_string()) });
+        }
+        let ((out, warnings), take_away) =
+            both(both(stays_in(facts, node), warnings(self.case, node)), take_away(facts, pod))?;
+        // `guard` restarts one pod, so kube-ovn-cni and Multus wait out their back-off.
+        let (cni, multus) = if self.case.is_watched { agent_restarts(facts, ns, node)? } else { Default::default() };
+        let without =
+            Vec::from_iter(mons(facts)?.iter().filter(|mon| mon.node == Some(node)).map(|mon| mon.id.to_owned()));
+        guards.extend((!without.is_empty()).then_some(Condition::Quorum { without }));
+        self.guard([Condition::OvnLeads]);
+        self.interrupts([
+            say!("the pod network on {} is down, usually for a minute", node),
+            say!("{} itself reaches no pod until kube-ovn-cni is Ready", node),
+        ]);
+        self.interrupts(is_control_plane(facts, node)?.then(|| {
+            say!("{} is a control plane node: until then its API server cannot reach any webhook or aggregated API that runs in a pod", node)
+        }));
+        self.interrupts(
+            (!cni.is_empty() || !multus.is_empty())
+                .then(|| say!("no pod can start on {} while its CNI pods restart", node)),
+        );
+        warnings.into_iter().for_each(|it| self.plan.warn(it));
+        self.describe(
+            say!("restart the ovs-ovn pod on {}, and wait until the node's network is back", node),
+            [],
+            [
+                say!("if kube-ovn-cni still logs \"network not ready after … ping to gateway\", the join gateway is not responding: in the new pod, ovs-vsctl show must list br-int, and ovn-controller.log must show no errors"),
+                match cni.is_empty() {
+                    true => say!("then delete the kube-ovn-cni pod on {}, followed by the Multus pod; a reboot is the last resort", node),
+                    false => say!("a reboot of {} is the last resort", node),
+                },
+            ],
+        );
+        let lasts = Condition::OvnLasts { ns: ns.clone(), node: node.clone() };
+        let lasts =
+            Step::wait(say!("wait until kube-ovn-cni on {} is Ready and stays Ready", node), lasts, RECOVERS_WITHIN);
         // Guards that block the pod's deletion also avoid needlessly keeping OSDs in.
-        .steps(out.set.map(guarded))
-        .step(guarded(take_away))
-        .step(wait_for_successor(pod, "app=ovs"))
-        .steps(cni)
-        .step(Step::wait(say!("wait until kube-ovn-cni on {} is Ready and stays Ready", node), lasts, RECOVERS_WITHIN))
-        .steps(multus)
-        .steps(out.unset)
-        .next(say!("if kube-ovn-cni still logs \"network not ready after … ping to gateway\", the join gateway is not responding: in the new pod, ovs-vsctl show must list br-int, and ovn-controller.log must show no errors"))
-        .next(last_resort);
-    Ok(Proposal::Plan(plan))
+        self.add(out.set.into_iter().chain([take_away]).map(|step| guards.iter().cloned().fold(step, Step::guard)));
+        self.add([vec![wait_for_successor(pod, "app=ovs")], cni, vec![lasts], multus, out.unset].concat());
+        Ok(())
+    }
 }
 
 /// Restarts of the node's kube-ovn-cni and Multus pods, if they are down. Their back-off grows to five minutes, and Rook

@@ -3,31 +3,33 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::of_operations::{CREATED, Steps};
-use crate::check::Finding;
-use crate::facts::{Facts, kinds};
+use super::object::CREATED;
+use super::{Draft, Drafted};
+use crate::facts::kinds;
 use crate::fix::consumers::Consumer;
 use crate::fix::{Act, Condition, Object, Step};
 use crate::say;
 
 const FINISHES_WITHIN: u64 = 120;
 
-pub(super) fn steps(facts: &Facts<'_>, finding: &Finding, node: &str, file: &str) -> Steps {
-    let pod = finding.objects.first().filter(|it| it.kind == kinds::POD.kind);
-    let pod = pod.map_or(Ok(None), |it| facts.whole(kinds::POD, &it.namespace, &it.name))?;
-    let Some((multus, whole)) =
-        pod.filter(|it| it["spec"]["nodeName"] == node).and_then(|it| Some((it, remover(it, file, facts.now())?)))
-    else {
-        return Ok(Err(say!("no init container of Multus on {} mounts {}", node, file)));
-    };
-    let (multus, object) = (Object::of(kinds::POD, multus), Object::of(kinds::POD, &whole));
-    let finished = Consumer::Finished { ns: object.namespace.clone(), name: object.name.clone() };
-    let until = Condition::ConsumersWork { consumers: vec![finished] };
-    Ok(Ok(vec![
-        Step::new(say!("remove {} on {} with the pod {}", file, node, object.name), Act::Create { object, whole })
-            .guard(Condition::StillDown { ns: multus.namespace, pod: multus.name }),
-        Step::wait(say!("wait until {}", until.text()), until, FINISHES_WITHIN),
-    ]))
+impl Draft<'_> {
+    pub(super) fn remove_shim(&mut self, node: &str, file: &str) -> Drafted {
+        let pod = self.case.placed.finding.objects.first().filter(|it| it.kind == kinds::POD.kind);
+        let pod = pod.map_or(Ok(None), |it| self.facts.whole(kinds::POD, &it.namespace, &it.name))?;
+        let found = pod
+            .filter(|it| it["spec"]["nodeName"] == node)
+            .and_then(|it| Some((it, remover(it, file, self.facts.now())?)));
+        let (multus, whole) = found.ok_or_else(|| say!("no init container of Multus on {} mounts {}", node, file))?;
+        let (multus, object) = (Object::of(kinds::POD, multus), Object::of(kinds::POD, &whole));
+        let finished = Consumer::Finished { ns: object.namespace.clone(), name: object.name.clone() };
+        let until = Condition::ConsumersWork { consumers: vec![finished] };
+        self.add([
+            Step::new(say!("remove {} on {} with the pod {}", file, node, object.name), Act::Create { object, whole })
+                .guard(Condition::StillDown { ns: multus.namespace, pod: multus.name }),
+            Step::wait(say!("wait until {}", until.text()), until, FINISHES_WITHIN),
+        ]);
+        Ok(())
+    }
 }
 
 /// The Multus pod owns it, so it is deleted with that.
