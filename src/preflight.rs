@@ -155,7 +155,7 @@ pub struct Reason {
 impl Reason {
     /// A finding, as its check reports it.
     fn found(check: &Check, finding: &Finding) -> Self {
-        let summary = finding.summary.clone();
+        let summary = finding.summary.sentence();
         Self { severity: finding.severity, ..Self::of(check, finding.objects.first(), summary) }
     }
 

@@ -7,6 +7,7 @@ pub(crate) mod brief;
 pub(crate) mod concerns;
 mod consequences;
 pub(crate) mod coverage;
+mod culprit;
 pub(crate) mod degraded;
 pub(crate) mod diff;
 mod explanation;
@@ -31,6 +32,7 @@ pub mod timeline;
 pub(crate) mod title;
 pub(crate) mod words;
 
+pub use self::culprit::Culprit;
 pub use self::tested::Tested;
 use std::collections::BTreeSet;
 
@@ -347,6 +349,9 @@ pub struct Finding {
     /// Where the explanation comes from; null if the cause is not established.
     #[serde(default)]
     pub reason: Option<Reason>,
+    /// The field whose value causes it; null if the cause is no field, or is not established.
+    #[serde(default)]
+    pub culprit: Option<Culprit>,
     /// Other causes that fit the evidence, the best first.
     #[serde(default)]
     pub alternatives: Vec<Alternative>,

@@ -4,6 +4,7 @@ use rookdoctor_knowledge::hazard::Hazard;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::check::Basis;
 use crate::check::{Confidence, Finding, Text};
 use crate::say;
 use crate::shell::{Command, RunsOn};
@@ -62,7 +63,9 @@ impl Manual {
     pub fn of(finding: &Finding) -> Self {
         let has = |is_it: fn(&Command) -> bool| finding.remedy.steps.iter().any(|it| !it.only_reads() && is_it(it));
         match () {
-            () if finding.explanation.confidence == Confidence::Low || finding.remedy.is_open => Self::NoCause,
+            () if finding.explanation.confidence == Confidence::Low || finding.remedy.basis == Basis::Unknown => {
+                Self::NoCause
+            }
             () if has(|it| it.hazard() == Some(Hazard::LoseData)) => Self::LosesData,
             () if has(|it| it.runs_on != RunsOn::Workstation) => Self::OnHost,
             () if finding.evidence.iter().any(|it| it.field.ends_with("Ref") || it.field.ends_with("secret-name")) => {

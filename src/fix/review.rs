@@ -9,7 +9,7 @@ use super::hazard::{self, Accept, Source};
 use super::pause::{Pause, in_effect};
 use super::restart::reconcile_warnings;
 use super::{Act, Condition, Object, Plan, Proposal, Step};
-use crate::check::{Confidence, Explanation, Finding, FixKind, Support, Text};
+use crate::check::{Confidence, Explanation, Finding, FixKind, Proof, Text};
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Cluster, Facts, Gap, kinds, optional};
 use crate::lang::listed;
@@ -78,7 +78,9 @@ pub(super) fn review(
         if recorded == Recorded::InLog {
             plan.add_hazard(Accept::LoggedValue, say!("only the operator's log records the old value"));
         }
-    } else if finding.is_some_and(|it| !it.has_reason) && steps.iter().any(|it| it.command.is_of_history()) {
+    } else if finding.is_some_and(|it| !it.summary.cause.is_found())
+        && steps.iter().any(|it| it.command.is_of_history())
+    {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the change came before the fault, but may be intended"));
     } else if finding.is_some_and(|it| !is_confirmed(it, &plan, choice)) {
         plan.add_hazard(Accept::UnconfirmedCause, say!("the cause is probable, not proven: read the evidence first"));
@@ -150,9 +152,9 @@ fn reverted_by(facts: &Facts<'_>, plan: &Plan, written: &[Object]) -> Result<Vec
 /// Whether the cause is confirmed, or the check has its own fix for a state that it has read, such as a crashing CNI pod.
 pub(crate) fn is_established(finding: &Finding) -> bool {
     let Explanation { confidence, reason, .. } = &finding.explanation;
-    let is_of_check = !finding.has_reason && reason.as_ref().is_some_and(|it| it.source.is_none());
+    let is_of_check = !finding.summary.cause.is_found() && reason.as_ref().is_some_and(|it| it.source.is_none());
     let has_read_state =
-        finding.support == Support::Observed && finding.evidence.iter().any(|it| !it.source().is_message());
+        finding.claim == Some(Proof::Tested) && finding.evidence.iter().any(|it| !it.source().is_message());
     *confidence == Confidence::High || (finding.remedy.fix == FixKind::Auto && is_of_check && has_read_state)
 }
 

@@ -106,7 +106,7 @@ pub fn runbook(id: &str, finding: &Finding, cluster: Option<&Cluster>, why_by_ha
         api_version: ApiVersion::V1,
         kind: RunbookKind::Runbook,
         finding: id.to_owned(),
-        summary: finding.summary.clone(),
+        summary: finding.summary.sentence(),
         why_by_hand,
         obstacle: None,
         remedy: finding.remedy.summary.clone(),

@@ -33,7 +33,7 @@ pub(super) async fn is_independent(
     // A cause behind the finding, or its trigger, brings steps of its own.
     let own = steps
         .iter()
-        .filter(|it| !placed.finding.has_reason && !it.command.is_of_history())
+        .filter(|it| !placed.finding.summary.cause.is_found() && !it.command.is_of_history())
         .filter_map(|it| placed.finding.remedy.steps.get(it.number.checked_sub(1)?));
     let is_same = |found: &Finding| {
         id(placed.check, found) == placed.id

@@ -67,6 +67,8 @@ struct Cause<'r> {
     /// `high`: confirmed by cluster state. `medium`: from a message. `low`: not established.
     confidence: Confidence,
     reason: Option<&'r Reason>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    culprit: Option<&'r crate::report::Culprit>,
     alternatives: Vec<&'r str>,
     ruled_out: &'r [RuledOut],
     recent_changes: &'r [RecentChange],
@@ -216,6 +218,7 @@ fn cause<'r>(report: &'r Report, finding: &'r Finding) -> Cause<'r> {
         cause: &finding.summary,
         confidence: finding.confidence,
         reason: finding.reason.as_ref(),
+        culprit: finding.culprit.as_ref(),
         alternatives: finding.alternatives.iter().map(|it| it.cause.as_str()).collect(),
         ruled_out: &finding.ruled_out,
         recent_changes: &finding.recent_changes,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use rookdoctor_knowledge::action::Mutation;
 
 use super::{Choice, Procedure, RemedyStep};
+use crate::check::Basis;
 use crate::check::{Check, Confidence, Finding, FixKind};
 use crate::diagnosis::Placed;
 use crate::shell::Command;
@@ -98,19 +99,20 @@ fn first_part(steps: &[RemedyStep], done: usize, is_typed: impl Fn(&RemedyStep) 
     parts.find(|it| !is_paused_before(it.end) && is_whole(&steps[it.clone()])).map_or(&[], |it| &steps[it])
 }
 
-/// The procedure for a checkout. A workload's setting waits only for a person to choose the time of a restart, as a commit does.
+/// The procedure for a checkout. The change of a culprit waits only for a person to choose its time, as a commit does.
 pub(crate) fn repo_procedure(check: &Check, finding: &Finding) -> Procedure {
     procedure_of(finding, &finding.remedy.steps, |it| {
-        let is_limit = |it: &Mutation| matches!(it, Mutation::Edit(_, edit) if edit.fields().iter().any(|(path, _)| path.contains(&"limits".into())));
-        is_unattended(check, finding, it)
-            || ((it.corrects_setting() || it.writes().iter().any(is_limit)) && it.may_be_planned())
+        let fits = finding.remedy.culprit.iter().flat_map(|it| &it.fits);
+        let sets_culprit = fits.filter_map(|fit| fit.step.as_ref()).any(|step| step.writes() == it.writes());
+        is_unattended(check, finding, it) || ((sets_culprit || it.corrects_setting()) && it.may_be_planned())
     })
 }
 
 fn procedure_of(finding: &Finding, steps: &[Command], is_planned: impl Fn(&Command) -> bool) -> Procedure {
     let remedy = &finding.remedy;
-    let has_cause =
-        remedy.fix == FixKind::Guided && !remedy.is_open && finding.explanation.confidence > Confidence::Low;
+    let has_cause = remedy.fix == FixKind::Guided
+        && remedy.basis != Basis::Unknown
+        && finding.explanation.confidence > Confidence::Low;
     Procedure::new(steps, |command| {
         // `--set` takes no name with a space.
         let can_be_answered = command.placeholders().iter().all(|name| !name.contains(' '));
@@ -120,7 +122,7 @@ fn procedure_of(finding: &Finding, steps: &[Command], is_planned: impl Fn(&Comma
 
 /// Whether `--yes` alone applies a step. A check with an action of its own has judged when that is safe, so a person reads its other changes.
 pub(super) fn is_unattended(check: &Check, finding: &Finding, command: &Command) -> bool {
-    let is_withheld = check.cures.is_some_and(|it| !it.needs_only_answer()) && !finding.has_reason;
+    let is_withheld = check.cures.is_some_and(|it| !it.needs_only_answer()) && !finding.summary.cause.is_found();
     command.is_unattended() && (!is_withheld || matches!(command.writes(), [Mutation::Recreate(..)]))
 }
 

@@ -148,7 +148,7 @@ fn reason(check: &Check, finding: &Finding, files: &Files) -> Reason {
         severity: finding.severity,
         object: finding.objects.first().map(ToString::to_string).unwrap_or_default(),
         spot: quoted.or_else(|| manifest.map(|manifest| manifest.spot(""))),
-        summary: finding.summary.clone(),
+        summary: finding.summary.sentence(),
     }
 }
 

@@ -7,9 +7,10 @@ use super::files::{Files, Manifest};
 use super::install::unread;
 use super::spelling::is_typo_of;
 use super::{Answer, Reason};
+use crate::check::Referent;
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Source};
-use crate::references::{self, Target};
+use crate::references::{self};
 use crate::say;
 
 const BUCKET_TYPES: &str = "osd host chassis rack row pdu pod room datacenter zone region root";
@@ -21,7 +22,7 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
         for (path, target, name) in references::of(kind, &manifest.object) {
             let mut names = declared(files, target, ns);
             // A changed CephCluster may bring new hosts and disks.
-            let is_of_crush = matches!(target, Target::Bucket | Target::DeviceClass);
+            let is_of_crush = matches!(target, Referent::Bucket | Referent::DeviceClass);
             if names.iter().any(|it| it == name || is_open(it)) || (is_of_crush && planned.is_some()) {
                 continue;
             }
@@ -35,7 +36,7 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
                 None => None,
             };
             let is_complete =
-                live.is_some() || target == Target::BucketType || is_pool_of_filesystem(manifest, target, files, ns);
+                live.is_some() || target == Referent::BucketType || is_pool_of_filesystem(manifest, target, files, ns);
             names.extend(live.into_iter().flatten());
             let nearest = names.iter().min_by_key(|it| strsim::levenshtein(it, name));
             let (pointer, field) =
@@ -63,34 +64,34 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
 }
 
 /// A CephFilesystem lists all of its pools.
-fn is_pool_of_filesystem(class: &Manifest, target: Target, files: &Files, ns: &str) -> bool {
+fn is_pool_of_filesystem(class: &Manifest, target: Referent, files: &Files, ns: &str) -> bool {
     let is_its = |it: &&Manifest| {
         it.kind() == "CephFilesystem" && it.namespace() == ns && it.name() == class.text_at("/parameters/fsName")
     };
-    target == Target::Pool && files.manifests.iter().find(is_its).is_some_and(|it| !data_pools(it).is_empty())
+    target == Referent::Pool && files.manifests.iter().find(is_its).is_some_and(|it| !data_pools(it).is_empty())
 }
 
-fn declared(files: &Files, target: Target, ns: &str) -> Vec<String> {
+fn declared(files: &Files, target: Referent, ns: &str) -> Vec<String> {
     let all = files.manifests.iter().chain(&files.chart_defaults);
     let of = |kind: &'static str| all.clone().filter(move |it| it.kind() == kind && it.namespace() == ns);
     let named = |kind| of(kind).map(|it| it.name().to_owned()).collect();
     match target {
-        Target::Namespace => all
+        Referent::Namespace => all
             .clone()
             .map(|it| if it.kind() == "Namespace" { it.name() } else { it.namespace() }.to_owned())
             .filter(|it| !it.is_empty())
             .collect(),
-        Target::CephBlockPool | Target::CephFilesystem | Target::CephObjectStore | Target::CephObjectZone => {
+        Referent::CephBlockPool | Referent::CephFilesystem | Referent::CephObjectStore | Referent::CephObjectZone => {
             named(target.noun())
         }
-        Target::Filesystem => named("CephFilesystem"),
-        Target::Pool => {
+        Referent::Filesystem => named("CephFilesystem"),
+        Referent::Pool => {
             let block =
                 of("CephBlockPool").map(|it| it.object["spec"]["name"].as_str().unwrap_or(it.name()).to_owned());
             block.chain(of("CephFilesystem").flat_map(data_pools)).collect()
         }
-        Target::BucketType => BUCKET_TYPES.split(' ').map(str::to_owned).collect(),
-        Target::Bucket | Target::DeviceClass => Vec::new(),
+        Referent::BucketType => BUCKET_TYPES.split(' ').map(str::to_owned).collect(),
+        _ => Vec::new(),
     }
 }
 

@@ -63,8 +63,8 @@ pub fn page(answer: &Answer, lang: Lang, look: Look) -> String {
 
 fn headline(answer: &Answer) -> (Ink, &'static str, Text) {
     match (answer.findings.first(), answer.worst()) {
-        (Some((_, finding)), Some(Severity::Critical)) => (Ink::Critical, "✖", finding.summary.clone()),
-        (Some((_, finding)), _) => (Ink::Warning, "▲", finding.summary.clone()),
+        (Some((_, finding)), Some(Severity::Critical)) => (Ink::Critical, "✖", finding.summary.sentence()),
+        (Some((_, finding)), _) => (Ink::Warning, "▲", finding.summary.sentence()),
         _ if answer.links.is_empty() => (Ink::Unknown, "?", say!("the storage network could not be tested")),
         _ if !answer.blind.is_empty() => {
             (Ink::Unknown, "?", say!("the storage network is healthy, as far as it could be tested"))
@@ -78,7 +78,7 @@ fn draw(page: &mut Page, check: &Check, finding: &Finding, lang: Lang) {
         if finding.severity == Severity::Critical { (Ink::Critical, "✖ ") } else { (Ink::Warning, "▲ ") };
     let told = |text: &Text| clean(&text.told(lang), SENTENCE);
     page.hang_unwrapped(&[(ink, mark), (Ink::Bold, check.code)], Ink::Dim, &format!(" {}", check.name));
-    page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &told(&finding.summary));
+    page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &told(&finding.summary.sentence()));
     for evidence in &finding.evidence {
         page.quote(
             &clean(&format!("{} {}", evidence.from, evidence.field), SENTENCE),

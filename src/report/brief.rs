@@ -7,8 +7,7 @@ use textwrap::core::display_width;
 
 use crate::clean::telling;
 
-const BECAUSE: &[&str] =
-    &[", because ", ", probably because ", ": probably because ", "，因为", "，可能因为", "：可能因为"];
+const BECAUSE: &[&str] = &[", because ", ", probably because ", "，因为", "，可能因为"];
 
 /// Separators that end a self-contained clause, strongest first.
 const ENDS: &[&[&str]] = &[&[". ", "。"], &["; ", "；"], BECAUSE, &[": ", "：", " ("], &[", ", "，"]];

@@ -112,7 +112,7 @@ impl Report {
             summaries: ids
                 .iter()
                 .cloned()
-                .zip(diagnosis.findings.iter().map(|it| Parts::of(&it.finding.summary, lang)))
+                .zip(diagnosis.findings.iter().map(|it| Parts::new(&it.finding.summary, lang)))
                 .collect(),
             health: ids
                 .iter()
@@ -173,7 +173,9 @@ impl Report {
             // A finding has the same cure, fitted to its program and platform.
             let fitted = |clue: &reading::pasted::Clue| {
                 let mut findings = diagnosis.findings.iter().map(|it| &it.finding);
-                findings.find(|it| it.summary.english().contains(&clue.means.english())).map(|it| &it.remedy.summary)
+                findings
+                    .find(|it| it.explanation.reason.as_ref().is_some_and(|it| it.id == clue.id))
+                    .map(|it| &it.remedy.summary)
             };
             let clue = |clue: reading::pasted::Clue| Clue {
                 from: sentence(&clue.from),
@@ -242,8 +244,14 @@ fn finding(diagnosis: &Diagnosis, at: usize, decided: &mut Decided, lang: Lang) 
             .map(|(at, because)| Cause { finding: id_at(*at), because: sentence(because.told(lang)) })
             .collect(),
         consequences: consequences.iter().map(|&at| id_at(at)).collect(),
-        unexplained: check.is_symptom && diagnosis.is_root(at) && !finding.has_reason,
+        unexplained: check.is_symptom && diagnosis.is_root(at) && !finding.summary.cause.is_found(),
         not_ruled_out: not_ruled_out.iter().map(|code| (*code).to_owned()).collect(),
+        culprit: finding
+            .remedy
+            .culprit
+            .as_deref()
+            .filter(|_| explanation.confidence > check::Confidence::Low)
+            .map(Into::into),
         remedy: remedy(diagnosis, at, lang),
         suppressed: decided.suppressed.remove(&at),
         expired_suppression: decided.expired.remove(&at),

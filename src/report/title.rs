@@ -3,18 +3,18 @@
 
 use super::brief::{abbreviated, without_ids};
 use super::{Finding, Report, headline};
-use crate::check::{Check, Confidence};
+use crate::check::{Check, Confidence, Joint, Summary};
 use crate::checks::ALL;
 use crate::checks::mon::quorum_lost;
 use crate::checks::node::{node_rebooted, pasted_error};
 use crate::clean::sentence;
 use crate::diagnosis::Placed;
 use crate::lang::page::{Block, blocks};
-use crate::lang::{Arg, Lang, Text, clauses};
+use crate::lang::{Lang, Text, clauses};
 use crate::page::Page;
 use crate::say;
 
-/// The parts that a summary was built from.
+/// The parts of a summary, in one language.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Parts {
     /// What is broken.
@@ -30,41 +30,17 @@ pub(crate) struct Parts {
     pub short: String,
 }
 
-/// How a cause follows its symptom.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Joint {
-    Colon,
-    Because,
-    Probably,
-}
-
 impl Parts {
-    pub(super) fn of(summary: &Text, lang: Lang) -> Self {
-        let (summary, told) = (summary.headline(), |text: &Text| sentence(text.told(lang)));
-        let (mut parts, mut summary) = (Self { short: told(&summary), ..Self::default() }, &summary);
-        while let [Arg::Text(inner), rest @ ..] = &summary.args[..] {
-            let is = |joined: Text| joined.template == summary.template;
-            let alone = |text: Text| told(&Text { args: rest.to_vec(), ..text });
-            if is(say!("{}; before that, {}", "", "")) {
-                parts.trigger = Some(alone(say!("before that, {}", "")));
-            } else if is(say!("{}; the same for {}", "", "")) {
-                parts.others = Some(alone(say!("the same for {}", "")));
-            } else if is(say!("{}; the same for {} and {} more", "", "", "")) {
-                parts.others = Some(alone(say!("the same for {} and {} more", "", "")));
-            } else if is(say!("{}; {}", "", "")) && rest == [Arg::Text(Confidence::Low.text())] {
-                parts.is_unexplained = true;
-            } else if is(say!("{}, because {}", "", "")) && parts.cause.is_none() {
-                parts.cause = Some((Joint::Because, alone(say!("{}", ""))));
-            } else if is(say!("{}, probably because {}", "", "")) && parts.cause.is_none() {
-                parts.cause = Some((Joint::Probably, alone(say!("{}", ""))));
-            } else {
-                break;
-            }
-            summary = inner;
-        }
-        let parts = match marked_cause(summary, lang).filter(|_| parts.cause.is_none()) {
-            Some((symptom, joint, cause)) => Self { symptom, cause: Some((joint, cause)), ..parts },
-            None => Self { symptom: told(summary), ..parts },
+    pub(super) fn new(summary: &Summary, lang: Lang) -> Self {
+        let told = |text: &Text| sentence(text.headline().told(lang));
+        let parts = Self {
+            symptom: told(&summary.symptom),
+            cause: summary.cause.clause().map(|(joint, cause)| (joint, told(cause))),
+            is_unexplained: summary.is_unexplained,
+            others: summary.others.as_ref().map(told),
+            trigger: summary.before().as_ref().map(told),
+            guess: None,
+            short: told(&summary.sentence()),
         };
         parts.with_guess_apart(lang)
     }
@@ -89,29 +65,12 @@ impl Parts {
     }
 
     fn joined(&self) -> Text {
-        let known = match &self.cause {
-            None => say!("{}", self.symptom),
-            Some((Joint::Colon, cause)) => say!("{}: {}", self.symptom, cause),
-            Some((Joint::Because, cause)) => say!("{}, because {}", self.symptom, cause),
-            Some((Joint::Probably, cause)) => say!("{}, probably because {}", self.symptom, cause),
-        };
+        let known = self
+            .cause
+            .as_ref()
+            .map_or_else(|| say!("{}", self.symptom), |(joint, cause)| joint.join(&self.symptom, cause));
         if self.is_unexplained { say!("{}; {}", known, Confidence::Low.text()) } else { known }
     }
-}
-
-/// The words before the clause that is marked as the cause, and that clause with all after it.
-fn marked_cause(summary: &Text, lang: Lang) -> Option<(String, Joint, String)> {
-    let marked = summary.clone().cause_mut()?.clone();
-    let whole = summary.told(lang);
-    let (before, after) = whole.rsplit_once(&marked.told(lang))?;
-    let symptom = before.trim_end().strip_suffix([':', '：', ',', '，'])?;
-    let (joint, cause) = match &marked.args[..] {
-        [Arg::Text(it)] if it.template == say!("probably because {}", "").template => {
-            (Joint::Probably, Text { args: it.args.clone(), ..say!("{}", "") })
-        }
-        _ => (Joint::Colon, marked),
-    };
-    Some((sentence(symptom), joint, sentence(cause.told(lang) + after)))
 }
 
 pub(crate) struct Title {
@@ -147,7 +106,7 @@ impl Title {
 
     /// For a dialog about a finding in the cluster of this namespace.
     pub fn of_placed(placed: &Placed, namespace: &str, lang: Lang) -> Self {
-        let mut parts = Parts::of(&placed.finding.summary, lang);
+        let mut parts = Parts::new(&placed.finding.summary, lang);
         parts.edit(|it| abbreviated(&headline::without_namespace(namespace, it)));
         Self::new(parts, Some(placed.check), lang)
     }
@@ -214,21 +173,24 @@ fn fits(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lang::cause;
+    use crate::check::Cause;
+
+    fn found(symptom: Text, joint: Joint, cause: &str) -> Summary {
+        Summary { cause: Cause::Found(joint, say!("{}", cause)), ..symptom.into() }
+    }
 
     #[test]
     fn what_a_message_usually_means_is_not_the_headline() {
-        let summary =
-            say!("{}, probably because {}", say!("{}", "a fails"), say!("{}", "b holds the disk, usually multipathd"));
-        let title = Title::new(Parts::of(&summary, Lang::default()), None, Lang::default());
+        let summary = found(say!("{}", "a fails"), Joint::Probably, "b holds the disk, usually multipathd");
+        let title = Title::new(Parts::new(&summary, Lang::default()), None, Lang::default());
         assert_eq!(title.headline, "a fails, probably because b holds the disk");
         assert_eq!(title.notes, ["not checked: usually multipathd"]);
     }
 
     const LONG: &str = "the kernel of this node lacks a feature that the StorageClass requests in imageFeatures";
 
-    fn title(summary: Text) -> (String, Vec<String>) {
-        let title = Title::new(Parts::of(&summary, Lang::English), Some(&quorum_lost::CHECK), Lang::English);
+    fn title(summary: Summary) -> (String, Vec<String>) {
+        let title = Title::new(Parts::new(&summary, Lang::English), Some(&quorum_lost::CHECK), Lang::English);
         assert!(fits(&title.headline), "{}", title.headline);
         (title.headline, title.notes)
     }
@@ -237,7 +199,7 @@ mod tests {
     fn written_headline_stands_for_its_symptom() {
         let symptom = say!("replicas are missing in {}: {}", "rbd", "Degraded data redundancy: 16/73 objects degraded")
             .with_headline(say!("replicas are missing in {}", "rbd"));
-        let summary = say!("{}; before that, {}", say!("{}, because {}", symptom, LONG), "it was changed");
+        let summary = Summary { trigger: Some(say!("{}", "it was changed")), ..found(symptom, Joint::Because, LONG) };
         let headline = format!("replicas are missing in rbd, because {LONG}");
         assert_eq!(title(summary), (headline, vec!["before that, it was changed".to_owned()]));
     }
@@ -246,24 +208,24 @@ mod tests {
     fn no_part_of_a_cause_is_lost_and_it_keeps_its_doubt() {
         for reason in [format!("{LONG}, so {LONG}"), format!("{LONG} of the volumes of every application")] {
             let symptom = say!("{}", "Pod apps/web on worker-12 cannot mount");
-            let (headline, notes) = title(say!("{}, probably because {}", symptom, reason));
+            let (headline, notes) = title(found(symptom, Joint::Probably, &reason));
             let all = format!("{headline} {}", notes.join(" "));
             assert!(all.contains(&format!("probable cause: {reason}")) && all.contains("apps/web"), "{all}");
         }
     }
 
     #[test]
-    fn marked_cause_is_joined_as_a_sentence() {
-        let summary = say!("{}: {}", "osd.1 does not start", cause(&say!("probably because {}", "its disk is gone")));
+    fn cause_is_joined_as_a_sentence() {
+        let summary = found(say!("{}", "osd.1 does not start"), Joint::Probably, "its disk is gone");
         assert_eq!(title(summary).0, "osd.1 does not start, probably because its disk is gone");
         let summary =
-            say!("{}; {}", say!("{}: {}", "osd.1 does not start", cause(&"it waits")), Confidence::Low.text());
+            Summary { is_unexplained: true, ..found(say!("{}", "osd.1 does not start"), Joint::Colon, "it waits") };
         assert_eq!(title(summary).0, "osd.1 does not start: it waits; cause not established");
     }
 
     #[test]
     fn punctuation_does_not_end_a_headline() {
         let summary = format!("{LONG}: {LONG}; {LONG}");
-        assert_eq!(title(say!("{}", summary)).1, [summary]);
+        assert_eq!(title(say!("{}", summary).into()).1, [summary]);
     }
 }

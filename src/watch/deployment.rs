@@ -245,9 +245,7 @@ fn resources<T: View>(facts: &Facts<'_>, kind: &'static Kind, meta: fn(&T) -> &M
     let stage = Stage::counted(kind, (ready, listed.len()), say!("{} of {} ready", ready, listed.len()));
     let waits_for = open.iter().map(|(name, it)| format!("{name} ({})", it.state.english())).collect();
     // A stage has its own deadline, which starts only after the stages before it.
-    let fails = open
-        .iter()
-        .any(|(_, it)| (it.phase == Phase::Failed && it.error.is_some()) || it.state.english().contains("Fail"));
+    let fails = open.iter().any(|(_, it)| (it.phase == Phase::Failed && it.error.is_some()) || it.has_failure_phase);
     Ok((!listed.is_empty()).then_some(Stage { waits_for, fails, ..stage }))
 }
 

@@ -11,6 +11,7 @@ use crate::facts::pieces::age;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap};
 use crate::lang::{Text, Words};
+use crate::objects::kube::OOM_KILLED;
 use crate::say;
 use crate::vitals::Share;
 
@@ -160,7 +161,7 @@ fn short(pod: &PodRow) -> String {
 /// Pod statuses that waiting does not resolve. `Error` is that of a job's pod that is retried.
 fn fails(status: &str) -> bool {
     let status = status.rsplit(':').next().unwrap_or(status);
-    status.ends_with("BackOff") || status.ends_with("Error") || status.starts_with("Err") || status == "OOMKilled"
+    status.ends_with("BackOff") || status.ends_with("Error") || status.starts_with("Err") || status == OOM_KILLED
 }
 
 /// A deleted pod shows the exit status of its containers in its last seconds; one that stays would restart them.

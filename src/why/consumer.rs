@@ -157,7 +157,7 @@ pub(crate) fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Conclusion,
         } else {
             None
         };
-        return quota.map_or(Ok(conclusion), |it| concluded(Outcome::Storage, it.summary));
+        return quota.map_or(Ok(conclusion), |it| concluded(Outcome::Storage, it.summary.sentence()));
     }
     let store = store_of(facts, obc)?
         .map(|name| facts.object::<ObjectStore>(&facts.cluster()?.ns, name))
@@ -173,11 +173,11 @@ pub(crate) fn of_obc(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Conclusion,
     let endpoint = endpoint_unreachable::of_obc(facts, store, obc);
     let (quota, unreachable) = both(bucket_quota_reached::of_obc(facts, obc), optional(endpoint.clone()))?;
     if let Some(finding) = quota {
-        return concluded(Outcome::Storage, finding.summary);
+        return concluded(Outcome::Storage, finding.summary.sentence());
     }
     match unreachable.flatten() {
-        Some(note) if note.severity == Severity::Info => concluded(Outcome::Works, note.summary),
-        Some(finding) => concluded(Outcome::Storage, finding.summary),
+        Some(note) if note.severity == Severity::Info => concluded(Outcome::Works, note.summary.sentence()),
+        Some(finding) => concluded(Outcome::Storage, finding.summary.sentence()),
         None => endpoint.and(concluded(
             Outcome::Works,
             say!("OBC {} is Bound and within its quotas, and its endpoint responds", obc.metadata.name),

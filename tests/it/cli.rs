@@ -398,7 +398,7 @@ fn hostile_text_does_not_pass_the_report() {
     for placed in &mut diagnosis.findings {
         placed.id.push_str(evil);
         let finding = &mut placed.finding;
-        finding.summary = say!("{}", evil);
+        finding.summary = say!("{}", evil).into();
         let step = shell::Command::changes(evil).on(evil).when(evil).note(evil);
         finding.remedy = Remedy::guided(say!("{}", evil)).steps([shell::Command::undeclared(evil), step]);
         finding.evidence =

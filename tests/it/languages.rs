@@ -78,7 +78,7 @@ fn told() -> BTreeSet<String> {
         let reasons = diagnosis.outcomes.iter().filter_map(|outcome| outcome.reason.as_ref());
         reasons.for_each(|reason| collect(reason, &mut texts));
         for placed in &diagnosis.findings {
-            collect(&placed.finding.summary, &mut texts);
+            collect(&placed.finding.summary.sentence(), &mut texts);
             collect(&placed.finding.remedy.summary, &mut texts);
         }
     }
@@ -99,7 +99,7 @@ fn help(command: &clap::Command) -> Vec<String> {
 fn collect(text: &Text, texts: &mut BTreeSet<String>) {
     fn within(arg: &Arg, texts: &mut BTreeSet<String>) {
         match arg {
-            Arg::Plain(_) => {}
+            Arg::Plain(_) | Arg::Cites(_) => {}
             Arg::Phrase(words) => drop(texts.insert(words.clone())),
             Arg::Text(text) => collect(text, texts),
             Arg::List(items, _) => items.iter().for_each(|item| within(item, texts)),
@@ -186,7 +186,7 @@ fn arguments_carry_no_prose() {
     let mut wrong: BTreeMap<String, String> = BTreeMap::new();
     for (name, diagnosis) in DIAGNOSES.iter() {
         for placed in &diagnosis.findings {
-            for text in [&placed.finding.summary, &placed.finding.remedy.summary] {
+            for text in [&placed.finding.summary.sentence(), &placed.finding.remedy.summary] {
                 let suspects = plain(text).into_iter().filter(|(_, arg)| prose.is_match(&rule.replace_all(arg, "")));
                 for (template, arg) in suspects.filter(|(_, arg)| !is_quoted(arg, &placed.finding)) {
                     wrong.insert(format!("{} {template:?}", placed.check.code), format!("{arg:?} in {name}"));
@@ -203,7 +203,7 @@ fn plain(text: &Text) -> Vec<(&'static str, &str)> {
     fn within<'t>(template: &'static str, arg: &'t Arg, found: &mut Vec<(&'static str, &'t str)>) {
         match arg {
             Arg::Plain(words) => found.push((template, words)),
-            Arg::Phrase(_) => {}
+            Arg::Phrase(_) | Arg::Cites(_) => {}
             Arg::Text(text) => found.extend(plain(text)),
             Arg::List(items, _) => items.iter().for_each(|item| within(template, item, found)),
         }

@@ -46,5 +46,9 @@ async fn first_root_cause(name: &str) -> Option<&'static str> {
 fn builders() {
     let _ = Command::changes("systemctl start kubelet").when("if it is stopped").after_that();
     let _ = Command::disrupts("systemctl restart kubelet");
-    let _ = (check::Finding::new, check::Remedy::guided(say!("start the kubelet")));
+    let _ = check::Finding::warning(
+        check::ObjectRef::node("w1"),
+        say!("x"),
+        check::Remedy::guided(say!("start the kubelet")),
+    );
 }

@@ -141,7 +141,7 @@ fn messages_are_fragments() {
         for placed in &diagnosis.findings {
             for text in [placed.finding.summary.english(), placed.finding.remedy.summary.english()] {
                 assert!(!text.ends_with('.'), "{name} {}: ends with a full stop: {text}", placed.id);
-                let template = placed.finding.summary.template;
+                let template = placed.finding.summary.symptom.template;
                 let first = template.chars().next().unwrap_or('A');
                 let upper = first.is_uppercase() && template.chars().nth(1).is_none_or(char::is_lowercase);
                 if upper && !NAMES.iter().any(|name| template.starts_with(name)) {

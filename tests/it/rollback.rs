@@ -31,7 +31,9 @@ impl Advice {
     fn of(tree: Tree) -> Self {
         let findings = support::run(&support::bundle(tree)).findings;
         let texts = findings.iter().map(|it| &it.finding).flat_map(|it| {
-            [&it.summary, &it.remedy.summary].into_iter().chain(it.explanation.recent_changes.iter().map(|it| &it.what))
+            [it.summary.sentence(), it.remedy.summary.clone()]
+                .into_iter()
+                .chain(it.explanation.recent_changes.iter().map(|it| it.what.clone()))
         });
         let text = texts.map(|it| it.english() + "\n").collect();
         Self { text, commands: findings.into_iter().flat_map(|it| it.finding.remedy.commands()).collect() }

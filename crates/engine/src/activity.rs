@@ -110,5 +110,5 @@ fn marked(finding: Finding, activity: Activity) -> Finding {
         Activity::Current => Remedy { fix: FixKind::Advice, ..Remedy::proved(advice) },
         _ => finding.remedy.clone(),
     };
-    Finding { activity, severity: Severity::Info, summary, remedy, lacks: Some(Vec::new()), ..finding }
+    Finding { activity, severity: Severity::Info, lacks: Some(Vec::new()), ..finding.explained(summary, remedy) }
 }

@@ -2,12 +2,14 @@
 
 mod action;
 mod activity;
-pub(crate) mod confidence;
+mod culprit;
 mod explanation;
 pub(crate) mod named;
 pub mod outcome;
+pub(crate) mod proof;
 mod remedy;
 mod source;
+mod summary;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -15,7 +17,7 @@ use std::fmt;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-pub use self::remedy::{FixKind, Remedy};
+pub use self::remedy::{Basis, FixKind, Remedy};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Kind, Log, LogLine, Row, Unknown, View, kinds};
 
@@ -25,8 +27,12 @@ use crate::say;
 use crate::state::State;
 pub use action::Action;
 pub use activity::Activity;
-pub use explanation::{Alternative, Confidence, Explanation, Reason, RecentChange, RuledOut, Support};
+pub(crate) use culprit::NOT_SET;
+pub use culprit::{Culprit, Fit, Flaw, Referent, ValueSource};
+pub use explanation::{Alternative, Confidence, Explanation, Reason, RecentChange, RuledOut};
+pub use proof::Proof;
 pub use source::Source;
+pub use summary::{Cause, Joint, Summary};
 
 /// One question of the troubleshooting tree.
 pub struct Check {
@@ -395,21 +401,19 @@ pub struct Finding {
     /// Where the damage is; never what is merely related.
     pub at: BTreeSet<Place>,
     pub since: Option<Timestamp>,
-    pub summary: Text,
+    pub summary: Summary,
     pub evidence: Vec<Evidence>,
     pub remedy: Remedy,
     /// The state it violates, if different from its check's.
     pub denies: Option<State>,
     /// Known missing prerequisites. If set, nothing else explains it; if empty, nothing does.
     pub lacks: Option<Vec<Lack>>,
-    /// Whether its summary gives the reason, as messages about its objects do.
-    pub has_reason: bool,
     /// Codes of the checks that see its effects, if only the knowledge base links them.
     pub explains: &'static [String],
     /// Whether it is still happening.
     pub activity: Activity,
-    /// Whether its summary states what was read, an inference, or only a symptom.
-    pub support: Support,
+    /// The most that its check claims for the cause in its summary. `None` if that names only a symptom.
+    pub claim: Option<Proof>,
     /// Confidence in its cause.
     pub explanation: Explanation,
 }
@@ -423,33 +427,32 @@ pub enum Lack {
 }
 
 impl Finding {
-    pub fn new(severity: Severity, object: ObjectRef, summary: Text, remedy: Remedy) -> Self {
+    pub fn new(severity: Severity, object: ObjectRef, summary: impl Into<Summary>, remedy: Remedy) -> Self {
         Self {
             severity,
             objects: vec![object],
             detail: None,
             at: BTreeSet::new(),
             since: None,
-            summary,
+            summary: summary.into(),
             evidence: Vec::new(),
             remedy,
             denies: None,
             lacks: None,
-            has_reason: false,
             explains: &[],
             activity: Activity::Current,
-            support: Support::Observed,
+            claim: Some(Proof::Tested),
             explanation: Explanation::default(),
         }
     }
 
-    pub fn critical(object: ObjectRef, summary: Text, remedy: Remedy) -> Self {
+    pub fn critical(object: ObjectRef, summary: impl Into<Summary>, remedy: Remedy) -> Self {
         Self::new(Severity::Critical, object, summary, remedy)
     }
-    pub fn warning(object: ObjectRef, summary: Text, remedy: Remedy) -> Self {
+    pub fn warning(object: ObjectRef, summary: impl Into<Summary>, remedy: Remedy) -> Self {
         Self::new(Severity::Warning, object, summary, remedy)
     }
-    pub fn info(object: ObjectRef, summary: Text, remedy: Remedy) -> Self {
+    pub fn info(object: ObjectRef, summary: impl Into<Summary>, remedy: Remedy) -> Self {
         Self::new(Severity::Info, object, summary, remedy)
     }
     pub fn also(mut self, objects: impl IntoIterator<Item = ObjectRef>) -> Self {
@@ -475,15 +478,19 @@ impl Finding {
     }
     /// Its cause is inferred, and cannot be confirmed from the API.
     pub fn inferred(self) -> Self {
-        Self { support: Support::Inferred, ..self }
+        Self { claim: Some(Proof::Inferred), ..self }
     }
     /// It names no cause, although its remedy is settled.
     pub fn symptom(self) -> Self {
-        Self { support: Support::Symptom, ..self }
+        Self { claim: None, ..self }
     }
     /// It breaks another state than its check says.
     pub fn denies(self, state: State) -> Self {
         Self { denies: Some(state), ..self }
+    }
+    /// With a closer look's account of it, and the remedy for that.
+    pub fn explained(self, summary: impl Into<Summary>, remedy: Remedy) -> Self {
+        Self { summary: summary.into(), remedy, ..self }
     }
     /// For a known reason: only findings that violate these states can cause it. With no states, it is its own cause.
     pub fn lacks(self, states: Option<&[State]>) -> Self {

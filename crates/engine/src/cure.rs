@@ -3,6 +3,7 @@
 pub(crate) mod ceph_commands;
 pub mod commands;
 pub(crate) mod csi_errors;
+mod culprit;
 pub(crate) mod kept_away;
 pub(crate) mod known;
 pub(crate) mod kubelet_directory;

@@ -5,6 +5,7 @@ mod answer;
 mod asked;
 mod clusters;
 mod covered;
+mod culprit;
 pub mod decisions;
 mod explain;
 mod hosts;
@@ -360,6 +361,9 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
             not_ruled_out.clear();
         } else if finding.severity > Severity::Info {
             hosts::adapt(facts, finding);
+        }
+        if finding.explanation.confidence > crate::check::Confidence::Low {
+            culprit::name(facts, &mut finding.remedy);
         }
         // From here on, nothing reads the text of a remedy.
         actions::check(facts, &mut finding.remedy);

@@ -12,10 +12,15 @@ pub(crate) mod scaled;
 pub(crate) mod serving;
 pub(crate) mod shared_ports;
 
-use crate::check::{Finding, ObjectRef, Remedy, Severity, Text};
+use crate::check::{Finding, ObjectRef, Remedy, Severity, Summary};
 
 /// One finding about all of these objects, if there are any.
-pub(crate) fn about(severity: Severity, objects: &[ObjectRef], summary: Text, remedy: Remedy) -> Option<Finding> {
+pub(crate) fn about(
+    severity: Severity,
+    objects: &[ObjectRef],
+    summary: impl Into<Summary>,
+    remedy: Remedy,
+) -> Option<Finding> {
     let (first, rest) = objects.split_first()?;
     Some(Finding::new(severity, first.clone(), summary, remedy).also(rest.iter().cloned()))
 }

@@ -10,6 +10,7 @@
 
 mod candidate;
 mod changes;
+mod culprits;
 mod deaths;
 mod decided;
 mod deleted_account;
@@ -36,7 +37,6 @@ mod own_volumes;
 pub mod pasted;
 mod peers;
 mod redundant;
-mod references;
 mod rejected;
 mod related;
 mod removed;
@@ -60,8 +60,9 @@ pub(crate) use redundant::drop_redundant_steps;
 pub(crate) use tailor::tailor;
 
 use crate::actions;
-use crate::check::confidence::is_looked_for;
-use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, RuledOut, Severity, Support};
+use crate::check::Basis;
+use crate::check::proof::is_looked_for;
+use crate::check::{Area, Check, Confidence, Evidence, Finding, FixKind, Proof, RuledOut, Severity};
 use crate::cluster::error_lines::innermost;
 use crate::facts::{Fact, Facts, Gap, both};
 use crate::needs;
@@ -148,7 +149,7 @@ impl Analysis {
     pub fn inherit(&mut self, root: &Finding, consequence: &Self) {
         let best = consequence.best();
         let is_new = self.others.iter().all(|own| own.reason() != best.reason());
-        if is_new && best.is_lasting() && !root.remedy.is_proved && only_looks(&root.remedy) {
+        if is_new && best.is_lasting() && root.remedy.basis != Basis::Tested && only_looks(&root.remedy) {
             self.others.push(best.of_consequence());
         }
     }
@@ -226,8 +227,8 @@ fn open(findings: &[Found]) -> Vec<(usize, Depth)> {
     let is_open = |(check, finding): &Found| {
         let state = state(check, finding);
         finding.severity > Severity::Info
-            && (!finding.remedy.is_proved
-                || finding.support == Support::Inferred
+            && (finding.remedy.basis != Basis::Tested
+                || finding.claim == Some(Proof::Inferred)
                 || is_looked_for(state)
                 || node::is_inspected_anyway(state))
     };
@@ -248,7 +249,7 @@ fn depth(findings: &[Found], (check, finding): &Found) -> Depth {
     const EVERYWHERE: usize = 3;
     let everywhere = || findings.iter().filter(|(other, _)| other == check).count() >= EVERYWHERE;
     match finding.remedy.fix {
-        _ if finding.remedy.is_proved => Depth::Nearer,
+        _ if finding.remedy.basis == Basis::Tested => Depth::Nearer,
         // The reason for missing data is in its own error, not in messages about the cluster.
         _ if check.area == Area::Access => Depth::KnownFaults,
         // The kubelet restarts a crashing container already: one more restart is no fix.

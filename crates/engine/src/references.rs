@@ -2,46 +2,37 @@
 
 mod backends;
 mod classes;
-pub(crate) mod wrong;
+mod judge;
+
+use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use self::Referent::{CsiDriver, CsiSecret, Named, SnapshotClass};
 pub(crate) use self::classes::BETA_CLASS;
-pub(crate) use self::wrong::{Flaw, Wrong, of_class, wrong};
-use crate::check::{ObjectRef, Text};
-use crate::facts::{Each, Facts, Gap, Kind, Select, Unknown, kinds};
+pub(crate) use self::judge::{of_class, wrong};
+use crate::check::Referent::{self, CsiDriver, CsiSecret, SnapshotClass};
+use crate::check::{Culprit, ObjectRef};
+use crate::facts::{Facts, Gap, Kind, Select, kinds};
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::Namespace;
 use crate::objects::rook::{BlockPool, Filesystem, ObjectStore, ObjectZone};
-use crate::say;
 
-/// What a field names.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
-    Namespace,
-    CephBlockPool,
-    CephFilesystem,
-    CephObjectStore,
-    CephObjectZone,
-    Pool,
-    Filesystem,
-    BucketType,
-    Bucket,
-    DeviceClass,
-}
-
-/// The same for all fields, also those whose target the library does not name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Referent {
-    Named(Target),
-    CsiDriver,
-    /// One of the Secrets that Rook creates for CSI.
-    CsiSecret,
-    StorageClass,
-    SnapshotClass,
-}
-
+/// The things whose names [`Referent::existing`] lists. A namespace is first.
+const LISTED: &[Referent] = {
+    use Referent::*;
+    &[
+        Namespace,
+        CephBlockPool,
+        CephFilesystem,
+        CephObjectStore,
+        CephObjectZone,
+        Pool,
+        Filesystem,
+        BucketType,
+        Bucket,
+        DeviceClass,
+    ]
+};
 const CLASS: &[Kind] = &[kinds::STORAGE_CLASS];
 const POOL_OWNERS: &[Kind] = &[kinds::BLOCK_POOL, kinds::FILESYSTEM, kinds::OBJECT_STORE];
 
@@ -49,64 +40,49 @@ const POOL_OWNERS: &[Kind] = &[kinds::BLOCK_POOL, kinds::FILESYSTEM, kinds::OBJE
 const TABLE: &[(&[Kind], &str, Referent)] = &[
     (CLASS, "provisioner", CsiDriver),
     (CLASS, "/provisioner-secret-name", CsiSecret),
-    (CLASS, "-secret-namespace", Named(Target::Namespace)),
-    (CLASS, "parameters.objectStoreNamespace", Named(Target::Namespace)),
-    (CLASS, "parameters.objectStoreName", Named(Target::CephObjectStore)),
-    (CLASS, "parameters.pool", Named(Target::Pool)),
-    (CLASS, "parameters.dataPool", Named(Target::Pool)),
-    (CLASS, "parameters.fsName", Named(Target::Filesystem)),
+    (CLASS, "-secret-namespace", Referent::Namespace),
+    (CLASS, "parameters.objectStoreNamespace", Referent::Namespace),
+    (CLASS, "parameters.objectStoreName", Referent::CephObjectStore),
+    (CLASS, "parameters.pool", Referent::Pool),
+    (CLASS, "parameters.dataPool", Referent::Pool),
+    (CLASS, "parameters.fsName", Referent::Filesystem),
     (&[kinds::CLAIM, kinds::BUCKET_CLAIM], "spec.storageClassName", Referent::StorageClass),
     (&[kinds::CLAIM], BETA_CLASS, Referent::StorageClass),
     (&[kinds::VOLUME_SNAPSHOT], "spec.volumeSnapshotClassName", SnapshotClass),
-    (POOL_OWNERS, ".failureDomain", Named(Target::BucketType)),
-    (POOL_OWNERS, ".crushRoot", Named(Target::Bucket)),
-    (POOL_OWNERS, ".deviceClass", Named(Target::DeviceClass)),
-    (&[kinds::OBJECT_STORE], "sharedPools.metadataPoolName", Named(Target::Pool)),
-    (&[kinds::OBJECT_STORE], "sharedPools.dataPoolName", Named(Target::Pool)),
-    (&[kinds::OBJECT_STORE], "spec.zone.name", Named(Target::CephObjectZone)),
-    (&[kinds::STORE_USER], "spec.store", Named(Target::CephObjectStore)),
-    (&[kinds::SUBVOLUME_GROUP], "spec.filesystemName", Named(Target::CephFilesystem)),
-    (&[kinds::RADOS_NAMESPACE], "spec.blockPoolName", Named(Target::CephBlockPool)),
+    (POOL_OWNERS, ".failureDomain", Referent::BucketType),
+    (POOL_OWNERS, ".crushRoot", Referent::Bucket),
+    (POOL_OWNERS, ".deviceClass", Referent::DeviceClass),
+    (&[kinds::OBJECT_STORE], "sharedPools.metadataPoolName", Referent::Pool),
+    (&[kinds::OBJECT_STORE], "sharedPools.dataPoolName", Referent::Pool),
+    (&[kinds::OBJECT_STORE], "spec.zone.name", Referent::CephObjectZone),
+    (&[kinds::STORE_USER], "spec.store", Referent::CephObjectStore),
+    (&[kinds::SUBVOLUME_GROUP], "spec.filesystemName", Referent::CephFilesystem),
+    (&[kinds::RADOS_NAMESPACE], "spec.blockPoolName", Referent::CephBlockPool),
 ];
 
 /// The fields with which an object selects its Ceph cluster. Anything but the namespace may mean another cluster.
 const CLUSTER_FIELDS: [&str; 4] =
     ["/parameters/clusterID", "/parameters/monitors", "/parameters/objectStoreNamespace", "/spec/clusterNamespace"];
 
-/// A field that names something that does not exist.
-#[derive(Clone, Debug)]
-pub struct Dangling {
-    pub path: Vec<String>,
-    pub target: Target,
-    pub name: String,
-    /// The most similar name that exists.
-    pub nearest: Option<String>,
-}
-
-impl Dangling {
-    pub fn field(&self) -> String {
-        self.path.join(".")
-    }
-
-    pub fn text(&self, from: &ObjectRef) -> Text {
-        if self.target == Target::BucketType {
-            return say!("{} of {} is {}, but no CRUSH bucket has that type", self.field(), from, self.name);
-        }
-        let field = self.field().replace("parameters.csi.storage.k8s.io/", "");
-        say!("{} of {} names {} {}, which does not exist", field, from, self.target.noun(), self.name)
-    }
-}
-
-/// The kind of this object, if it has references to a [`Target`].
+/// The kind of this object, if it has references to things that can be listed.
 pub(crate) fn kind_of(object: &ObjectRef) -> Option<Kind> {
-    let rows = TABLE.iter().filter(|(.., referent)| matches!(referent, Named(_)));
+    let rows = TABLE.iter().filter(|(.., referent)| LISTED.contains(referent));
     rows.flat_map(|(kinds, ..)| kinds.iter()).copied().find(|it| it.kind == object.kind)
 }
 
-/// The references of an object: the field, what it names, and the name.
-pub fn of(kind: Kind, object: &Value) -> Vec<(Vec<String>, Target, &str)> {
-    let named = |(path, referent, name)| if let Named(target) = referent { Some((path, target, name)) } else { None };
-    all(kind, object).into_iter().filter_map(named).collect()
+/// The references of an object to things that can be listed: the field, what it names, and the name.
+pub fn of(kind: Kind, object: &Value) -> Vec<(Vec<String>, Referent, &str)> {
+    all(kind, object).into_iter().filter(|(_, it, _)| LISTED.contains(it)).collect()
+}
+
+/// The wrong references of an object to such things. Of an object of another cluster only the namespaces are known.
+pub(crate) fn all_wrong(facts: &Facts<'_>, kind: Kind, object: &Value) -> Result<Vec<Culprit>, Gap> {
+    let ns = &facts.cluster()?.ns;
+    let is_of_cluster = CLUSTER_FIELDS.iter().filter_map(|it| object.pointer(it)).all(|it| it == ns)
+        && object["metadata"]["namespace"].as_str().is_none_or(|it| it == ns);
+    let judged = facts
+        .each(if is_of_cluster { LISTED } else { &LISTED[..1] }, |facts, it| wrong(facts, kind, object, &[**it]))?;
+    Ok(judged.seen.into_iter().flat_map(|(_, it)| it).collect())
 }
 
 fn all(kind: Kind, object: &Value) -> Vec<(Vec<String>, Referent, &str)> {
@@ -119,7 +95,7 @@ fn all(kind: Kind, object: &Value) -> Vec<(Vec<String>, Referent, &str)> {
             // Other provisioners than CSI drivers have a slash in their name.
             CsiDriver => path.len() == 1 && name.split('/').all(is_name),
             // CSI passes these on as they are, a stray space too.
-            Named(Target::Pool | Target::Filesystem) if kind == kinds::STORAGE_CLASS => {
+            Referent::Pool | Referent::Filesystem if kind == kinds::STORAGE_CLASS => {
                 !name.is_empty() && !name.contains("${") && !is_masked_name(name)
             }
             _ => is_name(name),
@@ -132,28 +108,6 @@ fn all(kind: Kind, object: &Value) -> Vec<(Vec<String>, Referent, &str)> {
 /// The namespace of the CephCluster that an object selects, if it has such a field.
 pub fn cluster_of(object: &Value) -> Option<&str> {
     CLUSTER_FIELDS.iter().find_map(|it| object.pointer(it)?.as_str())
-}
-
-/// The references of an object in `ns` that resolve to nothing, and the reads that failed.
-pub(crate) fn dangling(
-    facts: &Facts<'_>,
-    kind: Kind,
-    ns: &str,
-    object: &Value,
-) -> Result<(Vec<Dangling>, Vec<Unknown>), Gap> {
-    let cluster = facts.cluster()?;
-    let is_of_cluster = CLUSTER_FIELDS.iter().filter_map(|it| object.pointer(it)).all(|it| *it == cluster.ns);
-    let ns = if ns.is_empty() { &cluster.ns } else { ns };
-    let references =
-        of(kind, object).into_iter().filter(|(_, target, _)| is_of_cluster || *target == Target::Namespace);
-    let Each { seen, blind: gaps } =
-        facts.each(references, |facts, (_, target, name)| target.existing(facts, ns, name))?;
-    let missing = seen.into_iter().filter(|((.., name), existing)| !existing.contains(name));
-    let dangling = missing.map(|((path, target, name), existing)| {
-        let nearest = existing.into_iter().filter(|it| is_name(it)).min_by_key(|it| strsim::levenshtein(it, name));
-        Dangling { path, target, name: name.to_owned(), nearest: nearest.map(str::to_owned) }
-    });
-    Ok((dangling.collect(), gaps))
 }
 
 /// Not a template, and fit for a command.
@@ -172,23 +126,7 @@ fn strings(path: Vec<String>, value: &Value) -> Vec<(Vec<String>, &str)> {
     }
 }
 
-impl Target {
-    /// As Kubernetes and Ceph print it.
-    pub fn noun(self) -> &'static str {
-        match self {
-            Self::Namespace => "Namespace",
-            Self::CephBlockPool => "CephBlockPool",
-            Self::CephFilesystem => "CephFilesystem",
-            Self::CephObjectStore => "CephObjectStore",
-            Self::CephObjectZone => "CephObjectZone",
-            Self::Pool => "pool",
-            Self::Filesystem => "filesystem",
-            Self::BucketType => "CRUSH bucket type",
-            Self::Bucket => "CRUSH bucket",
-            Self::DeviceClass => "device class",
-        }
-    }
-
+impl Referent {
     /// The names that exist. They include `name` if it does.
     pub fn existing<'s>(self, facts: &Facts<'s>, ns: &str, name: &str) -> Result<Vec<&'s str>, Gap> {
         macro_rules! objects {
@@ -219,8 +157,9 @@ impl Target {
                     Self::Bucket => &it.name,
                     _ => &it.device_class,
                 });
-                names.collect()
+                names.filter(|it| !it.is_empty()).collect::<BTreeSet<_>>().into_iter().collect()
             }
+            _ => return Err(Gap::NotOffered(format!("no {} is listed", self.noun()))),
         })
     }
 }

@@ -50,6 +50,8 @@ pub struct Status {
     /// When it became current, or stopped being so.
     pub since: Option<Timestamp>,
     pub error: Option<Evidence>,
+    /// Rook itself has given the resource a phase of failure.
+    pub has_failure_phase: bool,
     /// Who works on it, or what it needs, if that keeps it in progress.
     pub waits_for: Option<Subject>,
     /// Why it can never finish, or the read that would show it.
@@ -67,6 +69,7 @@ impl Status {
             state,
             since,
             error: None,
+            has_failure_phase: false,
             waits_for: None,
             obstacle: Ok(None),
             unread_need: None,

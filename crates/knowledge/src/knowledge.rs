@@ -98,6 +98,13 @@ pub struct Message {
     pub source: String,
 }
 
+impl Message {
+    /// Whether its cure is a change of the CephCluster.
+    pub fn is_cured_in_rook(&self) -> bool {
+        self.cure.parts().any(|it| ["CephCluster", "dataDirHostPath"].iter().any(|name| it.template().contains(name)))
+    }
+}
+
 /// An object's creator, and how to restore it.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -4,7 +4,6 @@
 //! is in another language. Codes, names, evidence and commands are never translated.
 
 pub mod catalogue;
-mod cause;
 mod headline;
 pub mod page;
 mod risky;
@@ -13,8 +12,6 @@ use std::env;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
-
-pub use cause::cause;
 
 /// The languages that a report can be read in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
@@ -74,6 +71,8 @@ pub enum Arg {
     Phrase(String),
     Text(Text),
     List(Vec<Self>, Join),
+    /// The id of the fact whose sentence this is. It fills no placeholder.
+    Cites(&'static str),
 }
 
 /// The way items are joined in a sentence.
@@ -178,6 +177,40 @@ impl Text {
     pub fn english(&self) -> String {
         self.told(Lang::English)
     }
+
+    /// This text and all that are nested in it.
+    pub fn parts(&self) -> Vec<&Self> {
+        fn of(arg: &Arg) -> Vec<&Text> {
+            match arg {
+                Arg::Text(text) => text.parts(),
+                Arg::List(items, _) => items.iter().flat_map(of).collect(),
+                Arg::Plain(_) | Arg::Phrase(_) | Arg::Cites(_) => Vec::new(),
+            }
+        }
+        match &self.args[..] {
+            [whole, _] if self.template == headline::WITH_HEADLINE => of(whole),
+            args => [self].into_iter().chain(args.iter().flat_map(of)).collect(),
+        }
+    }
+
+    /// The ids of the facts whose sentences it has.
+    pub fn cites(&self) -> Vec<&'static str> {
+        let args = self.parts().into_iter().flat_map(|it| &it.args);
+        args.filter_map(|it| if let Arg::Cites(id) = it { Some(*id) } else { None }).collect()
+    }
+
+    /// Whether one of the names or values that fill it has this one.
+    pub fn quotes(&self, value: &str) -> bool {
+        fn has(arg: &Arg, value: &str) -> bool {
+            match arg {
+                Arg::Plain(it) => it.contains(value),
+                Arg::Text(text) => text.quotes(value),
+                Arg::List(items, _) => items.iter().any(|it| has(it, value)),
+                Arg::Phrase(_) | Arg::Cites(_) => false,
+            }
+        }
+        self.args.iter().any(|it| has(it, value))
+    }
 }
 
 /// Words of the program that come as a string, out of a table or through an error: translated if the catalogue has
@@ -192,6 +225,7 @@ impl Arg {
             Self::Plain(text) => age(text, lang).unwrap_or_else(|| text.clone()),
             Self::Phrase(text) => catalogue::translation(lang, text).unwrap_or(text).to_owned(),
             Self::Text(text) => text.told(lang),
+            Self::Cites(_) => String::new(),
             Self::List(items, join) => {
                 let items: Vec<String> = items.iter().map(|item| item.told(lang)).collect();
                 join.told(&items, lang)

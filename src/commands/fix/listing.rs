@@ -115,7 +115,7 @@ async fn item(session: &Session<'_>, diagnosis: &Diagnosis, placed: &Placed) -> 
             .collect(),
         fix,
         does: clean(&does.english(), clean::SENTENCE),
-        told: (placed.finding.summary.clone(), does),
+        told: (placed.finding.summary.sentence(), does),
         risk,
         needs,
         command: format!("kubectl rookdoctor fix {which}"),

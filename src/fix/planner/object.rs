@@ -41,7 +41,7 @@ impl<'c> Draft<'c> {
                 self.cancel_cleanup(target, edit)
             }
             ["metadata", "labels", DO_NOT_RECONCILE] => self.resume_reconcile(target, edit),
-            ["spec", "allocations", ..] => self.release_addresses(target),
+            ["spec", "allocations", ..] if self.choice.is_own => self.release_addresses(target),
             ["spec", "config"] => self.set_network(target, edit),
             ["data", key] if key.starts_with("CSIADDONS_") => self.move_ports(target, edit),
             [.., "limits", "memory"] => self.set_memory_limit(target, edit, (path, value)),
@@ -139,10 +139,6 @@ impl<'c> Draft<'c> {
     }
 
     pub(super) fn delete(&mut self, target: &action::Object) -> Drafted {
-        // It goes with its allocation, or not at all.
-        if target.kind == action::Kind::IpReservation {
-            return Ok(());
-        }
         let (kind, read) = self.read(target)?;
         if let Some(webhooks) = read["webhooks"].as_array().filter(|_| self.choice.is_own) {
             self.end_webhooks(&target.name, webhooks)?;

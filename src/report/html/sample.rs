@@ -23,6 +23,7 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         since_is_lower_bound: false,
         confidence: crate::check::Confidence::High,
         reason: None,
+        culprit: None,
         alternatives: Vec::new(),
         ruled_out: Vec::new(),
         recent_changes: Vec::new(),

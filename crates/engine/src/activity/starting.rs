@@ -1,5 +1,6 @@
 //! Findings that are only the trace of something in progress: a daemon that restarts, a node that boots, a reconcile.
 
+use crate::check::Basis;
 use crate::check::Finding;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::reads::Reads;
@@ -28,7 +29,7 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
         (Service, _) => any(facts, &own(is_daemon), &|subject, it| {
             restarts(subject, it) && it.has_just_started(facts, time::POD_START)
         }),
-        _ if finding.remedy.is_proved => Ok(false),
+        _ if finding.remedy.basis == Basis::Tested => Ok(false),
         (Replicas, _) => any(facts, &[Subject::Pgs], &in_progress),
         // An election, while the others are Ready.
         (Quorum | CephAnswers | MonHeard, _) if facts.ceph_status().is_err() => {

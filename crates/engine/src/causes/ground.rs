@@ -6,7 +6,6 @@ use std::collections::{BTreeSet, HashMap};
 use super::parts::Thing;
 use super::{Lead, because};
 use crate::activity::predates;
-use crate::check::confidence::confidence;
 use crate::check::outcome::{Outcome, Placed, Status};
 use crate::check::{Confidence, Evidence, ObjectRef, Severity, Source, named};
 use crate::checks::node::{daemon_unresponsive, pasted_error};
@@ -84,13 +83,13 @@ impl<'g> Ground<'g> {
         if effect.check == &pasted_error::CHECK
             && !is_unexplained
             && is_symptom
-            && confidence(cause.check, &cause.finding, None) == Confidence::Low
+            && cause.finding.confidence(cause.check, None) == Confidence::Low
         {
             return false;
         }
         // A quorum that is only slow is the weakest of explanations.
         let is_slow = cause.state() == State::Quorum && cause.check == &daemon_unresponsive::CHECK;
-        if is_slow && !(is_unexplained && confidence(effect.check, &effect.finding, None) == Confidence::Low) {
+        if is_slow && !(is_unexplained && effect.finding.confidence(effect.check, None) == Confidence::Low) {
             return false;
         }
         cause.finding.severity > Severity::Info
@@ -127,7 +126,7 @@ impl<'g> Ground<'g> {
     pub fn bug(&self, effect: usize) -> Option<usize> {
         let Placed { check, finding, .. } = &self.findings[effect];
         let is_open = finding.severity > Severity::Info
-            && !finding.has_reason
+            && !finding.summary.cause.is_found()
             && self.leads.get(effect).is_some_and(|it| !it.is_specific);
         self.findings
             .iter()

@@ -38,18 +38,6 @@ impl Confidence {
     }
 }
 
-/// The claim a check's own summary makes about the cause.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Support {
-    /// It states what was read.
-    #[default]
-    Observed,
-    /// It infers a cause that cannot be read, such as a firewall.
-    Inferred,
-    /// It names no cause.
-    Symptom,
-}
-
 /// The fact or rule that an explanation comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use super::Culprit;
 use crate::action::Mutation;
 use crate::knowledge::Change;
 use crate::lang::Text;
@@ -14,16 +15,25 @@ pub struct Remedy {
     pub summary: Text,
     pub steps: Vec<Command>,
     pub fix: FixKind,
-    /// The reason was found by comparing objects, so no message read elsewhere overrides it.
-    pub is_proved: bool,
-    /// Points to a reason that the check does not know, so any message about the objects takes precedence.
-    pub is_open: bool,
+    pub basis: Basis,
+    /// The field that it corrects.
+    pub culprit: Option<Box<Culprit>>,
     /// The fields that `fix` changes, if the knowledge base has a complete fix.
     pub changes: Vec<Change>,
     /// The writes of the action that its check declares.
     pub cure: Vec<Mutation>,
     /// Why `fix` applies none of its steps, although they are actions.
     pub obstacle: Option<Text>,
+}
+
+/// What is known of the cause that a remedy is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Basis {
+    /// It is still to be found, so any message about the objects takes precedence.
+    Unknown,
+    Likely,
+    /// It was found by comparing objects, so no message read elsewhere overrides it.
+    Tested,
 }
 
 /// The actor.
@@ -60,8 +70,8 @@ impl Remedy {
             summary,
             steps: Vec::new(),
             fix: FixKind::Guided,
-            is_proved: false,
-            is_open: false,
+            basis: Basis::Likely,
+            culprit: None,
             changes: Vec::new(),
             cure: Vec::new(),
             obstacle: None,
@@ -69,11 +79,15 @@ impl Remedy {
     }
     /// For a reason that is still to be found. Commands that act wait until it is repaired.
     pub fn open(summary: Text) -> Self {
-        Self { is_open: true, ..Self::guided(summary) }
+        Self { basis: Basis::Unknown, ..Self::guided(summary) }
     }
     /// For a reason that was proved.
     pub fn proved(summary: Text) -> Self {
-        Self { is_proved: true, ..Self::guided(summary) }
+        Self { basis: Basis::Tested, ..Self::guided(summary) }
+    }
+    /// The same, if its cause was tested.
+    pub fn tested_if(self, is_tested: bool) -> Self {
+        Self { basis: if is_tested { Basis::Tested } else { self.basis }, ..self }
     }
     pub fn advice(summary: Text) -> Self {
         Self { fix: FixKind::Advice, ..Self::guided(summary) }
@@ -88,6 +102,12 @@ impl Remedy {
     pub fn steps(mut self, commands: impl IntoIterator<Item = Command>) -> Self {
         self.steps.extend(commands);
         self
+    }
+
+    /// Whether one of its steps, or its advice, can lose data.
+    pub fn loses_data(&self) -> bool {
+        self.steps.iter().any(|it| it.hazard() == Some(crate::hazard::Hazard::LoseData))
+            || self.summary.clone().remove_risky()
     }
 
     /// The steps as lines that can be pasted together.

@@ -20,7 +20,8 @@ pub mod osds_not_deployed;
 pub mod storage_selection_empty;
 
 use crate::action::{Mutation, Object};
-use crate::check::{Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::Summary;
+use crate::check::{Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::kube::limit_range::too_small;
 use crate::cluster::osd::deployment;
 use crate::cluster::rook::daemons::pods_of_daemon;
@@ -38,7 +39,7 @@ fn of_osds(
     cluster: &Cluster,
     severity: Severity,
     osds: impl IntoIterator<Item = i64>,
-    summary: Text,
+    summary: impl Into<Summary>,
     remedy: Remedy,
 ) -> Finding {
     let osds: Vec<i64> = osds.into_iter().collect();

@@ -91,8 +91,7 @@ pub(crate) fn is_withheld(condition: &Condition, whole: &Value) -> bool {
     condition.is_comparison() && is_undecided && condition.values(whole).contains(REDACTED)
 }
 
-/// Text quoted for an unset field.
-pub(crate) const NOT_SET: &str = "not set";
+pub(crate) use crate::check::NOT_SET;
 
 /// The value of a field as evidence.
 pub(crate) fn quoted_field(from: String, condition: &Condition, value: &str) -> Evidence {

@@ -67,17 +67,19 @@ pub(crate) fn on_bound_node(facts: &Facts<'_>, pod: &Pod, message: &str) -> Resu
     let Some(taint) = taints.find(|it| is_custom(it)).filter(|_| is_tainted) else { return Ok(None) };
     let untaint = Edit::Untaint { key: taint.key.clone(), effect: taint.effect.clone() };
     let daemon = pod.metadata.labels.get("app").map_or("", String::as_str);
-    let fix = placement::fix(facts, pod, message)?.filter(|(_, it)| *it == Obstacle::Taint).map(|(fix, _)| fix);
+    let fix = placement::fix(facts, pod, message)?
+        .filter(|(_, it)| *it == Obstacle::Taint)
+        .and_then(|(culprit, _)| culprit.right().cloned());
     let summary = match &fix {
-        Some(fix) => say!("remove the taint if it is a leftover; otherwise {}", fix.summary),
+        Some(fix) => say!("remove the taint if it is a leftover; otherwise {}", fix.does),
         None => say!(
             "remove the taint if it is a leftover; otherwise add a toleration for it to spec.placement in the CephCluster"
         ),
     };
-    let tolerate = match fix {
+    let tolerate = match fix.and_then(|it| it.step) {
         // `fix --yes` may do that for a mgr.
-        Some(fix) if daemon == "rook-ceph-mgr" => fix.command,
-        Some(fix) => fix.command.correcting_setting(),
+        Some(step) if daemon == "rook-ceph-mgr" => step,
+        Some(step) => step.correcting_setting(),
         None => edit_cluster(facts.cluster()?),
     };
     let remedy = Remedy::proved(summary)

@@ -1,6 +1,6 @@
 //! The faults that any workload can have: where the wrong value is set, the right value, and the change that sets it.
 //!
-//! A check finds the fault. [`component`] says where a workload's settings are, and one module for each fault gives the [`Fix`].
+//! A check finds the fault. [`component`] says where a workload's settings are, and one module for each fault gives the [`Culprit`].
 
 pub(crate) mod component;
 pub(crate) mod image;
@@ -19,13 +19,12 @@ use serde_json::Value;
 use self::component::{Component, SetIn};
 use self::setting::{Field, Setting, settings};
 use crate::action::{Mutation, Object};
-use crate::check::{Evidence, Finding, FixKind, Remedy, Text};
+use crate::check::{Culprit, Finding, Flaw, Text, ValueSource};
 use crate::cluster::csi::csi_plugins::Plugin;
 use crate::cluster::kube::pods::unschedulable;
 use crate::cluster::kube::quantity::text;
 use crate::cluster::rook::revisions::{last_update, reversible_update};
 use crate::facts::{Facts, Gap, kinds, optional};
-use crate::hazard::Hazard;
 use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, PodSpec, Template, condition};
 use crate::reads::Reads;
 use crate::say;
@@ -45,24 +44,6 @@ pub(crate) struct Workload<'s> {
     pub name: &'s str,
     pub labels: &'s BTreeMap<String, String>,
     pub spec: &'s PodSpec,
-}
-
-/// The source of a right value, from the best to the worst.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Origin {
-    Previous,
-    Peer,
-    Computed,
-}
-
-impl Origin {
-    fn describe(self, change: Text) -> Text {
-        match self {
-            Self::Previous => say!("{}, as before the last update", change),
-            Self::Peer => say!("{}, as in the pods that work", change),
-            Self::Computed => change,
-        }
-    }
 }
 
 impl<'s> Workload<'s> {
@@ -159,11 +140,11 @@ impl<'s> Workload<'s> {
     fn known_good<T>(
         &self,
         facts: &Facts<'s>,
-        pick: impl Fn(&PodSpec, Origin) -> Option<T>,
-    ) -> Result<Option<(T, Origin)>, Gap> {
+        pick: impl Fn(&PodSpec, ValueSource) -> Option<T>,
+    ) -> Result<Option<(T, ValueSource)>, Gap> {
         let from = |spec: &PodSpec, origin| Some((pick(spec, origin)?, origin));
-        match self.previous(facts)?.and_then(|it| from(&it, Origin::Previous)) {
-            None => Ok(self.peers(facts)?.into_iter().find_map(|it| from(it, Origin::Peer))),
+        match self.previous(facts)?.and_then(|it| from(&it, ValueSource::Previous)) {
+            None => Ok(self.peers(facts)?.into_iter().find_map(|it| from(it, ValueSource::Peer))),
             found => Ok(found),
         }
     }
@@ -189,102 +170,40 @@ fn readable<T>(read: Result<Option<T>, Gap>) -> Result<Option<T>, Gap> {
     }
 }
 
-/// The change of the setting that causes a fault.
-pub(crate) struct Fix {
-    pub summary: Text,
-    pub command: Command,
-    /// The setting, with its current value.
-    pub evidence: Evidence,
-    /// The wrong value, and a sentence for a summary that does not name it.
-    culprit: (String, Text),
-    pub origin: Origin,
-}
-
-impl Fix {
-    /// Sets one field below a setting, or removes it with null. `None` if no patch can reach the setting.
-    fn new(
+impl Workload<'_> {
+    /// A field below a setting, which gets this value, or is removed by null. `None` if no patch can reach the setting.
+    fn blame(
+        &self,
         facts: &Facts<'_>,
-        workload: &Workload<'_>,
-        (setting, field): (&Setting, &[&str]),
-        (value, origin): (Value, Origin),
-    ) -> Result<Option<Self>, Gap> {
+        at @ (setting, field, _): At<'_>,
+        right: (Value, ValueSource),
+    ) -> Result<Option<Culprit>, Gap> {
         let (name, object) = (setting.field(field), setting.object());
-        let summary = match &value {
+        let does = match &right.0 {
             Value::Null => say!("remove {} from {}", name, object),
             value => say!("set {} in {} to {}", name, object, text(value)),
         };
-        Self::of_patch(facts, workload, (setting, field), (setting::nested(field, value), origin), summary)
+        self.blame_with(facts, at, (setting::nested(field, right.0), right.1), does)
     }
 
-    fn of_patch(
+    /// The same with a patch of the whole setting.
+    fn blame_with(
+        &self,
         facts: &Facts<'_>,
-        workload: &Workload<'_>,
-        (setting, field): (&Setting, &[&str]),
-        (patch, origin): (Value, Origin),
-        summary: Text,
-    ) -> Result<Option<Self>, Gap> {
+        (setting, field, flaw): At<'_>,
+        (patch, source): (Value, ValueSource),
+        does: Text,
+    ) -> Result<Option<Culprit>, Gap> {
+        let value = field.iter().fold(&patch, |it, key| &it[key]).clone();
         let Some(write) = setting.write(patch) else { return Ok(None) };
-        let rollback = if origin == Origin::Previous { workload.stalled_rollback(facts)? } else { None };
-        let command = Command::of([write].into_iter().chain(rollback));
-        Ok(Some(Self::of_command(origin.describe(summary), command, setting.evidence(field), origin)))
-    }
-
-    fn of_command(summary: Text, command: Command, evidence: Evidence, origin: Origin) -> Self {
-        let culprit = (evidence.excerpt.clone(), say!("{} is {}", evidence.field, evidence.excerpt));
-        Self { summary, command, evidence, culprit, origin }
-    }
-
-    fn followed_by(self, writes: impl IntoIterator<Item = Mutation>) -> Self {
-        let mut command = Command::of(self.command.writes().iter().cloned().chain(writes));
-        if let Some(hazard) = self.command.hazard().filter(|it| *it == Hazard::NewOsds) {
-            command = command.with_hazard(hazard);
-        }
-        Self { command, ..self }
-    }
-
-    pub fn and(self, other: Self) -> Self {
-        let command = Command::of(self.command.writes().iter().chain(other.command.writes()).cloned());
-        Self {
-            summary: say!("{}; {}", self.summary, other.summary),
-            command,
-            origin: self.origin.max(other.origin),
-            ..self
-        }
-    }
-
-    /// The finding with this fix as its last choice, for a setting that may be right.
-    pub fn offer_in(self, mut finding: Finding, condition: &str) -> Finding {
-        let summary = say!("{}. Or {}", finding.remedy.summary, self.summary);
-        finding.remedy = Remedy { summary, ..finding.remedy }.step(self.command.correcting_setting().when(condition));
-        finding
-    }
-
-    /// The finding with this fix in place of its editor, so that every other step keeps its number. It stays a choice unless it
-    /// restores a known value and the remedy has no other change.
-    pub fn add_to(self, mut finding: Finding, condition: &str) -> Finding {
-        let remedy = &mut finding.remedy;
-        let has_other = remedy.steps.iter().any(|it| !it.only_reads() && it.edited().is_none());
-        let is_only = self.origin != Origin::Computed && !has_other;
-        let command = self.command.correcting_setting();
-        let command = if is_only { command } else { command.when(condition) };
-        match remedy.steps.iter_mut().find(|it| it.edited().is_some()) {
-            Some(editor) => *editor = command,
-            None => remedy.steps.push(command),
-        }
-        remedy.summary = match self.origin {
-            _ if is_only => self.summary,
-            Origin::Computed => say!("{}. Or {}", remedy.summary, self.summary),
-            Origin::Previous | Origin::Peer => say!("{}. Or, if it is intended: {}", self.summary, remedy.summary),
-        };
-        // No known message says more than the setting.
-        (remedy.fix, remedy.is_proved, remedy.is_open) = (FixKind::Guided, true, false);
-        let (value, sentence) = self.culprit;
-        if !finding.summary.english().contains(&value) {
-            finding.summary = say!("{}; {}", finding.summary, sentence);
-        }
-        finding.evidence([self.evidence])
+        let rollback = if source == ValueSource::Previous { self.stalled_rollback(facts)? } else { None };
+        let step = Command::of([write].into_iter().chain(rollback));
+        Ok(Some(setting.culprit(field, flaw.clone()).fitting((value, source), does, step)))
     }
 }
+
+/// A setting, the keys of a field below it, and what is wrong with that.
+type At<'a> = (&'a Setting, &'a [&'a str], &'a Flaw);
 
 /// Adds the fix of its placement or image to each finding about a pod of the network that is down.
 pub(crate) fn explain(facts: &Facts<'_>, findings: Vec<Finding>) -> Result<Vec<Finding>, Gap> {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Placed;
 use super::explain::Analyses;
 use crate::action::Mutation;
+use crate::check::Basis;
 use crate::check::Source;
 use crate::check::{Confidence, Finding, FixKind, Place, Severity};
 use crate::lang::{Arg, listed};
@@ -56,7 +57,8 @@ fn key(Placed { check, finding, .. }: &Placed) -> Key {
         let text = names.iter().fold(text.clone(), |text, name| text.replace(name, "…")).replace("…, ", "");
         text.chars().filter(|c| !c.is_ascii_digit()).collect()
     };
-    let parts = [finding.summary.parts(), finding.remedy.summary.parts()].concat();
+    let summary = finding.summary.sentence();
+    let parts = [summary.parts(), finding.remedy.summary.parts()].concat();
     let arguments = parts.iter().flat_map(|part| &part.args).flat_map(leaves).chain(&finding.detail);
     let mut arguments: Vec<String> = arguments.filter(|text| !is_id(text)).map(masked).collect();
     arguments.dedup();
@@ -68,7 +70,7 @@ fn leaves(arg: &Arg) -> Vec<&String> {
     match arg {
         Arg::Plain(text) | Arg::Phrase(text) => vec![text],
         Arg::List(items, _) => items.iter().flat_map(leaves).collect(),
-        Arg::Text(_) => Vec::new(),
+        Arg::Text(_) | Arg::Cites(_) => Vec::new(),
     }
 }
 
@@ -103,7 +105,7 @@ pub(super) fn incidents(
         };
         for mut alike in Vec::from_iter(alike.into_values().filter(is_one)) {
             // The first is one that has an explanation; else the first by name, which outlives the order of pods.
-            alike.sort_by_cached_key(|&at| (!findings[at].finding.has_reason, findings[at].id.clone()));
+            alike.sort_by_cached_key(|&at| (!findings[at].finding.summary.cause.is_found(), findings[at].id.clone()));
             alike.iter().for_each(|&at| stands_for[at] = alike[0]);
             tell_once(&mut findings, &alike);
         }
@@ -139,7 +141,7 @@ fn have_same_reason(one: &Finding, other: &Finding) -> bool {
     let has_own_cure = one.remedy.commands() != other.remedy.commands() && !only_looks(&one.remedy);
     let has_store =
         |it: &Finding| it.at.iter().any(|it| ["mon", "osd"].iter().any(|kind| it.as_daemon(kind).is_some()));
-    let is_of_node = one.objects.first().is_some_and(|it| it.kind == "Node") && one.remedy.is_proved;
+    let is_of_node = one.objects.first().is_some_and(|it| it.kind == "Node") && one.remedy.basis == Basis::Tested;
     (&one.explanation.reason, &one.detail) == (&other.explanation.reason, &other.detail)
         && one.remedy.fix != FixKind::Auto
         && !(has_own_cure || has_store(one) || has_store(other) || is_of_node)
@@ -174,11 +176,10 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
         return Some(Cause { reason, places: nodes.chain(stores).collect(), fix });
     }
     // Pods that fail alike, for a reason that is at no place.
-    if let Some(clause) = finding
-        .summary
-        .clone()
-        .cause_mut()
-        .filter(|_| remedy.is_proved && at.is_empty() && finding.objects.iter().all(|it| it.kind == "Pod"))
+    if let Some((_, clause)) =
+        finding.summary.cause.clause().filter(|_| {
+            remedy.basis == Basis::Tested && at.is_empty() && finding.objects.iter().all(|it| it.kind == "Pod")
+        })
     {
         return Some(Cause {
             reason: format!("{} {}", check.code, clause.english()),
@@ -190,7 +191,7 @@ fn cause(Placed { id, check, finding, .. }: &Placed, analyses: &Analyses) -> Opt
     let is_complete =
         has_cure(remedy) && remedy.steps.iter().all(|it| it.edited().is_none() && it.placeholders().is_empty());
     is_complete.then(|| Cause {
-        reason: format!("{} {}", check.code, finding.summary.template),
+        reason: format!("{} {}", check.code, finding.summary.symptom.template),
         places: at.clone(),
         fix,
     })
@@ -218,10 +219,10 @@ fn tell_once(findings: &mut [Placed], alike: &[usize]) {
     let (names, more) = (listed(names[1..].iter().take(NAMED).cloned()), (alike.len() - 1).saturating_sub(NAMED));
     let others: Vec<Finding> = alike[1..].iter().map(|&at| findings[at].finding.clone()).collect();
     let it = &mut findings[alike[0]].finding;
-    it.summary = match more {
-        0 => say!("{}; the same for {}", it.summary, names),
-        more => say!("{}; the same for {} and {} more", it.summary, names, more),
-    };
+    it.summary.others = Some(match more {
+        0 => say!("the same for {}", names),
+        more => say!("the same for {} and {} more", names, more),
+    });
     for other in others {
         let quoted = other.evidence.into_iter().take(usize::from(it.evidence.len() < QUOTED));
         it.evidence.extend(quoted);
@@ -233,7 +234,7 @@ fn tell_once(findings: &mut [Placed], alike: &[usize]) {
     }
     let count = |is: fn(&Place) -> bool| it.at.iter().filter(|it| is(it)).count();
     let is_shared = count(|it| it.as_daemon("osd").is_some()) >= MANY && count(|it| it.as_node().is_some()) > 1;
-    if is_shared && it.summary.english().contains("damaged") {
+    if is_shared && it.remedy.loses_data() {
         it.explanation.confidence = it.explanation.confidence.min(Confidence::Medium);
         it.remedy.summary = say!(
             "keep every disk as it is: disks on several nodes seldom fail together. First find what they share, such as a power failure, a kernel or an image. After that: {}",

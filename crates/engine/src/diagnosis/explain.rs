@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Outcome, Placed, Status};
-use crate::check::{Confidence, Finding, Severity};
+use crate::changes;
+use crate::check::{Confidence, Severity};
 use crate::configuration::Comparison;
 use crate::facts::Facts;
 use crate::facts::kinds;
@@ -11,7 +12,6 @@ use crate::reading::{self, Analysis};
 use crate::shell::Command;
 use crate::state::State;
 use crate::subject::of_finding::subjects;
-use crate::{changes, say};
 
 /// The candidates of each finding, by its id.
 pub(super) type Analyses = BTreeMap<String, Analysis>;
@@ -62,10 +62,7 @@ pub(super) fn doubts(findings: &mut [Placed], outcomes: &[Outcome]) {
         if is_unprobed(placed.state(), outcomes) {
             placed.finding.remedy.steps.push(Command::reads("kubectl rookdoctor probe"));
         }
-        let Finding { summary, explanation, .. } = &mut placed.finding;
-        if explanation.confidence == Confidence::Low {
-            *summary = say!("{}; {}", *summary, Confidence::Low.text());
-        }
+        placed.finding.summary.is_unexplained = placed.finding.explanation.confidence == Confidence::Low;
     }
     for at in 0..findings.len() {
         let root = &best_root(findings, at).finding.explanation;

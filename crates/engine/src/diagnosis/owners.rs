@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::action::{Mutation, Object};
-use crate::check::{Remedy, Text};
+use crate::check::{ObjectRef, Remedy, Text};
 use crate::facts::{Facts, Kind, kinds};
 use crate::lang::{Arg, listed};
 use crate::objects::kube::Meta;
@@ -31,6 +31,12 @@ impl<'f, 's> Owners<'f, 's> {
 
     /// For the first step that changes a managed field.
     pub fn annotate(&self, remedy: &mut Remedy) {
+        if let Some(culprit) = &mut remedy.culprit {
+            let ObjectRef { kind, namespace, name, .. } = &culprit.object;
+            let own =
+                self.objects.iter().find(|(of, it)| of.kind == kind && it.namespace == *namespace && it.name == *name);
+            culprit.owner = own.and_then(|(_, meta)| Owner::of(meta));
+        }
         if let Some(note) = remedy.steps.iter().find_map(|step| self.of_step(step)) {
             remedy.summary = say!("{}. {}", remedy.summary, note);
         }

@@ -1,7 +1,7 @@
 //! A message may repeat the value of an option. Findings lose the values of the configuration that this run has read.
 
 use rookdoctor_facts::withhold::{Scrubber, Withheld};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::Placed;
 use crate::check::{Finding, Text};
@@ -32,8 +32,13 @@ pub(super) fn findings(facts: &Facts<'_>, findings: &mut [Placed]) {
     }
     let scrubber = withheld.scrubber();
     for Placed { finding: Finding { summary, evidence, remedy, explanation, .. }, .. } in findings {
-        let texts = [summary, &mut remedy.summary]
-            .into_iter()
+        if let Some(culprit) = &mut remedy.culprit {
+            let values = culprit.value.iter_mut().chain(culprit.fits.iter_mut().map(|it| &mut it.value));
+            values.for_each(|it| json(&scrubber, it));
+        }
+        let texts = summary
+            .texts_mut()
+            .chain([&mut remedy.summary])
             .chain(explanation.ruled_out.iter_mut().map(|it| &mut it.because));
         texts.for_each(|it| text(&scrubber, it));
         evidence.iter_mut().for_each(|it| scrubber.string(&mut it.excerpt));
@@ -41,6 +46,15 @@ pub(super) fn findings(facts: &Facts<'_>, findings: &mut [Placed]) {
             text(&scrubber, &mut alternative.cause);
             scrubber.string(&mut alternative.evidence.excerpt);
         }
+    }
+}
+
+fn json(scrubber: &Scrubber, value: &mut Value) {
+    match value {
+        Value::String(text) => scrubber.string(text),
+        Value::Array(items) => items.iter_mut().for_each(|it| json(scrubber, it)),
+        Value::Object(fields) => fields.values_mut().for_each(|it| json(scrubber, it)),
+        _ => {}
     }
 }
 
@@ -53,6 +67,6 @@ fn arg(scrubber: &Scrubber, value: &mut Arg) {
         Arg::Plain(plain) => scrubber.string(plain),
         Arg::Text(inner) => text(scrubber, inner),
         Arg::List(items, _) => items.iter_mut().for_each(|it| arg(scrubber, it)),
-        Arg::Phrase(_) => {}
+        Arg::Phrase(_) | Arg::Cites(_) => {}
     }
 }

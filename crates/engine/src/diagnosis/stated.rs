@@ -7,6 +7,7 @@ mod links;
 mod mons;
 
 use super::{Outcome, Status};
+use crate::check::Basis;
 use crate::check::{Check, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::ceph::{health_code, owner};
 use crate::checks::node::{pasted_error, pod_failing};
@@ -139,7 +140,7 @@ fn errors(facts: &Facts<'_>, pieces: &Pieces, judged: usize, findings: &mut Vec<
                 || daemon.as_ref().is_some_and(|it| finding.at.contains(it))
         };
         match findings.iter().position(is_about) {
-            Some(at) if at < judged && findings[at].1.remedy.is_proved => {}
+            Some(at) if at < judged && findings[at].1.remedy.basis == Basis::Tested => {}
             Some(at) => {
                 let is_only_status = at >= judged && findings[at].0 == &pod_failing::CHECK;
                 let evidence = &mut findings[at].1.evidence;

@@ -64,11 +64,7 @@ pub(super) fn adapt(Finding { remedy, at, evidence, .. }: &mut Finding) {
             None if at.is_empty() => say!("correct what the evidence names; no steps are known for plain hosts"),
             None => say!("check the host, the unit and the journal of each daemon that is named"),
         };
-        *remedy = Remedy {
-            is_open: remedy.is_open,
-            is_proved: remedy.is_proved,
-            ..Remedy::guided(summary).steps(remedy.steps.clone())
-        };
+        *remedy = Remedy { basis: remedy.basis, ..Remedy::guided(summary).steps(remedy.steps.clone()) };
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::sandbox::{Failure, is_settled};
 use crate::action::{Mutation, Object};
+use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::kube::pods::{crashing, last_words, meant_for, status_evidence, unschedulable};
 use crate::facts::tables::PodRow;
@@ -43,7 +44,7 @@ pub(crate) fn each_down<'s>(
 }
 
 /// The finding about a pod that is down, with what its status says. The summary and the remedy are for a pod on a node.
-pub(crate) fn finding(severity: Severity, pod: &Pod, summary: Text, remedy: Remedy) -> Finding {
+pub(crate) fn finding(severity: Severity, pod: &Pod, summary: impl Into<Summary>, remedy: Remedy) -> Finding {
     if let Some(condition) = unschedulable(pod) {
         return unscheduled(severity, pod, condition);
     }
@@ -91,7 +92,7 @@ fn failing(pod: &Pod) -> Option<&ContainerStatus> {
 
 /// The same, if it was out of memory.
 pub(crate) fn killed(pod: &Pod) -> Option<&ContainerStatus> {
-    failing(pod).filter(|status| status.terminated().is_some_and(is_out_of_memory))
+    failing(pod).filter(|status| status.terminated().is_some_and(Terminated::is_oom_killed))
 }
 
 /// A container that does not start for its image or its configuration.
@@ -104,17 +105,13 @@ fn unstarted(pod: &Pod) -> Option<&ContainerStatus> {
 /// Whether a new pod would fail as this one does: for its image, its configuration or its memory limit, which all
 /// come from its owner.
 pub(crate) fn fails_again(pod: &Pod) -> bool {
-    let killed = |status: &ContainerStatus| !status.ready && status.terminated().is_some_and(is_out_of_memory);
+    let killed = |status: &ContainerStatus| !status.ready && status.terminated().is_some_and(Terminated::is_oom_killed);
     unstarted(pod).is_some() || pod.statuses().any(killed)
-}
-
-fn is_out_of_memory(ended: &Terminated) -> bool {
-    ended.reason == "OOMKilled"
 }
 
 /// Whether it crashes, and not for its memory limit.
 pub(crate) fn ends_by_itself(pod: &Pod) -> bool {
-    crashing(pod).and_then(ContainerStatus::terminated).is_some_and(|ended| !is_out_of_memory(ended))
+    crashing(pod).and_then(ContainerStatus::terminated).is_some_and(|ended| !ended.is_oom_killed())
 }
 
 /// The remedy for a pod that [`fails_again`].

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use crate::action::{Mutation, Object};
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Support, Text};
+use crate::check::Summary;
+use crate::check::{Evidence, Finding, ObjectRef, Place, Proof, Remedy, Text};
 use crate::cluster::osd::osds::id_of;
 use crate::cure::commands::{ceph, json_patch_cluster};
 use crate::facts::tables::PodRow;
@@ -49,7 +50,7 @@ struct Blamed<'s> {
 pub(crate) fn blamed(
     facts: &Facts<'_>,
     complaint: &str,
-    broken: Text,
+    broken: impl Into<Summary>,
     limit: Option<f64>,
     finding: Finding,
 ) -> Result<Finding, Gap> {
@@ -240,7 +241,7 @@ fn who(set: &Setting) -> String {
     if set.mask.is_empty() { set.section.clone() } else { format!("{}/{}", set.section, set.mask) }
 }
 
-fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding) -> Result<Finding, Gap> {
+fn told(facts: &Facts<'_>, broken: impl Into<Summary>, found: &[Blamed<'_>], finding: Finding) -> Result<Finding, Gap> {
     let cluster = facts.cluster()?;
     let ns = &cluster.ns;
     let mut by: BTreeMap<(bool, By), Vec<&Blamed<'_>>> = BTreeMap::new();
@@ -294,14 +295,15 @@ fn told(facts: &Facts<'_>, broken: Text, found: &[Blamed<'_>], finding: Finding)
         .iter()
         .skip(1)
         .map(|one| say!("{} is {} (default {})", one.choice.option, plain(&one.set.value), one.choice.usual()));
+    let broken: Summary = broken.into();
     let summary = match found {
-        [one] if one.other.is_some() => say!("{}, because {}", broken, one.why()),
-        [one] => say!("{}, probably because {}", broken, one.why()),
-        _ => say!("{}, probably because {}. In addition, {}", broken, found[0].why(), listed(beside)),
+        [one] if one.other.is_some() => broken.because(one.why()),
+        [one] => broken.probably_because(one.why()),
+        _ => broken.probably_because(say!("{}. In addition, {}", found[0].why(), listed(beside))),
     };
     // Two values that disagree are a proof. A value that may harm is not.
-    let support = if matches!(found, [one] if one.other.is_some()) { Support::Observed } else { Support::Inferred };
-    Ok(Finding { summary, remedy, has_reason: true, support, ..finding }.evidence(evidence))
+    let claim = Some(if matches!(found, [one] if one.other.is_some()) { Proof::Tested } else { Proof::Inferred });
+    Ok(Finding { summary, remedy, claim, ..finding }.evidence(evidence))
 }
 
 #[cfg(test)]

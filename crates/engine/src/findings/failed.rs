@@ -1,9 +1,9 @@
 //! Findings that only repeat the status of a failed object. They are dropped where another finding says more.
 
+use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::cluster::rook::failures::innermost;
 use crate::facts::{Facts, Gap, Unknown};
-use crate::lang::cause;
 use crate::say;
 use crate::status::{Phase, Status, status};
 use crate::subject::Subject;
@@ -30,11 +30,13 @@ pub(crate) fn finding(object: ObjectRef, Status { state, since, error, .. }: Sta
             let words = words.trim_start_matches(&state.english()).trim_start_matches([',', ' ']);
             let words = say!("{}", if error.source().is_message() { innermost(words) } else { words });
             (
-                say!("{} stays {}: {}", object, state, cause(&words)),
+                Summary::quoting(say!("{} stays {}", object, state), &words),
                 say!("fix the quoted error; Kubernetes and Rook retry automatically"),
             )
         }
-        None => (say!("{} stays {}, and reports no error", object, state), say!("find out what it is waiting for")),
+        None => {
+            (say!("{} stays {}, and reports no error", object, state).into(), say!("find out what it is waiting for"))
+        }
     };
     let evidence = error.into_iter().chain([Evidence::field(&object, "status", state.english())]);
     Finding::warning(object, summary, Remedy::open(remedy)).detail(DETAIL).since(since).evidence(evidence).symptom()

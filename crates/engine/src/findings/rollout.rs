@@ -85,7 +85,7 @@ impl Rollout {
     pub fn blame(self, set: &DaemonSet, finding: Finding) -> Finding {
         let summary = say!("{}; {}", finding.summary, self.change);
         let remedy = self.remedy(set);
-        Finding { summary, remedy, ..finding }.evidence(self.evidence)
+        finding.explained(summary, remedy).evidence(self.evidence)
     }
 
     /// Takes the roll-out back.

@@ -1,6 +1,5 @@
 //! The rules of a check that each test one cause of its finding. Their evidence decides between them.
 
-use crate::check::confidence::{cited, confidence};
 use crate::check::{Alternative, Check, Confidence, Finding, Reason};
 use crate::cluster::unread::is_unavailable;
 use crate::facts::{Gap, Unknown, both, optional};
@@ -28,7 +27,7 @@ pub(crate) fn best(
         }
         reads = both(reads, optional(tested)).map(|((), finding)| {
             let finding = finding.filter(|it| differs(it, &symptom));
-            explained.extend(finding.map(|it| (confidence(check, &it, cited(&it)), *id, it)));
+            explained.extend(finding.map(|it| (it.confidence(check, it.cited()), *id, it)));
         });
     }
     reads?;
@@ -39,14 +38,14 @@ pub(crate) fn best(
     best.explanation.alternatives.extend(rivals.filter_map(|(confidence, id, it)| {
         let evidence = it.evidence.iter().find(|it| !symptom.evidence.contains(it)).or(it.evidence.first())?.clone();
         let reason = Reason { id: id.to_owned(), source: None };
-        Some(Alternative { cause: it.summary, confidence, reason, evidence, remedy: it.remedy.summary })
+        Some(Alternative { cause: it.summary.sentence(), confidence, reason, evidence, remedy: it.remedy.summary })
     }));
     Ok(best)
 }
 
 fn differs(finding: &Finding, symptom: &Finding) -> bool {
-    (&finding.summary, &finding.remedy.summary, finding.activity, finding.support)
-        != (&symptom.summary, &symptom.remedy.summary, symptom.activity, symptom.support)
+    (&finding.summary, &finding.remedy.summary, finding.activity, finding.claim)
+        != (&symptom.summary, &symptom.remedy.summary, symptom.activity, symptom.claim)
 }
 
 #[cfg(test)]
@@ -63,11 +62,11 @@ mod tests {
     }
 
     fn confirmed(finding: Finding) -> Result<Finding, Gap> {
-        Ok(Finding { summary: say!("{}", "confirmed"), remedy: Remedy::proved(say!("x")), ..finding })
+        Ok(Finding { summary: say!("{}", "confirmed").into(), remedy: Remedy::proved(say!("x")), ..finding })
     }
 
     fn inferred(finding: Finding) -> Result<Finding, Gap> {
-        Ok(Finding { summary: say!("{}", "inferred"), ..finding }.inferred())
+        Ok(Finding { summary: say!("{}", "inferred").into(), ..finding }.inferred())
     }
 
     #[test]

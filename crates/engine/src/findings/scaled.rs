@@ -58,5 +58,5 @@ pub(crate) fn explain(facts: &Facts<'_>, ns: &str, deployments: &[String], findi
     let summary = say!("{}; {}", finding.summary, first.attributed(facts, cause));
     let remedy = Remedy::proved(say!("scale it up, unless someone is working on it"))
         .step(Command::of(names.iter().map(|name| Mutation::scale(ns, name, 1))));
-    Ok(Finding { summary, remedy, ..finding }.lacks(Some(&[])).evidence(scaled.into_iter().map(|it| it.evidence)))
+    Ok(finding.explained(summary, remedy).lacks(Some(&[])).evidence(scaled.into_iter().map(|it| it.evidence)))
 }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::action::Mutation;
+use crate::check::Basis;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::kube::pods::{crashing, daemon_place, status_evidence};
 use crate::cluster::rook::daemons::daemon_of;
@@ -70,7 +71,7 @@ pub(crate) fn without_pod(facts: &Facts<'_>, ns: &str, deployment: &str) -> Resu
     let replicas = read.flatten().map(|it| it.spec.replicas.unwrap_or(1));
     let remedy = match (read, replicas) {
         (None, _) => start.step(scale.when("if it is scaled to 0")),
-        (_, Some(0)) => Remedy { is_proved: true, ..start }.step(scale.when("if no maintenance is going on")),
+        (_, Some(0)) => Remedy { basis: Basis::Tested, ..start }.step(scale.when("if no maintenance is going on")),
         _ => Remedy::advice(say!(
             "fix what keeps Deployment {} from being created, or from creating its pod",
             deployment

@@ -1,5 +1,6 @@
 //! OSDs of which two sockets have one port, as a fault of the kernel allows: answers reach the wrong one.
 
+use crate::check::Basis;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::cure::known::remedy_of;
 use crate::facts::tables::NodeRow;
@@ -46,8 +47,8 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         ),
         (None, None) => return Ok(finding),
     };
-    let remedy = Remedy { is_proved: true, ..remedy_of(fault, &Words::new()) };
-    Ok(Finding { summary, remedy, ..finding }.inferred().evidence([proof]))
+    let remedy = Remedy { basis: Basis::Tested, ..remedy_of(fault, &Words::new()) };
+    Ok(finding.explained(summary, remedy).inferred().evidence([proof]))
 }
 
 /// The column may have the architecture behind it.

@@ -95,7 +95,7 @@ fn needs_application_text(
     least: Link,
 ) -> bool {
     // The summary may quote that text.
-    let mut without = Finding { summary: say!("{}", ""), ..finding.clone() };
+    let mut without = Finding { summary: say!("{}", "").into(), ..finding.clone() };
     without.evidence.retain(|it| !is_from_application(facts, it));
     without.evidence.len() < finding.evidence.len()
         && linked(facts, &Nearby::new(facts, state, &without), onset, change).is_none_or(|(link, _)| link < least)
@@ -160,17 +160,16 @@ fn belong_together(one: &Field, other: &Field) -> bool {
 fn write((link, change): &(Link, Change), rollback: &Rollback, has_cause: bool, finding: &mut Finding) {
     if has_cause {
         finding.remedy = remedy::beside_cause(change, rollback, finding, *link == Link::Value);
-        finding.summary = say!("{}; before that, {}", finding.summary, change.text());
+        finding.summary.trigger = Some(change.text());
     } else {
         let id = if is_template(change) { "template-changed" } else { "field-changed" };
         finding.remedy = remedy::instead_of_cause(change, rollback, &finding.remedy).followed_by(&finding.remedy);
-        finding.summary = match finding.has_reason {
-            true => say!("{}; before that, {}", finding.summary, change.text()),
-            false => because(finding.summary.clone(), &change.text(), Confidence::Medium),
-        };
+        match finding.summary.cause.is_found() {
+            true => finding.summary.trigger = Some(change.text()),
+            false => finding.summary = because(finding.summary.clone(), change.text(), Confidence::Medium),
+        }
         finding.explanation.confidence = Confidence::Medium;
         finding.explanation.reason = Some(Reason { id: id.to_owned(), source: None });
-        finding.has_reason = true;
     }
     let evidence = change.evidence();
     finding.evidence.retain(|it| *it != evidence);

@@ -12,7 +12,6 @@ use crate::facts::{Facts, Gap, optional};
 use crate::objects::kube::Pod;
 use crate::say;
 
-const KILLED: i32 = 137;
 /// Ceph options with these endings are in bytes, and none works with less than a MiB.
 const SIZES: [&str; 2] = ["_memory_limit", "_memory_target"];
 
@@ -29,9 +28,9 @@ pub(super) fn admission_default(facts: &Facts<'_>, finding: &Finding) -> Option<
     quoted_pods(facts, finding).find_map(|pod| {
         let killed = || {
             pod.containers().find_map(|(container, status)| {
-                let end = status.filter(|it| !it.ready)?.terminated().filter(|end| end.exit_code == KILLED)?;
+                let end = status.filter(|it| !it.ready)?.terminated().filter(|end| end.got_sigkill())?;
                 // A kill has other causes too.
-                let confidence = if end.reason == "OOMKilled" { Confidence::High } else { Confidence::Medium };
+                let confidence = if end.is_oom_killed() { Confidence::High } else { Confidence::Medium };
                 Some((default_limit(pod, container)?, confidence))
             })
         };

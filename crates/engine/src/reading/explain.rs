@@ -4,7 +4,10 @@ use super::candidate::{Candidate, Cause, Specificity};
 use super::of_message::PERMISSION_DENIED;
 use super::{Analysis, only_looks, other_program};
 use crate::action::{Mutation, Object};
+use crate::check::Basis;
+use crate::check::Cause::{Found, Own, Stated};
 use crate::check::{Alternative, Confidence, Evidence, Explanation, Finding, Remedy, RuledOut, Severity};
+use crate::check::{Joint, Summary};
 use crate::checks::node::pasted_error;
 use crate::cluster::kube::refusal::refusal;
 use crate::cure::commands::{ceph, cluster_object};
@@ -13,8 +16,8 @@ use crate::facts::{Cluster, Facts};
 use crate::knowledge::{Change, Subject};
 use crate::lang::Text;
 use crate::operation::CephChange;
+use crate::say;
 use crate::shell::Command;
-use crate::{lang, say};
 
 /// At most this many alternatives are kept, and as many causes that were ruled out.
 const KEPT: usize = 3;
@@ -88,7 +91,7 @@ impl Candidate {
                 let changes: Option<Vec<Change>> = message.fix.iter().map(|it| it.change(&words)).collect();
                 let remedy =
                     remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default());
-                (cause, other_program::fit(facts, finding, remedy))
+                (cause, other_program::fit(facts, finding, message, remedy))
             }
             Cause::Missing(object, origin) => {
                 (say!("{} does not exist or is incomplete", object), remedy_by(&origin.cure, &origin.run, &words()))
@@ -102,13 +105,16 @@ impl Candidate {
         let Some((cause, remedy)) = self.describe(facts, finding) else {
             if matches!(self.cause, Cause::Check { cites_fact: true, .. })
                 && self.rank.confidence == Confidence::Medium
-                && let Some(clause) = finding.summary.cause_mut()
+                && let Own(joint @ Joint::Colon, _) = &mut finding.summary.cause
             {
-                *clause = lang::cause(&say!("probably because {}", *clause));
+                *joint = Joint::Probably;
             }
             return;
         };
         self.quote(facts, finding);
+        // The summary names that field already.
+        let confirms =
+            remedy.culprit.as_ref().zip(finding.remedy.culprit.as_ref()).is_some_and(|(one, other)| one.is_at(other));
         let keeps_remedy = match &self.cause {
             Cause::Message { meaning, .. } => {
                 let drops_steps = !self.is_specific() && remedy.steps.is_empty() && !finding.remedy.steps.is_empty();
@@ -123,19 +129,16 @@ impl Candidate {
             finding.remedy = self.mark_untrusted(facts, finding, remedy).followed_by(&finding.remedy);
         }
         // A generic message is no cause: it stays among the alternatives, and its remedy says what to check.
-        if self.rank.specificity == Specificity::Specific {
-            finding.summary = match self.only_defines_health_code() && finding.summary != pasted_error::unattributed() {
-                true => {
-                    let whole = say!("{}: {}", finding.summary, cause);
-                    let is_health_code = |it: &&String| it.chars().all(|it| it.is_ascii_uppercase() || it == '_');
-                    match finding.detail.as_ref().filter(is_health_code) {
-                        Some(code) => whole.with_headline(say!("{}, because {}", say!("Ceph reports {}", code), cause)),
-                        None => whole,
-                    }
-                }
-                false => because(finding.summary.clone(), &cause, self.rank.confidence),
+        if self.rank.specificity == Specificity::Specific && !confirms {
+            let broken = finding.summary.clone();
+            finding.summary = if self.only_defines_health_code() && broken.symptom != pasted_error::unattributed() {
+                let is_health_code = |it: &&String| it.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+                let headline = finding.detail.as_ref().filter(is_health_code).map(|code| say!("Ceph reports {}", code));
+                let symptom = headline.into_iter().fold(broken.sentence(), Text::with_headline);
+                Summary::from(symptom).with(Found(Joint::Colon, cause))
+            } else {
+                because(broken, cause, self.rank.confidence)
             };
-            finding.has_reason = true;
         }
         if self.lacks_lease() {
             finding.severity = Severity::Critical;
@@ -164,17 +167,16 @@ impl Candidate {
     }
 }
 
-/// States what is broken and why. The cause replaces the check's own guess or bare error, if the summary has one.
-pub(super) fn because(mut broken: Text, cause: &Text, confidence: Confidence) -> Text {
-    let is_sure = confidence == Confidence::High;
-    if broken == pasted_error::unattributed() {
-        return say!("probable cause: {}", cause);
+/// States what is broken and why.
+pub(super) fn because(broken: Summary, cause: Text, confidence: Confidence) -> Summary {
+    match (&broken.cause, confidence) {
+        _ if broken.symptom == pasted_error::unattributed() => {
+            Summary::from(say!("probable cause: {}", cause)).with(Stated)
+        }
+        (Own(Joint::Colon, _), Confidence::High) => broken.with(Found(Joint::Colon, cause)),
+        (_, Confidence::High) => broken.because(cause),
+        _ => broken.probably_because(cause),
     }
-    if let Some(clause) = broken.cause_mut() {
-        *clause = lang::cause(&if is_sure { cause.clone() } else { say!("probably because {}", cause) });
-        return broken;
-    }
-    if is_sure { say!("{}, because {}", broken, cause) } else { say!("{}, probably because {}", broken, cause) }
 }
 
 impl Remedy {
@@ -194,7 +196,7 @@ impl Remedy {
     pub(super) fn followed_by(self, open: &Self) -> Self {
         let known = self.steps.clone();
         let steps = &open.steps;
-        let acts = steps.iter().filter(|step| open.is_open && step.acts_now() && !known.contains(step));
+        let acts = steps.iter().filter(|step| open.basis == Basis::Unknown && step.acts_now() && !known.contains(step));
         self.steps(acts.map(|step| step.clone().when("when that is repaired")))
     }
 }

@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::candidate::Proximity;
 use super::observations::{Observation, PODS, gather, labels, lately, of_controller};
-use crate::check::{Evidence, Finding, Place, Support};
+use crate::check::{Evidence, Finding, Place};
 use crate::cluster::log_levels::is_fault;
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
@@ -19,9 +19,7 @@ use crate::state::State;
 pub(super) fn of(facts: &Facts<'_>, state: State, finding: &Finding) -> Result<Vec<Observation>, Gap> {
     let of_state = match state {
         // Ceph has measured the disk of a running mon, whose log is about other things.
-        State::MonStore
-            if finding.support != Support::Symptom && finding.evidence.iter().all(|it| it.source().is_ceph()) =>
-        {
+        State::MonStore if finding.claim.is_some() && finding.evidence.iter().all(|it| it.source().is_ceph()) => {
             Ok(Vec::new())
         }
         State::Requests | State::MonStore => of_daemons(facts, finding),

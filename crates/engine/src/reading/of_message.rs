@@ -12,6 +12,7 @@ use crate::cure::known::whole;
 use crate::cure::refusal::{misbound, unbound};
 use crate::facts::{Facts, Gap, optional};
 use crate::knowledge::{self, Meaning, Message, Scope, Subject, Versions, Words};
+use crate::objects::kube::OOM_KILLED;
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::status::is_driver_error;
@@ -170,11 +171,11 @@ fn known(
 fn is_killed_without_limit(facts: &Facts<'_>, finding: &Finding, observation: &Observation) -> bool {
     let is_failed = |pod: &&Pod| finding.objects.first() == Some(&ObjectRef::pod(pod));
     let has_no_limit = |pod: &Pod| {
-        let killed = pod.statuses().find(|it| it.terminated().is_some_and(|end| end.reason == "OOMKilled"));
+        let killed = pod.statuses().find(|it| it.terminated().is_some_and(|end| end.is_oom_killed()));
         let container = killed.and_then(|killed| pod.container(&killed.name));
         container.is_some_and(|it| !it.resources.limits.contains_key("memory"))
     };
-    observation.text().contains("OOMKilled")
+    observation.text().contains(OOM_KILLED)
         && facts.at_hand::<Pod>().into_iter().find(is_failed).is_some_and(has_no_limit)
 }
 

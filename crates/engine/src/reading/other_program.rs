@@ -2,7 +2,7 @@
 
 use crate::check::{Finding, Remedy};
 use crate::facts::Facts;
-use crate::knowledge::Product;
+use crate::knowledge::{Message, Product};
 use crate::say;
 use crate::shell::Command;
 
@@ -18,11 +18,10 @@ fn product(text: &str) -> Option<Product> {
 }
 
 /// For the remedy of a fact.
-pub(super) fn fit(facts: &Facts<'_>, finding: &Finding, mut remedy: Remedy) -> Remedy {
+pub(super) fn fit(facts: &Facts<'_>, finding: &Finding, message: &Message, mut remedy: Remedy) -> Remedy {
     let pod = finding.objects.first().filter(|it| it.kind == "Pod" && !it.name.starts_with("rook-"));
     let own = pod.and_then(|it| Some((it, product(&it.name)?)));
-    let is_for_rook = ["CephCluster", "dataDirHostPath"].iter().any(|it| remedy.summary.english().contains(it));
-    if is_for_rook && (own.is_some() || facts.is_only_of_network()) {
+    if message.is_cured_in_rook() && (own.is_some() || facts.is_only_of_network()) {
         let reads = remedy.steps.into_iter().filter(Command::only_reads);
         return Remedy::guided(say!("correct that on the node, or in the manifest or chart of the pod that fails"))
             .steps(reads);

@@ -9,6 +9,8 @@ use crate::lang::Text;
 
 /// Words that are known to mean a fault.
 pub struct Clue {
+    /// The id of its fact.
+    pub id: &'static str,
     pub from: String,
     pub words: String,
     pub means: Text,
@@ -44,7 +46,7 @@ pub fn clues(said: &[Said], cluster: Option<&Cluster>) -> Vec<Clue> {
         let mut fill = surroundings.clone();
         fill.extend(meaning.words.clone());
         let (means, fix) = (meaning.message.means.text(&fill), meaning.message.cure.text(&fill));
-        let clue = Clue { from: from.clone(), words: words.clone(), means, cure: fix };
+        let clue = Clue { id: &meaning.message.id, from: from.clone(), words: words.clone(), means, cure: fix };
         found.push((meaning.weight(), meaning.message.seen.as_str(), clue));
     }
     // The sort is stable: of equals the newest comes first.

@@ -6,9 +6,10 @@ use super::candidate::{Candidate, Cause, Proximity, Specificity};
 use super::observations::{self, Observation};
 use super::peers::Suspect;
 use super::{
-    Analysis, Depth, Found, crashes, deaths, effective, errors, missing_volume, nearer, node, of_message, of_release,
-    only_looks, own_volumes, peers, references, rejected, removed, scheduler, silence, stale_token, state,
+    Analysis, Depth, Found, crashes, culprits, deaths, effective, errors, missing_volume, nearer, node, of_message,
+    of_release, only_looks, own_volumes, peers, rejected, removed, scheduler, silence, stale_token, state,
 };
+use crate::check::Basis;
 use crate::check::{Confidence, Evidence, Finding, RuledOut, Source};
 use crate::checks::osd::osd_crashing::replacement;
 use crate::cluster::rook::daemons::daemon_of_pod;
@@ -67,7 +68,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
         compare(facts, found, &around, &versions, &mut analysis)?;
     }
     if analysis.best().rank.confidence < Confidence::High {
-        analysis.others.extend(references::candidates(facts, finding, analysis.best())?);
+        analysis.others.extend(culprits::candidates(facts, finding, analysis.best())?);
         analysis.others.extend(removed::candidates(facts, finding, analysis.best())?);
     }
     if analysis.best().rank.specificity < Specificity::Check {
@@ -87,7 +88,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     if state(check, finding) == State::Image {
         return Ok(analysis);
     }
-    let is_open = finding.remedy.is_open || only_looks(&finding.remedy) || own == Confidence::Low;
+    let is_open = finding.remedy.basis == Basis::Unknown || only_looks(&finding.remedy) || own == Confidence::Low;
     // An error of a Ready pod does not lead the evidence.
     let of_failed = analysis.compared.first().filter(|_| analysis.has_failed_pod).cloned();
     let error = of_failed.or_else(|| first_error(facts, finding, &around));

@@ -1,6 +1,7 @@
 //! Whether the namespace, filesystem and pools that a StorageClass names can serve it.
 
-use super::wrong::{Flaw, Reference, Verdict};
+use super::judge::{Reference, Verdict};
+use crate::check::Flaw;
 use crate::facts::{Facts, both};
 use crate::objects::ceph::{FsDump, Pool};
 use crate::objects::kube::Namespace;

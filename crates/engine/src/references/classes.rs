@@ -2,8 +2,9 @@
 
 use serde_json::{Map, Value, json};
 
-use super::wrong::{Candidate, Flaw, Reference, Verdict};
+use super::judge::{Reference, Verdict};
 use crate::action::{Mutation, Object};
+use crate::check::{Fit, Flaw, ValueSource};
 use crate::cluster::ceph::gateways::BUCKET_PROVISIONER;
 use crate::facts::{Facts, Select, both, kinds};
 use crate::objects::kube::{Claim, CsiDriver, StorageClass};
@@ -50,7 +51,7 @@ pub(super) fn driver(facts: &Facts<'_>, class: &Reference<'_>) -> Verdict {
 }
 
 /// The user of the RBD provisioner can create subvolumes too, so only the other mix-up stops a PVC.
-pub(super) fn secret(class: &Reference<'_>) -> Option<(Flaw, Vec<Candidate>)> {
+pub(super) fn secret(class: &Reference<'_>) -> Option<(Flaw, Vec<Fit>)> {
     let is_for_rbd = class.object["provisioner"].as_str().and_then(family) == Some("rbd");
     if !is_for_rbd || family_of_parameters(class) != "rbd" || !is_secret_of("cephfs", class.name) {
         return None;
@@ -109,15 +110,13 @@ pub(super) fn storage_class(facts: &Facts<'_>, request: &Reference<'_>) -> Verdi
 }
 
 /// Creating the missing class serves all that name it, and changes none of them. An annotation could make it the default class.
-fn copy(model: &str, whole: &Value, name: &str) -> Candidate {
+fn copy(model: &str, whole: &Value, name: &str) -> Fit {
     let mut class = whole.clone();
     let header = json!({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": null});
     json_patch::merge(&mut class, &header);
     class["metadata"] = json!({"name": name});
-    Candidate {
-        name: model.to_owned(),
-        write: Some(Mutation::Create(Object::of(Resource::StorageClass, "", name), class)),
-    }
+    let step = Some(Mutation::Create(Object::of(Resource::StorageClass, "", name), class).into());
+    Fit { value: model.into(), source: ValueSource::User, does: say!("create {} {}", "StorageClass", name), step }
 }
 
 pub(super) fn snapshot_class(facts: &Facts<'_>, snapshot: &Reference<'_>) -> Verdict {

@@ -30,6 +30,7 @@ pub(super) fn resource(
     let written = meta.managed_fields.iter().filter_map(|it| it.time).max().max(meta.creation_timestamp);
     // Its phase stays behind an error that is over, until the next try.
     let (has_error, error) = (error.is_some(), error.flatten());
+    let has_failure_phase = state.contains("Fail");
     let own = match error {
         _ if meta.deletion_timestamp.is_some() => {
             Status::unfinished(facts, "Terminating", meta.deletion_timestamp, time::STAGE, error)
@@ -37,15 +38,14 @@ pub(super) fn resource(
         Some(error) => Status::unfinished(facts, state, error.evidence.at, time::RECONCILE, Some(error)),
         None if kind == kinds::CEPH_CLUSTER && meta.namespace == facts.cluster()?.ns => reconcile(facts)?,
         None if phase.is_none_or(|it| READY.contains(&it)) => Status::current(state, meta.creation_timestamp),
-        None if state.contains("Fail") && !has_error => {
-            Status::unfinished(facts, state, written, time::FIRST_RETRIES, None)
-        }
+        None if has_failure_phase && !has_error => Status::unfinished(facts, state, written, time::FIRST_RETRIES, None),
         // Other resources wait for the CephCluster.
         None if reconcile(facts)?.phase == Phase::InProgress => {
             Status::new(Phase::InProgress, say!("{}", state), written)
         }
         None => Status::unfinished(facts, state, written, time::RECONCILE, None),
     };
+    let own = Status { has_failure_phase, ..own };
     let offline = if kind == kinds::FILESYSTEM { offline(facts, &subject, &meta.name, of_part)? } else { None };
     Ok(Status { is_own_fault: true, ..offline.filter(|it| it.phase > own.phase).unwrap_or(own) })
 }

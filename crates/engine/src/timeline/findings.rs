@@ -22,7 +22,7 @@ fn of_finding(at: usize, placed: &Placed) -> Vec<Moment> {
     };
     let from = format!("{} {}", check.code, check.name);
     let since =
-        finding.since.map(|since| Moment::new(since, MarkKind::Finding, finding.summary.clone(), from).bad(true));
+        finding.since.map(|since| Moment::new(since, MarkKind::Finding, finding.summary.sentence(), from).bad(true));
     let evidence = finding.evidence.iter().filter_map(quoted);
     since.into_iter().chain(evidence).map(complete).collect()
 }

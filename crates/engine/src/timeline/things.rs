@@ -116,7 +116,7 @@ fn of_container(object: &ObjectRef, status: &ContainerStatus) -> Vec<Moment> {
 }
 
 fn is_failure(end: &Terminated) -> bool {
-    end.exit_code != 0 || end.reason == "OOMKilled"
+    end.exit_code != 0 || end.is_oom_killed()
 }
 
 fn ended(name: &str, end: &Terminated) -> Text {

@@ -23,8 +23,8 @@ pub use extension::{
 };
 pub use node::{Address, Node, NodeInfo, NodeSpec, NodeStatus, Taint};
 pub use pod::{
-    ClaimSource, Container, ContainerStatus, EnvVar, HostPath, NameRef, Pod, PodSpec, PodStatus, Port, Resources,
-    Running, SecretSource, State, Terminated, Toleration, Volume, VolumeMount, Waiting,
+    ClaimSource, Container, ContainerStatus, EnvVar, HostPath, NameRef, OOM_KILLED, Pod, PodSpec, PodStatus, Port,
+    Resources, Running, SecretSource, State, Terminated, Toleration, Volume, VolumeMount, Waiting,
 };
 pub use pod::{lies_in, paths};
 pub use policy::{

@@ -125,7 +125,9 @@ impl Failure {
 
     /// The cause, as a clause.
     pub fn why(&'static self) -> Text {
-        self.means.text(&Words::new())
+        let mut why = self.means.text(&Words::new());
+        why.args.push(crate::lang::Arg::Cites(&self.id));
+        why
     }
 
     pub fn cure(&'static self) -> Text {

@@ -11,12 +11,10 @@ impl Text {
         Self { template: WITH_HEADLINE, args: vec![Arg::Text(self), Arg::Text(headline)] }
     }
 
-    /// With those words, at any depth. A part that has a marked cause stays whole, as that cause may have been replaced since.
+    /// With those words, at any depth.
     pub fn headline(&self) -> Self {
         match &self.args[..] {
-            [Arg::Text(whole), Arg::Text(short)] if self.template == WITH_HEADLINE => {
-                if whole.clone().cause_mut().is_some() { whole } else { short }.headline()
-            }
+            [_, Arg::Text(short)] if self.template == WITH_HEADLINE => short.headline(),
             args => Self { template: self.template, args: args.iter().map(Arg::headline).collect() },
         }
     }
@@ -27,21 +25,18 @@ impl Arg {
         match self {
             Self::Text(text) => Self::Text(text.headline()),
             Self::List(items, join) => Self::List(items.iter().map(Self::headline).collect(), *join),
-            Self::Plain(_) | Self::Phrase(_) => self.clone(),
+            Self::Plain(_) | Self::Phrase(_) | Self::Cites(_) => self.clone(),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::lang::cause;
     use crate::say;
 
     #[test]
     fn headline_replaces_only_its_part() {
         let text = say!("{}; {}", say!("{} ({})", "a", "b").with_headline(say!("{}", "a")), "c");
         assert_eq!([text.english(), text.headline().english()], ["a (b); c", "a; c"]);
-        let explained = say!("{}: {}", "a", cause(&"b")).with_headline(say!("{}", "a"));
-        assert_eq!(explained.headline().english(), "a: b");
     }
 }

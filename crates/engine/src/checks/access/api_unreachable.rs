@@ -1,8 +1,8 @@
 use super::api_server;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
 use crate::facts::{Facts, Gap, Settled, Unknown, Why, both, kinds};
-use crate::lang::cause;
 use crate::say;
 use crate::shell::Command;
 
@@ -51,7 +51,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn finding(first: &Unknown, all: &[Unknown]) -> Finding {
     let told = first.why.to_string();
     let (stage, fix) = stage(&told);
-    let summary = say!("cannot read from the API server: {}", cause(&stage));
+    let summary = Summary::quoting(say!("cannot read from the API server"), &stage);
     let remedy = Remedy::guided(fix).step(Command::reads(look(&told)));
     let mut evidence: Vec<Evidence> = all.iter().map(Evidence::unknown).collect();
     // Without discovery nothing else is queried, so both queries get the same result.

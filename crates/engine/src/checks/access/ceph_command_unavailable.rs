@@ -3,12 +3,12 @@ use jiff::Timestamp;
 use crate::action::CephShell;
 use crate::activity::Replaced;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::cluster::age::ago;
 use crate::cluster::ceph::health::refuses_key;
 use crate::cluster::mon::{Quorum, existed, quorum};
 use crate::facts::{Cluster, Facts, Gap, NO_WEBSOCKETS, Settled, Unknown, Why, optional};
-use crate::lang::cause;
 use crate::say;
 use crate::shell::{Command, Effect};
 use crate::time;
@@ -101,7 +101,7 @@ fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
 }
 
 fn finding(cluster: &Cluster, severity: Severity, unknown: &Unknown, why: Text, fix: Text) -> Finding {
-    let summary = say!("cannot query Ceph: {}", cause(&why));
+    let summary = Summary::quoting(say!("cannot query Ceph"), &why);
     let toolbox = CephShell::Toolbox { ns: cluster.ns.clone() };
     let remedy =
         Remedy::advice(fix).step(Command::ceph_tool(Effect::Reads, toolbox, "ceph status --connect-timeout 5", ""));

@@ -4,7 +4,9 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::check::{Culprit, Flaw, Referent};
 use crate::cluster::ceph::gateways::{BUCKET_PROVISIONER as PROVISIONER, is_of_cluster};
 use crate::cluster::names::{class_objects, name_some};
 use crate::cluster::rook::failures::innermost;
@@ -12,13 +14,12 @@ use crate::cluster::rook::operator::{OPERATOR, OPERATOR_CONFIG, operator_log, re
 use crate::cure::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both, kinds};
-use crate::lang::cause;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::operation::Resource;
-use crate::references::{self, Flaw, Referent, Target, Wrong};
+use crate::references::{self};
 use crate::say;
 use crate::shell::Command;
 use crate::status::{self, Phase};
@@ -148,7 +149,7 @@ fn recreate_obc(obc: &BucketClaim) -> Command {
     Command::from(Mutation::Recreate(object, unchanged)).after_that()
 }
 
-fn class_for_volumes(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Option<Wrong>, Gap> {
+fn class_for_volumes(facts: &Facts<'_>, obc: &BucketClaim) -> Result<Option<Culprit>, Gap> {
     let (meta, class) = (&obc.metadata, &obc.spec.storage_class_name);
     if !obc.status.phase.is_empty() || facts.storage_classes()?.iter().all(|it| it.metadata.name != *class) {
         return Ok(None);
@@ -186,7 +187,7 @@ fn missing_namespace(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<(
     if !class.provisioner.ends_with(PROVISIONER) {
         return Ok(None);
     }
-    let to = [Referent::Named(Target::Namespace)];
+    let to = [Referent::Namespace];
     match references::wrong(facts, kinds::STORAGE_CLASS, &references::of_class(class), &to) {
         // Bundles of other tools hold only some namespaces.
         Err(Gap::Unknown(Unknown { why: Why::NotCaptured | Why::Part, .. })) => Ok(None),
@@ -276,7 +277,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
 fn finding(why: &Text, remedy: Remedy, group: &[Waiting<'_>]) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.claim.metadata)).collect();
     let ((first, rest), Waiting { claim, class, .. }) = objects.split_first().zip(group.first())?;
-    let summary = say!("{} gets no bucket: {}", name_some(&objects, 0), cause(&why));
+    let summary = Summary::quoting(say!("{} gets no bucket", name_some(&objects, 0)), &why);
     let phase =
         if claim.status.phase.is_empty() { "none: no controller has picked it up" } else { &claim.status.phase };
     let said = group.iter().find_map(|it| it.said);

@@ -5,6 +5,8 @@ mod silent_clients;
 
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Basis;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::ceph::gateways::ready_gateway;
@@ -17,8 +19,8 @@ use crate::objects::kube::{Pod, Service};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
 use crate::operation::Resource;
+use crate::say;
 use crate::state::State;
-use crate::{lang, say};
 
 check! {
     /// # What it finds
@@ -125,16 +127,21 @@ fn finding(
             (error.clone(), Remedy::open(say!("check the ports of Service {}, cluster DNS and NetworkPolicies", name)))
         }
     };
-    let summary = say!("the S3 endpoint {} fails, although its gateway is Ready: {}", url, lang::cause(&cause));
+    let summary = Summary::quoting(say!("the S3 endpoint {} fails, although its gateway is Ready", url), &cause);
     let evidence =
         Evidence::field(&object, "status.info", format!("HEAD {url} from the operator's pod: {}", error.english()));
-    let lacks = remedy.is_open.then_some(&[State::Dns, State::Paths, State::Quorum, State::Data][..]);
-    let nodes =
-        facts.operator_pods()?.iter().map(|row| &row.node).chain([&gateway.spec.node_name]).filter(|_| remedy.is_open);
+    let lacks = (remedy.basis == Basis::Unknown).then_some(&[State::Dns, State::Paths, State::Quorum, State::Data][..]);
+    let nodes = facts
+        .operator_pods()?
+        .iter()
+        .map(|row| &row.node)
+        .chain([&gateway.spec.node_name])
+        .filter(|_| remedy.basis == Basis::Unknown);
     let finding =
         Finding::critical(object, summary, remedy.clone()).lacks(lacks).at(nodes.map(Place::node)).evidence([evidence]);
     // A gateway that has just started explains neither a broken Service nor an advertised name that does not resolve.
-    let is_elsewhere =
-        service.is_none() || unmatched.is_some() || (!remedy.is_open && curl_exit == head_request::UNRESOLVED);
+    let is_elsewhere = service.is_none()
+        || unmatched.is_some()
+        || (remedy.basis != Basis::Unknown && curl_exit == head_request::UNRESOLVED);
     Ok(finding.at(daemon_of_pod(&gateway.metadata.name).filter(|_| !is_elsewhere)))
 }

@@ -11,6 +11,7 @@ use self::mds_standby::{refused, restart};
 use self::mds_trouble::{NO_STANDBY, Trouble, by_pods, join_unnamed, laggy, raised};
 use crate::action::CephTask;
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::ceph::health::unless_muted;
 use crate::cluster::rook::daemons::deployment_name;
@@ -107,7 +108,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         match () {
             () if chosen => Ok(by_choice(cluster, found, filesystems)),
             // Its MDSs may have been stopped for a repair.
-            () if is_damaged || found.remedy.is_proved => Ok(found),
+            () if is_damaged || found.remedy.basis == Basis::Tested => Ok(found),
             () => scaled::explain(facts, &cluster.ns, &stopped, found),
         }
     });

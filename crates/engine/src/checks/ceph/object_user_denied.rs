@@ -117,7 +117,7 @@ fn refused_obcs(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Findin
         if code != 403 {
             let summary = say!("the S3 requests of pod {} for {} get {}", pod.metadata.name, object, u32::from(code));
             let remedy = Remedy::open(say!("read the S3 error in the logs of the pod and of the gateway"));
-            let (ns, finding) = (&facts.cluster()?.ns, Finding { summary, remedy, ..failed::finding(object, status) });
+            let (ns, finding) = (&facts.cluster()?.ns, failed::finding(object, status).explained(summary, remedy));
             let store = store.map(|it| ObjectRef::new(kinds::OBJECT_STORE, ns, it));
             findings.push(finding.also(store).denies(State::Bound));
             continue;
@@ -128,7 +128,7 @@ fn refused_obcs(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Findin
             obc.name
         ))
         .step(Command::from(Mutation::OpenEditor(Object::new("secret", &obc.namespace, &obc.name))).when("if the key is not valid"));
-        findings.push(Finding { summary, remedy, ..failed::finding(object, status) });
+        findings.push(failed::finding(object, status).explained(summary, remedy));
     }
     Ok(findings)
 }

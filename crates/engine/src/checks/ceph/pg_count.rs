@@ -3,6 +3,7 @@ pub(crate) mod pg_limit;
 
 use super::of_codes;
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::ceph::health::raised;
 use crate::cluster::rook::failures::{Said, still_failing};
@@ -101,7 +102,10 @@ fn refused_pool(facts: &Facts<'_>, said: Said<'_>) -> Result<Finding, Gap> {
     let summary =
         say!("Ceph rejects a pool of {} {}: its OSDs would have too many placement groups", said.kind, said.name);
     // Ceph's message is more informative than the exit status.
-    let remedy = Remedy { is_proved: !said.words.contains("ERANGE"), ..pg_limit::remedy(cluster) };
+    let remedy = Remedy {
+        basis: if said.words.contains("ERANGE") { Basis::Likely } else { Basis::Tested },
+        ..pg_limit::remedy(cluster)
+    };
     let finding = Finding::warning(object, summary, remedy).detail("ERANGE").since(said.since);
     pg_limit::with_load(facts, finding.evidence([said.evidence]))
 }

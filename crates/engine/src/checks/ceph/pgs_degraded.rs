@@ -6,8 +6,10 @@ use super::pool_unplaceable::{resize, room};
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
 use crate::action::CephTask;
 use crate::check;
+use crate::check::Basis;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::check::{Cause, Joint, Summary};
 use crate::cluster::ceph::health::unless_muted;
 use crate::cluster::node::maintenance::in_maintenance;
 use crate::cluster::osd::osds::{crush_name, names};
@@ -58,7 +60,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let pools = pools_of(code.details(), all);
     let which = pool_names(&pools);
     let recovers = status.pgmap.pgs_by_state.iter().any(|state| is_recovering(&state.state_name));
-    let mut summary = if recovers {
+    let mut why = Cause::Unstated;
+    let summary = if recovers {
         say!("replicas are being restored in {}: {}", which, code.summary.message)
             .with_headline(say!("replicas are being restored in {}", which))
     } else {
@@ -74,17 +77,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     } else if status.osdmap.num_up_osds == status.osdmap.num_osds {
         let (short, remedy) = at_rest(facts, code, &affected)?;
         if let Some((pool, room)) = short {
-            summary = say!(
-                "{}, because pool {} has size {}, but its CRUSH rule can place only {}",
-                summary,
-                pool.pool_name,
-                pool.size,
-                room
-            );
+            let unplaced =
+                say!("pool {} has size {}, but its CRUSH rule can place only {}", pool.pool_name, pool.size, room);
+            why = Cause::Own(Joint::Because, unplaced);
         }
-        Remedy { is_proved: short.is_some(), ..remedy }
+        Remedy { basis: if short.is_some() { Basis::Tested } else { Basis::Likely }, ..remedy }
     } else if let Some((cause, remedy)) = out_of_service::cause(&facts.fresh(), &affected)? {
-        summary = say!("{}, because {}", summary, cause);
+        why = Cause::Own(Joint::Because, cause);
         remedy
     } else {
         Remedy::advice(say!(
@@ -92,13 +91,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         ))
     };
     let severity = if is_planned(facts, status)? { Severity::Info } else { Severity::Warning };
-    let finding = Finding::new(unless_muted(code, severity), ObjectRef::cluster(cluster), summary, remedy)
-        .at(places(&pools))
-        .evidence([Evidence::ceph("health detail", &code.summary.message)])
-        .evidence(code.details().take(3).map(|detail| Evidence::ceph("health detail", detail)))
-        .evidence([pg_states(status)]);
+    let finding = Finding::new(
+        unless_muted(code, severity),
+        ObjectRef::cluster(cluster),
+        Summary::from(summary).with(why),
+        remedy,
+    )
+    .at(places(&pools))
+    .evidence([Evidence::ceph("health detail", &code.summary.message)])
+    .evidence(code.details().take(3).map(|detail| Evidence::ceph("health detail", detail)))
+    .evidence([pg_states(status)]);
     let finding = if finding.severity > Severity::Info && is_slow(&status.pgmap) {
-        changed_options::blamed(facts, "PG_DEGRADED", finding.summary.clone(), None, finding)?
+        changed_options::blamed(facts, "PG_DEGRADED", finding.summary.sentence(), None, finding)?
     } else {
         finding
     };

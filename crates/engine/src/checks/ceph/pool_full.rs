@@ -66,8 +66,10 @@ fn with_owners(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
         return Ok(finding);
     };
     let Some(owners) = optional(largest(facts, &pool.name))?.filter(|it| !it.is_empty()) else { return Ok(finding) };
-    let summary = say!("{}; the largest in {}: {}", finding.summary, pool.name, listed(owners))
-        .with_headline(finding.summary.clone());
+    let summary = finding
+        .summary
+        .clone()
+        .extended(|it| say!("{}; the largest in {}: {}", it, pool.name, listed(owners)).with_headline(it));
     Ok(Finding {
         summary,
         remedy: finding.remedy.clone().step(Command::reads("kubectl rookdoctor top space")),

@@ -1,4 +1,5 @@
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::cure::ceph_commands::restart_gateway;
@@ -6,7 +7,6 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, Select, Settled, Unknown, both, known};
 use crate::findings::serving::lettered;
 use crate::knowledge::Step;
-use crate::lang::cause;
 use crate::objects::kube::Event;
 use crate::objects::rook::ObjectStore;
 use crate::say;
@@ -150,7 +150,7 @@ fn finding(store: &ObjectStore, told: Evidence) -> Option<Finding> {
     let failure =
         Step::GatewayStart.failure(&told.excerpt).or_else(|| Step::GatewayCertificate.failure(&told.excerpt))?;
     let severity = if failure.serves { Severity::Warning } else { Severity::Critical };
-    let summary = say!("object store {}: {}", name, cause(&failure.why()));
+    let summary = Summary::quoting(say!("object store {}", name), &failure.why());
 
     let remedy = Remedy::guided(failure.cure())
         .step(restart_gateway(ns, name).when("when the Secret holds the right certificate and key"));

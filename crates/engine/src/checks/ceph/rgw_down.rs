@@ -6,6 +6,7 @@ use super::is_being_made;
 use super::pg_count::pg_limit;
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::rook::failures::failing_from;
 use crate::cluster::rook::operator::operator_object;
@@ -128,7 +129,7 @@ fn absent(facts: &Facts<'_>, store: &ObjectStore) -> Result<Finding, Gap> {
         Finding::critical(object.clone(), summary, remedy)
     } else {
         let (remedy, replicas) = without_pod(facts, ns, &deployment)?;
-        let summary = match remedy.is_proved {
+        let summary = match remedy.basis == Basis::Tested {
             true => say!("object store {} has no gateway: Deployment {} is scaled to 0", name, deployment),
             false => say!("object store {} has no gateway: there is no RGW pod", name),
         };

@@ -2,12 +2,13 @@ use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Culprit, Flaw, Referent};
 use crate::cluster::csi::ceph_classes;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::StorageClass;
 use crate::objects::rook::{BlockPool, Filesystem};
 use crate::products::ceph_csi::family;
-use crate::references::{self, Flaw, Referent, Target, Wrong};
+use crate::references::{self};
 use crate::say;
 use crate::shell::{Command, quoted};
 use crate::time;
@@ -45,7 +46,7 @@ check! {
 /// The resources that are applied along with a StorageClass exist after this long.
 const APPLIED: jiff::SignedDuration = jiff::SignedDuration::from_secs(20);
 
-const BACKENDS: &[Referent] = &[Referent::Named(Target::Pool), Referent::Named(Target::Filesystem)];
+const BACKENDS: &[Referent] = &[Referent::Pool, Referent::Filesystem];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
@@ -88,8 +89,8 @@ fn filesystem(class: &StorageClass) -> Option<&String> {
     class.parameters.get("fsName").filter(|_| family(&class.provisioner) != Some("rbd"))
 }
 
-fn is_pool(wrong: &Wrong) -> bool {
-    wrong.referent == Referent::Named(Target::Pool)
+fn is_pool(wrong: &Culprit) -> bool {
+    wrong.referent == Some(Referent::Pool)
 }
 
 /// The resource from which Rook should create the missing backend, and its phase.
@@ -97,16 +98,16 @@ fn resource(
     facts: &Facts<'_>,
     ns: &str,
     class: &StorageClass,
-    wrong: &Wrong,
+    wrong: &Culprit,
 ) -> Result<Option<(ObjectRef, String)>, Gap> {
-    if !kinds::is_name(&wrong.name) {
+    if !kinds::is_name(&wrong.name()) {
         return Ok(None);
     }
     let Some(filesystem) = filesystem(class) else {
-        let pool = facts.object::<BlockPool>(ns, &wrong.name)?.filter(|_| matches!(wrong.flaw, Flaw::Missing));
+        let pool = facts.object::<BlockPool>(ns, &wrong.name())?.filter(|_| matches!(wrong.flaw, Flaw::Missing));
         return Ok(pool.map(|it| (ObjectRef::of::<BlockPool>(&it.metadata), it.status.phase.clone())));
     };
-    if is_pool(wrong) && !has_data_pool(facts, ns, filesystem, &wrong.name)? {
+    if is_pool(wrong) && !has_data_pool(facts, ns, filesystem, &wrong.name())? {
         return Ok(None);
     }
     let filesystem = facts.object::<Filesystem>(ns, filesystem)?;
@@ -123,8 +124,8 @@ fn has_data_pool(facts: &Facts<'_>, ns: &str, filesystem: &str, pool: &str) -> R
     }))
 }
 
-fn finding(class: &StorageClass, wrong: &Wrong, resource: Option<&(ObjectRef, String)>) -> Finding {
-    let Wrong { object, name, .. } = wrong;
+fn finding(class: &StorageClass, wrong: &Culprit, resource: Option<&(ObjectRef, String)>) -> Finding {
+    let (object, name) = (&wrong.object, &wrong.name());
     let shown = quoted(name);
     let summary = match &wrong.flaw {
         Flaw::Missing if is_pool(wrong) => {
@@ -151,8 +152,8 @@ fn finding(class: &StorageClass, wrong: &Wrong, resource: Option<&(ObjectRef, St
     finding.detail(name).at(is_pool(wrong).then(|| Place::Pool(name.clone()))).evidence([wrong.evidence()])
 }
 
-fn remedy(class: &StorageClass, wrong: &Wrong) -> Remedy {
-    let (name, fitting) = (&wrong.name, wrong.names());
+fn remedy(class: &StorageClass, wrong: &Culprit) -> Remedy {
+    let (name, fitting) = (&wrong.name(), wrong.names());
     let others = if fitting.is_empty() { String::new() } else { format!(" ({})", fitting.join(", ")) };
     let remedy = Remedy::proved(match filesystem(class) {
         Some(filesystem) if is_pool(wrong) => say!(
@@ -176,5 +177,5 @@ fn remedy(class: &StorageClass, wrong: &Wrong) -> Remedy {
         ),
     });
     let save = Command::reads(format!("kubectl get storageclass {0} -o yaml > {0}.yaml", class.metadata.name));
-    remedy.steps(if fitting.is_empty() { vec![save] } else { wrong.steps() })
+    remedy.steps(if fitting.is_empty() { vec![save] } else { wrong.steps() }).blaming(wrong)
 }

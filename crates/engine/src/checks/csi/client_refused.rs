@@ -1,6 +1,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::csi::failing_apps::{failing, last_run, unless_blind};
 use crate::cluster::mon::ENDPOINTS;
@@ -169,7 +170,7 @@ fn finding(facts: &Facts<'_>, group: &[Client<'_>]) -> Result<Option<Finding>, G
             words.extend(meaning.words);
             let why = meaning.message.means.text(&words);
             let remedy = remedy_by(&meaning.message.cure, &meaning.message.run, &words);
-            let remedy = Remedy { is_proved: true, ..remedy };
+            let remedy = Remedy { basis: Basis::Tested, ..remedy };
             (say!("the monitors reject {}, which connects to Ceph directly: {}", names, why), remedy, Some(&[][..]))
         }
         None => {

@@ -8,6 +8,7 @@ use serde_json::json;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
+use crate::check::{Cause, Joint};
 use crate::checks::csi::edit;
 use crate::cluster::csi::csi_plugins::{Plugin, plugins};
 use crate::cluster::csi::{ceph_classes, driver_object};
@@ -142,7 +143,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         && layout == CSI_OPERATOR
         && optional(facts.whole(kinds::CLIENT_PROFILE, &cluster.operator_ns, &cluster.ns))? == Some(None)
     {
-        finding.summary = say!("{}: {}", finding.summary, say!("{} {} does not exist", "ClientProfile", cluster.ns));
+        finding.summary.cause = Cause::Own(Joint::Colon, say!("{} {} does not exist", "ClientProfile", cluster.ns));
     }
     if let Some(own) = own {
         let stale = own.stale(&endpoints);

@@ -1,6 +1,8 @@
 use std::collections::BTreeMap;
 
 use crate::check;
+use crate::check::Basis;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::csi::delete_pods;
 use crate::cluster::csi::csi_plugins::{Plugin, plugins};
@@ -9,7 +11,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, both, optional};
 use crate::findings::about;
 use crate::knowledge::Step;
-use crate::lang::{cause, listed};
+use crate::lang::listed;
 use crate::objects::csi_addons::CsiAddonsNode;
 use crate::objects::kube::Pod;
 use crate::say;
@@ -82,12 +84,16 @@ fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], r
     let objects = objects(nodes);
     let (first, message) = (objects.first()?, &nodes.first()?.status.message);
     let (why, remedy) = match Step::AddonsConnection.failure(message) {
-        Some(failure) => (failure.why(), Remedy { is_proved: true, ..remedy_of(failure, &named_by(facts, first)) }),
+        Some(failure) => {
+            (failure.why(), Remedy { basis: Basis::Tested, ..remedy_of(failure, &named_by(facts, first)) })
+        }
         None => (say!("{}", message), Remedy::open(say!("fix the quoted error"))),
     };
     let summary = match nodes.len() {
-        1 => say!("CSI-Addons cannot reach the sidecar of {}: {}", first.name, cause(&why)),
-        count => say!("CSI-Addons cannot reach {} sidecars, including that of {}: {}", count, first.name, cause(&why)),
+        1 => Summary::quoting(say!("CSI-Addons cannot reach the sidecar of {}", first.name), &why),
+        count => {
+            Summary::quoting(say!("CSI-Addons cannot reach {} sidecars, including that of {}", count, first.name), &why)
+        }
     };
     let pods = nodes.iter().filter_map(|node| rows.iter().find(|row| node.pod() == Some(row.name.as_str())));
     let pods = pods.filter_map(|row| Some((plugins.iter().find(|plugin| plugin.owns(row))?, row)));

@@ -1,8 +1,8 @@
 use crate::action::Mutation;
 use crate::activity::goal;
 use crate::check;
+use crate::check::Culprit;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::cluster::kube::pods::status_evidence;
 use crate::cure::refusal::newest;
 use crate::cure::workloads::memory;
@@ -99,7 +99,7 @@ fn down(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Result<Opt
         opened.seen.iter().map(|(_, pod)| *pod).find(|it| memory::is_killed(it) && has_current_limit(it))
     {
         Remedy::proved(say!("raise the memory limit of the manager container: it is repeatedly killed at its limit"))
-            .step(set_memory(pod, "deployment", MANAGER, "manager"))
+            .steps(memory::culprit_in_workload(pod, "manager").iter().flat_map(Culprit::steps))
     } else {
         Remedy::open(say!("fix what keeps its pod from becoming Ready; running drivers continue to work"))
     };

@@ -8,13 +8,13 @@ use serde_json::json;
 use self::refused_driver::owner;
 use super::maker;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::cluster::csi::csi_plugins::{Plugin, plugins};
 use crate::cluster::csi::{ceph_classes, driver_object};
 use crate::cluster::names::{class_objects, grouped};
 use crate::cluster::rook::operator::{OPERATOR_CONFIG, configure, rook_version};
 use crate::facts::{Facts, Gap, Unknown, both, kinds};
-use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Event, StorageClass};
 use crate::products::ceph_csi::{self, install_drivers};
 use crate::say;
@@ -174,8 +174,8 @@ fn absent(
     let complaint = owner(facts)?.map_or(Ok(None), |owner| owner.complaint(facts, driver))?;
     let (why, said) = complaint.unzip();
     let summary = match why {
-        Some(why) => say!("there is {} for {}, so its volumes cannot be used: {}", missing, driver, cause(&why)),
-        None => say!("there is {} for {}: its volumes cannot be used", missing, driver),
+        Some(why) => Summary::quoting(say!("there is {} for {}, so its volumes cannot be used", missing, driver), &why),
+        None => say!("there is {} for {}: its volumes cannot be used", missing, driver).into(),
     };
     let object = driver_object(driver);
     let workloads = Evidence {

@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::cluster::csi::{ceph_classes, driver_object};
@@ -80,7 +81,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             .max();
         let is_newer =
             |class: &&StorageClass| deployed.flatten().is_some_and(|at| class.metadata.creation_timestamp > Some(at));
-        found.remedy.is_proved = users.attachments.is_empty() && users.classes.iter().all(is_newer);
+        let is_certain = users.attachments.is_empty() && users.classes.iter().all(is_newer);
+        found.remedy.basis = if is_certain { Basis::Tested } else { Basis::Likely };
         found
     });
     Ok(Answered::judged(findings.collect()))

@@ -10,7 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::volume_stuck_attached::used_twice;
 use crate::activity::is_mount_error_over;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Support};
+use crate::check::Basis;
+use crate::check::Summary;
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Proof, Remedy, Severity};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
 use crate::cluster::csi::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
 use crate::cluster::csi::{ceph_classes, driver_object, filesystem};
@@ -20,7 +22,6 @@ use crate::facts::tables::{AttachmentRow, VolumeRow};
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Select, Settled, Unknown, both, known, optional};
 use crate::findings::{about, failed, rules};
 use crate::knowledge::{self, Versions};
-use crate::lang;
 use crate::objects::kube::{Claim, CsiDriver, Event, Pod, StorageClass};
 use crate::reads::complete;
 use crate::status::{self, Obstacle, Phase};
@@ -179,7 +180,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 }),
                 ("mount-options", &|it| mount_options::explain(facts, &rows, &said, it)),
                 ("rbd-image", &|it| match rows[..] {
-                    [only] if !it.remedy.is_proved => rbd_image::explain(facts, &only.name, &said, it),
+                    [only] if it.remedy.basis != Basis::Tested => rbd_image::explain(facts, &only.name, &said, it),
                     _ => Ok(it),
                 }),
                 ("socket-load-balancing", &|it| way::of_mounts(facts, *cause, node, it)),
@@ -247,11 +248,9 @@ fn finding(
     let events = || group.iter().flat_map(|failing| failing.events.iter().copied());
     let names = name_some(&objects, unopened);
     let telling = || events().filter(|event| Cause::of(&event.message) == cause);
-    let summary = say!(
-        "{} on {} cannot mount Ceph volumes: {}",
-        names,
-        node,
-        lang::cause(&cause.told(&telling().next()?.message))
+    let summary = Summary::quoting(
+        say!("{} on {} cannot mount Ceph volumes", names, node),
+        &cause.told(&telling().next()?.message),
     );
     let pvcs = group.iter().flat_map(|failing| &failing.volumes).map(|row| row.claim.clone());
     let finding = about(Severity::Critical, &objects, summary, cause.remedy(cluster, driver, Some(node)))?
@@ -313,7 +312,7 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
         let (object, node) = (ObjectRef::pod(pod), &pod.spec.node_name);
         let summary = say!("{} on {} waits for its Ceph volume", object, node);
         let remedy = Remedy::open(say!("test the path from {} to Ceph", node));
-        let finding = Finding { summary, remedy, ..failed::finding(object, status.clone()) };
+        let finding = failed::finding(object, status.clone()).explained(summary, remedy);
         let finding = finding.also([driver_object(&class.provisioner)]).also(class_objects([*class]));
         let finding = finding.at([Place::node(node)]);
         let (Some(held), Ok(Some(obstacle))) = (&status.error, &status.obstacle) else { return Ok(finding) };
@@ -329,7 +328,7 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
             ),
             _ => say!("find out why that pod stays: the access mode allows one node at a time"),
         });
-        let finding = Finding { summary, remedy, support: Support::Observed, ..finding };
+        let finding = Finding { claim: Some(Proof::Tested), ..finding.explained(summary, remedy) };
         used_twice::explain(facts, pod, &rows, finding.at(rows.iter().map(|it| Place::Volume(it.claim.clone()))))
     })?;
     Ok(findings.seen.into_iter().map(|(_, finding)| finding).collect())

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::mount_failing::way;
 use crate::activity::recovering;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::csi::events::{is_of, pvcs_named};
 use crate::cluster::csi::pending_pvcs::{is_provisioner_denied, is_waiting};
@@ -23,7 +24,6 @@ use crate::cure::csi_errors::{Cause, restart_plugin};
 use crate::cure::refusal::unbound;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both, optional};
 use crate::findings::{about, rules};
-use crate::lang;
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::status::{Phase, pvc_events, status};
 use crate::subject::Subject;
@@ -177,7 +177,7 @@ fn finding(
         let mut errors = group.iter().flat_map(|waiting| failures(&waiting.events));
         let why = cause.told(&errors.find(|event| Cause::of(&event.message) == cause)?.message);
         (
-            say!("{} of {} cannot be provisioned: {}", names, driver, lang::cause(&why)),
+            Summary::quoting(say!("{} of {} cannot be provisioned", names, driver), &why),
             cause.remedy(cluster, driver, None),
         )
     } else {
@@ -187,7 +187,7 @@ fn finding(
         ));
         let restart = restart_plugin(cluster, driver, None);
         let remedy = remedy.steps(restart.map(|restart| restart.when("if it is Ready and silent")));
-        (say!("nothing is provisioning {} of {}: Pending, with no error reported", names, driver), remedy)
+        (say!("nothing is provisioning {} of {}: Pending, with no error reported", names, driver).into(), remedy)
     };
     let finding = about(Severity::Warning, &objects, summary, remedy)?
         .also([driver_object(driver)])
@@ -204,7 +204,7 @@ fn delayed(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], mut finding: 
     let all = optional(facts.fs_dump())?.map_or(&[][..], |it| &it.filesystems);
     let mut names = all.iter().map(|it| &it.mdsmap.fs_name);
     let name = names.find(|name| group.iter().all(|it| it.class.parameters.get("fsName") == Some(name)));
-    let Some((name, clause)) = name.zip(finding.summary.cause_mut()) else { return Ok(finding) };
+    let Some((name, clause)) = name.zip(finding.summary.cause.quoted()) else { return Ok(finding) };
     *clause =
         say!("filesystem {} exists now, but did not at the first try, and the provisioner delays its retries", name);
     let remedy =
@@ -226,7 +226,7 @@ fn refused(facts: &Facts<'_>, driver: &str, group: &[Waiting<'_>], finding: Find
         (_, None) => (refusal.words(), refusal.remedy(facts)?),
     };
     let summary = say!("PVCs of {} cannot be provisioned: {}", driver, cause);
-    Ok(Finding { summary, remedy, ..finding })
+    Ok(finding.explained(summary, remedy))
 }
 
 /// The event that shows the cause; else the one that shows what the PVC waits for; else its phase.

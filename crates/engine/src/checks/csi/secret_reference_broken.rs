@@ -3,6 +3,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 
 use crate::check;
+use crate::check::Referent;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::cluster::csi::ceph_classes;
 use crate::cluster::csi::events::{current, pod_of, quoted_after, refused_pvcs, subject, volume_of};
@@ -15,7 +16,7 @@ use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::products::version::Version;
 use crate::reads::if_offered;
-use crate::references::{self, Referent};
+use crate::references::{self};
 use crate::shell::{Command, quoted};
 use crate::{plural, say, time};
 
@@ -152,7 +153,7 @@ fn of_another_driver(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<F
         let mut remedy = wrong.remedy();
         remedy.steps.iter_mut().for_each(|it| *it = it.clone().correcting_setting());
         let summary = say!("{}: its PVCs stay Pending", wrong.cause());
-        Finding::warning(wrong.object.clone(), summary, remedy).detail(&wrong.name).evidence([wrong.evidence()])
+        Finding::warning(wrong.object.clone(), summary, remedy).detail(wrong.name()).evidence([wrong.evidence()])
     }))
 }
 

@@ -1,16 +1,17 @@
 use std::collections::BTreeMap;
 
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Culprit, Referent};
 use crate::cluster::csi::{ceph_classes, claim_place, driver_object};
 use crate::cluster::kube::unrecorded;
 use crate::cluster::names::name_some;
 use crate::cure::csi_errors::Cause;
 use crate::facts::{Cluster, Facts, Gap, Select, both, kinds, optional};
 use crate::findings::{about, failed};
-use crate::lang;
 use crate::objects::snapshot::VolumeSnapshot;
-use crate::references::{self, Referent, Wrong};
+use crate::references::{self};
 use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
@@ -82,7 +83,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings).blind(gaps))
 }
 
-fn wrong_class(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> Result<Option<Wrong>, Gap> {
+fn wrong_class(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> Result<Option<Culprit>, Gap> {
     let meta = &snapshot.metadata;
     let whole = facts.whole(kinds::VOLUME_SNAPSHOT, &meta.namespace, &meta.name)?;
     let Some(whole) = whole.filter(|_| meta.deletion_timestamp.is_none()) else { return Ok(None) };
@@ -92,7 +93,7 @@ fn wrong_class(facts: &Facts<'_>, snapshot: &VolumeSnapshot) -> Result<Option<Wr
     }
 }
 
-fn of_wrong_class(snapshot: &VolumeSnapshot, wrong: &Wrong) -> Finding {
+fn of_wrong_class(snapshot: &VolumeSnapshot, wrong: &Culprit) -> Finding {
     let summary = say!("a snapshot cannot be taken: {}", wrong.cause());
     let finding = Finding::warning(wrong.object.clone(), summary, wrong.remedy()).evidence([wrong.evidence()]);
     finding.lacks(Some(&[])).at([source(snapshot)]).since(snapshot.metadata.creation_timestamp)
@@ -124,7 +125,7 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[&VolumeSnapsh
     } else {
         (cause.told(error), cause.remedy(cluster, driver, None))
     };
-    let summary = say!("cannot take a snapshot of {}: {}", name_some(&objects, 0), lang::cause(&why));
+    let summary = Summary::quoting(say!("cannot take a snapshot of {}", name_some(&objects, 0)), &why);
     let errors = group.iter().zip(&objects).take(3);
     let errors = errors.map(|(snapshot, object)| match snapshot.error() {
         "" => Evidence::field(object, "status.readyToUse", "false, without an error"),

@@ -2,6 +2,7 @@ mod lingering_pvc;
 
 use super::mount_failing::{by_hand, rbd_image};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::cluster::csi::events::{current, newest_by, pvcs_named, subject};
 use crate::cluster::csi::{ceph_classes, driver_object};
@@ -11,7 +12,6 @@ use crate::facts::Select;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, Unknown, both, kinds};
 use crate::findings::{about, failed};
-use crate::lang;
 use crate::objects::kube::VolumeAttachment;
 use crate::objects::kube::{Claim, Event, StorageClass, condition};
 use crate::reads::Reads;
@@ -177,9 +177,9 @@ fn finding(cluster: &Cluster, driver: &str, cause: Cause, group: &[Failing<'_>],
     let objects: Vec<ObjectRef> = group.iter().map(|one| one.object.clone()).collect();
     let (names, why) = (name_some(&objects, 0), cause.told(&first.event.message));
     let summary = if done == DELETED {
-        say!("{} cannot be deleted: {}", names, lang::cause(&why))
+        Summary::quoting(say!("{} cannot be deleted", names), &why)
     } else {
-        say!("{} cannot be resized: {}", names, lang::cause(&why))
+        Summary::quoting(say!("{} cannot be resized", names), &why)
     };
     let finding = about(Severity::Warning, &objects, summary, cause.remedy(cluster, driver, None))?
         .also([driver_object(driver)])

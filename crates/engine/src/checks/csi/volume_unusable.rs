@@ -10,6 +10,7 @@ use jiff::Timestamp;
 use self::volume_fault::{Reason, Use};
 use super::mount_hangs::mounts;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::csi::applications::troubles;
 use crate::cluster::csi::events::{newest_by, pod_of, subject};
@@ -23,7 +24,6 @@ use crate::cure::workloads::setting::Field;
 use crate::facts::query::Mount;
 use crate::facts::{Each, Facts, Gap, Settled, Unknown, both, optional};
 use crate::findings::about;
-use crate::lang::cause;
 use crate::objects::kube::{Claim, ContainerStatus, CsiDriver, Event, PersistentVolume, Pod, Volume, VolumeMount};
 use crate::say;
 use crate::time::is_young;
@@ -271,7 +271,7 @@ fn told<'s>(
         }));
     }
     // An OOM-killed container does not report this.
-    let is_killed = |status: &&ContainerStatus| status.terminated().is_some_and(|end| end.reason == "OOMKilled");
+    let is_killed = |status: &&ContainerStatus| status.terminated().is_some_and(|end| end.is_oom_killed());
     let has_ended = |status: &&ContainerStatus| {
         let has_failed = status.state.terminated.as_ref().is_some_and(|end| end.exit_code != 0);
         !status.ready && (status.restart_count > 0 || has_failed)
@@ -358,7 +358,7 @@ fn finding(facts: &Facts<'_>, group: &[UnusableVolume<'_>]) -> Result<Option<Fin
     let others: Vec<ObjectRef> = also.into_iter().filter(|object| !objects.contains(object)).collect();
     objects.extend(others);
     let pvc = ObjectRef::of::<Claim>(&at.claim.metadata);
-    let summary = say!("{} cannot use its PVC {}: {}", name_some(&objects, 0), pvc.name, cause(&why));
+    let summary = Summary::quoting(say!("{} cannot use its PVC {}", name_some(&objects, 0), pvc.name), &why);
     Ok(about(Severity::Critical, &objects, summary, remedy).map(|finding| {
         let finding = if is_inferred { finding.inferred() } else { finding };
         finding

@@ -82,7 +82,7 @@ fn at_unusual_ports(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap>
         port
     );
     let remedy = Remedy::proved(say!("forward 3300 to the msgr2 port on each monitor host of the provider. Then rerun create-external-cluster-resources.py there, and import its output").then_interrupting(say!("the provider's other clients know only the present ports, so move one monitor at a time, and update them"),say!("Or, instead of forwarding, have the provider's monitors listen on the default ports 3300 and 6789")));
-    Ok(Finding { summary, remedy: import_again(remedy, ns, None), ..finding })
+    Ok(finding.explained(summary, import_again(remedy, ns, None)))
 }
 
 /// The command ran, and Ceph did not answer it.

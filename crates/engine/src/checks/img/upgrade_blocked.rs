@@ -6,6 +6,7 @@ use jiff::Timestamp;
 
 use super::others;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::age::ago;
 use crate::cluster::osd::osds::names;
@@ -15,7 +16,7 @@ use crate::cure::ceph_commands::mute_until_upgraded;
 use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
 use crate::knowledge::Step;
-use crate::lang::{cause, clauses};
+use crate::lang::clauses;
 use crate::objects::ceph::Status;
 use crate::objects::kube::{Condition, Event, condition};
 use crate::objects::rook::CephCluster;
@@ -139,7 +140,7 @@ fn refused<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event])
     } else {
         say!("HEALTH_ERR, with codes that only the upgrade clears ({})", held_by.join(", "))
     };
-    let summary = say!("upgrade to {} has been blocked for {}: {}", image, age, cause(&means));
+    let summary = Summary::quoting(say!("upgrade to {} has been blocked for {}", image, age), &means);
     let remedy = if held_by.is_empty() {
         Remedy::proved(say!("{}; the operator retries automatically", gate.cure()))
     } else {
@@ -212,7 +213,9 @@ pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Fi
     let finding = waiting(facts.cluster()?, severity, &osds, old, &at).since(since);
     let finding = match names(osds.iter().map(|it| i64::from(*it))) {
         _ if is_stuck => finding,
-        names => Finding { summary: say!("Rook cannot update the OSDs: Ceph does not let {} stop", names), ..finding },
+        names => {
+            Finding { summary: say!("Rook cannot update the OSDs: Ceph does not let {} stop", names).into(), ..finding }
+        }
     };
     let finding = finding.evidence([evidence, stage.at(since)]).evidence(states(status));
     let finding = unstoppable::explain(facts, &pools, finding)?;

@@ -3,6 +3,8 @@ use serde_json::json;
 use super::mon_not_running::exits::{Failed, failed};
 use super::severity_of_one;
 use crate::check;
+use crate::check::Basis;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::cluster::mon::{Mon, deployment, flag, list, mons, own, places};
 use crate::cluster::names::grouped;
@@ -12,7 +14,6 @@ use crate::cure::known::remedy_of;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Settled, both};
 use crate::findings::about;
 use crate::knowledge::Words;
-use crate::lang::cause;
 use crate::objects::address::is_masked;
 use crate::objects::kube::Pod;
 use crate::objects::rook::{CephCluster, Network};
@@ -72,7 +73,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             (Some(why), told) => add(failed, why, told.unwrap_or_default().map(|(_, words)| words), false),
             (None, Ok(Some((failure, words)))) => {
                 let remedy = remedy_of(failure, &Words::from([("node".into(), failed.mon.pod.node.clone())]));
-                add(failed, (failure.why(), Remedy { is_proved: true, ..remedy }), Some(words), false);
+                add(failed, (failure.why(), Remedy { basis: Basis::Tested, ..remedy }), Some(words), false);
             }
             (None, told) => gaps.extend(told.err()),
         }
@@ -158,8 +159,8 @@ fn finding(cluster: &CephCluster, mons: &[Unbound<'_>]) -> Option<Finding> {
     let (ns, Unbound { reason, remedy, is_missed, .. }) = (&cluster.metadata.namespace, mons.first()?);
     let names = list(mons.iter().map(|it| it.failed.mon.id));
     let summary = match is_missed {
-        true => say!("{} cannot be reached: {}", names, reason),
-        false => say!("{} cannot bind: {}", names, cause(&reason)),
+        true => say!("{} cannot be reached: {}", names, reason).into(),
+        false => Summary::quoting(say!("{} cannot bind", names), &reason),
     };
     let told = |Failed { mon, pod }: &Failed<'_>| {
         let flags = ["--public-addr", "--public-bind-addr"].into_iter();

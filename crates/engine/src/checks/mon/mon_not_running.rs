@@ -4,11 +4,11 @@ mod scaled_down;
 
 use self::exits::{Failed, failed};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy};
 use crate::cluster::mon::{daemon, deployment, own};
 use crate::facts::{Each, Facts, Gap, Settled, optional};
 use crate::knowledge::Failure;
-use crate::lang::cause;
 use crate::objects::kube::Event;
 use crate::say;
 
@@ -82,7 +82,7 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
             state
         )),
     };
-    let summary = meaning.map_or(summary.clone(), |it| say!("{}, {}", summary, cause(&it.why())));
+    let summary = meaning.map_or(summary.clone().into(), |it| Summary::quoting(summary, &it.why()));
     let unknown = || {
         say!(
             "fix what keeps its pod from running; leave its data alone. If its store is damaged and the others hold quorum, leave that to Rook's failover"

@@ -4,6 +4,7 @@ use serde_json::json;
 
 use super::is_expected;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::cluster::kube::probes;
 use crate::cluster::mon::{
@@ -12,7 +13,6 @@ use crate::cluster::mon::{
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::cure::commands::patch_spec;
 use crate::facts::{Facts, Gap, Settled, both, known};
-use crate::lang::cause;
 use crate::reads::if_offered;
 use crate::say;
 
@@ -77,13 +77,9 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
         0 => say!("losing one more takes the cluster down"),
         spare => say!("{} more can be lost", spare),
     };
-    let summary = say!(
-        "mon.{} is out of quorum; {} of {} are in ({}): {}",
-        id,
-        inside.len(),
-        total,
-        list(inside.iter().copied()),
-        cause(&risk)
+    let summary = Summary::quoting(
+        say!("mon.{} is out of quorum; {} of {} are in ({})", id, inside.len(), total, list(inside.iter().copied())),
+        &risk,
     );
     let remedy = Remedy::advice(say!(
         "bring the mon.{} pod (or its node) back: it rejoins automatically. After its timeout Rook creates a new monitor instead, which needs a free node; do not delete any monitor manually",
@@ -98,7 +94,7 @@ fn finding(facts: &Facts<'_>, id: &str, inside: &[&str], total: usize, mons: &[M
                 id,
                 inside.len(),
                 total
-            ),
+            ).into(),
             Remedy::proved(say!(
                 "it rejoins automatically once it has started. Find out why it did not respond in time: usually its data disk or its node's CPU is briefly too slow. If this keeps happening, let the probe wait longer: timeoutSeconds 10 and failureThreshold 6 in spec.healthCheck.livenessProbe.mon.probe in the CephCluster"
             ))

@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity, Text};
 use crate::cluster::kube::pods::unschedulable;
 use crate::cluster::mon::{PREFIX, daemon, deployment, mons, own};
@@ -16,7 +17,6 @@ use crate::cure::workloads::placement;
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Settled, both};
 use crate::knowledge::{Failure, Step};
-use crate::lang;
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
@@ -119,9 +119,9 @@ fn finding(
     };
     let object = deployment(ns, id);
     let summary = if is_canary {
-        say!("the canary for mon.{} cannot be scheduled: {}", mon, lang::cause(&why))
+        Summary::quoting(say!("the canary for mon.{} cannot be scheduled", mon), &why)
     } else {
-        say!("mon.{} cannot be scheduled: {}", mon, lang::cause(&why))
+        Summary::quoting(say!("mon.{} cannot be scheduled", mon), &why)
     };
     let scheduled = Evidence::field(&object, "pod status.conditions[PodScheduled]", words);
     let places = [daemon(mon)].into_iter().chain(blocked.iter().map(|node| Place::node(node.name.as_str())));

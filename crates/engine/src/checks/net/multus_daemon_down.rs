@@ -5,11 +5,11 @@ use super::multus_init_crash::init_crash;
 use crate::check;
 use crate::check::Evidence;
 use crate::check::{Answered, Finding, ObjectRef, Remedy, Severity, Text};
-use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::cluster::kube::pods::delete;
 use crate::cluster::kube::quantity;
 use crate::cluster::net::multus::multus_pods;
 use crate::cure::workloads;
+use crate::cure::workloads::memory;
 use crate::facts::{Facts, Gap, both};
 use crate::findings::agent;
 use crate::findings::agent::{by_its_owner, down, fail_everywhere, fails_again, how, killed, undone, unreached};
@@ -83,11 +83,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// A daemon that is Ready now, but was killed moments ago and before. The runtime may report an OOM kill as `Error`.
 fn killed_between_starts(facts: &Facts<'_>, pod: &Pod) -> Option<Finding> {
-    const SIGKILL: i32 = 137;
     let (container, status) = pod.containers().find_map(|(container, status)| {
         let status = status?;
         let ended = status.last_state.terminated.as_ref()?;
-        (ended.exit_code == SIGKILL && !older(facts, ended.finished_at, time::POD_START)).then_some((container, status))
+        (ended.got_sigkill() && !older(facts, ended.finished_at, time::POD_START)).then_some((container, status))
     })?;
     let limit = container.resources.limits.get("memory").filter(|_| container.liveness_probe.is_none())?;
     let summary = say!(
@@ -95,13 +94,10 @@ fn killed_between_starts(facts: &Facts<'_>, pod: &Pod) -> Option<Finding> {
         pod.spec.node_name,
         quantity::text(limit)
     );
-    let evidence = Evidence::field(
-        &ObjectRef::pod(pod),
-        "lastState",
-        format!("exit code {SIGKILL}, {} restarts", status.restart_count),
-    );
+    let evidence =
+        Evidence::field(&ObjectRef::pod(pod), "lastState", format!("exit code 137, {} restarts", status.restart_count));
     Some(
-        agent::finding(Severity::Critical, pod, summary, more_memory(pod, &container.name))
+        agent::finding(Severity::Critical, pod, summary, memory::remedy_in_workload(pod, &container.name))
             .evidence([evidence])
             .inferred(),
     )
@@ -111,7 +107,7 @@ fn stopped(pod: &Pod, is_missed: bool) -> Finding {
     let node = &pod.spec.node_name;
     let how = if killed(pod).is_some() { say!("is OOMKilled") } else { how(pod) };
     let remedy = match killed(pod) {
-        Some(status) => more_memory(pod, &status.name),
+        Some(status) => memory::remedy_in_workload(pod, &status.name),
         None if fails_again(pod) => by_its_owner(pod),
         None => Remedy::guided(say!("delete the Multus pod on {}; pods on that node then start automatically", node))
             .step(delete(pod))

@@ -1,5 +1,7 @@
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Basis;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Remedy, Severity};
 use crate::cluster::kube::pods::{crashing, delete, last_words};
 use crate::cluster::net::multus::multus_pods;
@@ -9,7 +11,6 @@ use crate::facts::{Facts, Gap};
 use crate::findings::agent;
 use crate::findings::agent::{down, killed};
 use crate::knowledge::Step;
-use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::products::multus::DAEMON_SET;
 use crate::say;
@@ -75,18 +76,16 @@ fn finding(pod: &Pod, status: &ContainerStatus, words: Option<Evidence>) -> Find
     let summary = match busy_file(text).filter(|_| text.contains("Text file busy")) {
         Some(file) => {
             say!("the Multus pod on {} is crashing: its init container cannot replace {}, which is running", node, file)
+                .into()
         }
-        None if status.waiting_reason() == "CrashLoopBackOff" => {
-            say!(
-                "the Multus pod on {} is in Init:CrashLoopBackOff (container {}): {}",
-                node,
-                status.name,
-                cause(&reason)
-            )
-        }
-        None => {
-            say!("the Multus pod on {} is crashing in its init container {}: {}", node, status.name, cause(&reason))
-        }
+        None if status.waiting_reason() == "CrashLoopBackOff" => Summary::quoting(
+            say!("the Multus pod on {} is in Init:CrashLoopBackOff (container {})", node, status.name),
+            &reason,
+        ),
+        None => Summary::quoting(
+            say!("the Multus pod on {} is crashing in its init container {}", node, status.name),
+            &reason,
+        ),
     };
     agent::finding(Severity::Critical, pod, summary, remedy(pod, text)).evidence(words)
 }
@@ -114,7 +113,7 @@ fn remedy(pod: &Pod, text: &str) -> Remedy {
         [("object_ns", ns.as_str()), ("object", &pod.metadata.name), ("node", node), ("file", file), ("owner", owner)];
     let words = words.map(|(name, word)| (name.into(), word.into())).into();
     let mut remedy =
-        Remedy { summary: say!("{}: {}", known.why(), known.cure()), is_proved: true, ..remedy_of(known, &words) };
+        Remedy { summary: say!("{}: {}", known.why(), known.cure()), basis: Basis::Tested, ..remedy_of(known, &words) };
     // Without a pod network the node may be unable to pull another image.
     let image = init_crash(pod).and_then(|it| pod.spec.init_containers.iter().find(|init| init.name == it.name));
     for step in &mut remedy.steps {

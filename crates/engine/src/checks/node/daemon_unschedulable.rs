@@ -9,6 +9,7 @@ use self::old_pod::held;
 use self::scheduler::{Reason, decode};
 use crate::action::Mutation;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::kube::pods::unschedulable;
 use crate::cluster::node::hostnames::{BoundNode, bound_node};
@@ -21,7 +22,6 @@ use crate::cure::workloads::setting::Field;
 use crate::cure::workloads::{placement, setting};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, both};
-use crate::lang;
 use crate::objects::kube::{Condition, Pod};
 use crate::say;
 use crate::shell::Command;
@@ -155,7 +155,7 @@ fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[No
 fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRow]) -> Result<Finding, Gap> {
     let Waiting { row, pod, words, reason, set_in, commands } = waiting;
     let object = ObjectRef::pod(pod);
-    let summary = say!("pod {} is Pending: {}", row.name, lang::cause(&reason.why));
+    let summary = Summary::quoting(say!("pod {} is Pending", row.name), &reason.why);
     let fix = match set_in {
         Some(place) => say!("{} (where its {} is set: {})", reason.fix, reason.field, place),
         None => reason.fix,
@@ -167,7 +167,7 @@ fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRo
     let bound = bound_node(facts, pod)?;
     let gone = bound.as_ref().filter(|it| it.is_gone);
     let gone = gone.map(|it| osd_without_node(facts, row, pod, &it.name)).transpose()?.flatten();
-    let (summary, remedy) = gone.unwrap_or((summary, remedy));
+    let (summary, remedy) = gone.map_or((summary, remedy), |(summary, remedy)| (summary.into(), remedy));
     let evidence = Evidence::field(&object, "status.conditions[PodScheduled]", &words.message);
     Ok(Finding::warning(object, summary, remedy)
         .at(wanted_nodes(bound.as_ref(), named, nodes).into_iter().chain(daemon_of(row)))

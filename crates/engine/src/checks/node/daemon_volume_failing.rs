@@ -2,13 +2,14 @@ use std::collections::BTreeMap;
 
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
 use crate::cluster::rook::daemons::{daemon_of, rook_pods};
 use crate::cluster::rook::failures::innermost;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, known};
-use crate::lang::{cause, listed};
+use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
 use crate::status::{self, Phase};
@@ -123,7 +124,8 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
     let pvcs: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<Claim>(&it.claim.metadata)).collect();
     let names = listed(group.iter().take(4).map(|it| it.row.name.as_str()));
     let name = &first.claim.spec.storage_class_name;
-    let summary = say!("volumes of StorageClass {} cannot be used by {}: {}", name, names, cause(&why(first.event)));
+    let summary =
+        Summary::quoting(say!("volumes of StorageClass {} cannot be used by {}", name, names), &why(first.event));
     // Manually created volumes may name a class that does not exist.
     let provider = class.map_or_else(|| format!("StorageClass {name}"), |class| class.provisioner.clone());
     let remedy = if first.event.reason == "FailedMapVolume" {

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::node::boots::restarted_lately;
 use crate::cluster::rook::daemons::{daemon_of, rook_pods};
@@ -100,7 +101,7 @@ fn finding(node: &str, told: Vec<LimitHit<'_>>) -> Option<Finding> {
     let object = ObjectRef::node(node);
     let pods: Vec<&str> = told.iter().map(|told| told.row.name.as_str()).collect();
     let summary = say!("host {} has run out of {}: {} failed", node, limit.why(), pods.join(", "));
-    let remedy = Remedy { is_proved: true, ..remedy_of(limit, &[("node".to_owned(), node.to_owned())].into()) };
+    let remedy = Remedy { basis: Basis::Tested, ..remedy_of(limit, &[("node".to_owned(), node.to_owned())].into()) };
     let severity = if told.iter().all(|told| told.row.is_well()) { Severity::Warning } else { Severity::Critical };
     let since = told.iter().filter_map(|told| told.evidence.at).min();
     Some(

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::rook::daemons::{VERSION_JOBS, daemon_of, rook_pods};
 use crate::cure::known::remedy_of;
@@ -9,7 +10,6 @@ use crate::cure::workloads::{image, setting};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, both};
 use crate::knowledge::Step;
-use crate::lang::cause;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
 use crate::shell::Command;
@@ -115,7 +115,7 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
         .unwrap_or_else(|| (say!("the kubelet does not report why"), say!("pull it manually on the node to see why")));
     let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
     let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
-    let summary = say!("image {} cannot be pulled: {}", image, cause(&why));
+    let summary = Summary::quoting(say!("image {} cannot be pulled", image), &why);
     let back = stuck.iter().find_map(|it| image::roll_back(facts, it.pod, image).transpose()).transpose()?;
     let steps = match (decoded, stuck.first()) {
         (Some(failure), Some(it)) if failure.name == MISNAMED => {

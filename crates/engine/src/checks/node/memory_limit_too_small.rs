@@ -1,24 +1,23 @@
 use std::collections::BTreeMap;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity};
+use crate::check::{Culprit, Flaw, ValueSource};
 use crate::cluster::kube::quantity::{MIB, bytes, text};
 use crate::cluster::node::boots::restarted_lately;
 use crate::cluster::rook::daemons::{daemon_of, rook_pods};
-use crate::cure::net::change_daemon_set;
 use crate::cure::workloads::component::{Component, SetIn, sidecar_key};
-use crate::cure::workloads::memory::Raise;
-use crate::cure::workloads::{Fix, Origin, Workload, memory};
+use crate::cure::workloads::{Workload, memory};
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, both, kinds};
 use crate::findings::changed_options;
+use crate::objects::kube::OOM_KILLED;
 use crate::objects::kube::{Container, ContainerStatus, DaemonSet, Pod, Terminated};
 use crate::objects::rook::CephCluster;
-use crate::operation::Edit;
-use crate::products::multus::DAEMON_SET;
 use crate::say;
 use crate::shell::Command;
 
@@ -54,8 +53,6 @@ check! {
     cures: RaiseMemoryLimit,
 }
 
-/// Keys of `spec.resources` and what Rook's documentation calls their minimum, in MiB.
-const MINIMUM: &[(&str, f64)] = &[("mon", 1024.0), ("mgr", 512.0), ("osd", 2048.0), ("prepareosd", 50.0)];
 /// The exporters, one on each node with Ceph daemons.
 const EXPORTER: &str = "app=rook-ceph-exporter";
 /// Documented in units of 1000; a limit of `2G` is not too small for 2 GiB.
@@ -74,20 +71,24 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let all = || killed.seen.iter().flat_map(|(row, pod)| Killed::of(row, pod));
     let osd = all().find(|killed| killed.container.name == "osd").and_then(|killed| bytes(&killed.limit()));
     let found = ooms(facts, all())?.into_iter().map(|found| match found.detail.as_deref() {
-        Some("osd") => changed_options::blamed(facts, "OOMKilled", found.summary.clone(), osd, found),
+        Some("osd") => changed_options::blamed(facts, OOM_KILLED, found.summary.clone(), osd, found),
         _ => Ok(found),
     });
     let mut findings = found.collect::<Result<Vec<_>, Gap>>()?;
     // The runtime does not report every kill by the cgroup as OOMKilled.
     let sigkilled = |name: &str| {
         let is_it = |it: &ContainerStatus| {
-            it.name == name && it.terminated().is_some_and(|end| end.exit_code == 137 && end.reason != "OOMKilled")
+            it.name == name && it.terminated().is_some_and(|end| end.got_sigkill() && !end.is_oom_killed())
         };
         Vec::from_iter(
             killed.seen.iter().filter(|(_, pod)| pod.statuses().any(is_it)).filter_map(|(row, _)| daemon_of(row)),
         )
     };
-    for mut finding in cluster.seen.iter().flat_map(|(_, cluster)| too_small(cluster)) {
+    let resources =
+        cluster.seen.iter().flat_map(|(_, cluster)| cluster.spec.resources.iter().map(move |it| (cluster, it)));
+    for mut finding in
+        resources.filter_map(|(cluster, (daemon, it))| below_minimum(cluster, daemon, it.pointer("/limits/memory")?))
+    {
         // One setting gets one new value. A kill that was not reported as such is only further evidence.
         if let Some(at) = findings.iter().position(|it| finding.evidence.iter().all(|own| it.evidence.contains(own))) {
             finding.remedy = Remedy { fix: FixKind::Guided, ..findings[at].remedy.clone() };
@@ -133,7 +134,7 @@ fn multus<'s>(facts: &Facts<'s>) -> Result<Each<&'s DaemonSet, &'s [PodRow]>, Ga
 
 /// Whether its last end is young enough to matter.
 fn may_be_killed(row: &PodRow) -> bool {
-    restarted_lately(row) || ["OOMKilled", "StartError"].iter().any(|it| row.status.ends_with(it))
+    restarted_lately(row) || [OOM_KILLED, "StartError"].iter().any(|it| row.status.ends_with(it))
 }
 
 /// A container that was killed for memory.
@@ -184,7 +185,7 @@ impl<'s> Killed<'s> {
     }
 
     fn is_reported(&self) -> bool {
-        self.end.reason == "OOMKilled"
+        self.end.is_oom_killed()
     }
 }
 
@@ -195,17 +196,17 @@ fn ooms<'s>(facts: &Facts<'_>, killed: impl IntoIterator<Item = Killed<'s>>) -> 
     }
     settings.values_mut().for_each(|all| all.sort_by_key(|it| !it.is_reported()));
     let raised = facts.each(settings.values().filter_map(|it| it.split_first()), |facts, (first, _)| {
-        memory::raise(facts, first.pod, &first.container.name)
+        memory::culprit(facts, first.pod, &first.container.name)
     })?;
     // Without a report of the kill only the setting shows the fault, and that has been corrected.
     let current = raised
         .seen
         .into_iter()
-        .filter(|((first, _), it)| first.is_reported() || !matches!(it, Some(Raise::Pending { rollback: None, .. })));
-    Ok(current.map(|((first, others), raise)| oom(first, others, raise)).collect())
+        .filter(|((first, _), it)| first.is_reported() || it.as_ref().is_none_or(|it| it.right().is_some()));
+    Ok(current.map(|((first, others), culprit)| oom(first, others, culprit)).collect())
 }
 
-fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Finding {
+fn oom(first: &Killed<'_>, others: &[Killed<'_>], culprit: Option<Culprit>) -> Finding {
     let killed = || [first].into_iter().chain(others);
     let Killed { row, pod, container, .. } = first;
     let limit = first.limit();
@@ -224,28 +225,17 @@ fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Findi
             limit_said
         ),
     };
-    let setting = match &raise {
-        Some(Raise::Needed { fix, is_set: true }) => Some(fix.evidence.clone()),
-        Some(Raise::Pending { setting, .. }) => Some(setting.clone()),
-        _ => None,
-    };
-    let remedy = match raise {
-        _ if is_of_multus(&row.name) => more_memory(pod, name),
-        Some(Raise::Needed { fix, is_set }) => remedy(first, *fix, is_set),
-        Some(Raise::Pending { setting: Evidence { field, excerpt, .. }, rollback: Some(rollback) }) => {
-            Remedy::proved(say!(
-                "{} is {} already, but Rook may not update a daemon that is down: roll back its Deployment",
-                field,
-                excerpt
+    let setting = culprit.as_ref().filter(|it| it.is_set()).map(Culprit::evidence);
+    let remedy = match culprit {
+        _ if is_of_multus(&row.name) => memory::remedy_in_workload(pod, name),
+        Some(culprit) if culprit.flaw == Flaw::TooLow => remedy(first, &culprit),
+        Some(culprit) => culprit.remedy(),
+        None => Remedy {
+            culprit: memory::culprit_in_workload(pod, name).map(|it| Box::new(Culprit { fits: Vec::new(), ..it })),
+            ..Remedy::guided(say!(
+                "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node is low on memory. An OSD's limit may be set for its device class, device set or node"
             ))
-            .step((*rollback).into())
-        }
-        Some(Raise::Pending { setting: Evidence { field, excerpt, .. }, .. }) => {
-            Remedy::proved(say!("{} is {} already: the pod gets that limit when its update reaches it", field, excerpt))
-        }
-        None => Remedy::guided(say!(
-            "raise its memory limit (for a Ceph daemon, in the CephCluster's resources); if it has none, the node is low on memory. An OSD's limit may be set for its device class, device set or node"
-        )),
+        },
     };
     let severity = if killed().all(|it| it.status.ready) { Severity::Warning } else { Severity::Critical };
     Finding::new(severity, ObjectRef::pod(pod), summary, remedy)
@@ -258,30 +248,27 @@ fn oom(first: &Killed<'_>, others: &[Killed<'_>], raise: Option<Raise>) -> Findi
         .evidence(setting)
 }
 
-fn remedy(killed @ Killed { pod, container, .. }: &Killed<'_>, fix: Fix, is_set: bool) -> Remedy {
-    let component = Workload::of_pod(pod).map(|it| it.component);
-    let set_in = component.map(|it| it.set_in);
-    let summary = match set_in {
-        Some(SetIn::Cluster { .. } | SetIn::Resource { .. }) if fix.origin == Origin::Computed => {
-            say!("{}, if every host has room for it: Rook then restarts these daemons, one at a time", fix.summary)
-        }
-        Some(SetIn::Cluster { .. } | SetIn::Resource { .. }) => {
-            say!("{}: Rook then restarts the daemons that have another limit", fix.summary)
-        }
-        _ => fix.summary,
-    };
+fn remedy(killed @ Killed { pod, container, .. }: &Killed<'_>, culprit: &Culprit) -> Remedy {
+    let (component, mut remedy) = (Workload::of_pod(pod).map(|it| it.component), culprit.remedy());
+    if component.is_some_and(|it| matches!(it.set_in, SetIn::Cluster { .. } | SetIn::Resource { .. })) {
+        remedy.summary = match culprit.right().map(|it| it.source) {
+            Some(ValueSource::Computed) => say!(
+                "{}, if every host has room for it: Rook then restarts these daemons, one at a time",
+                remedy.summary
+            ),
+            _ => say!("{}: Rook then restarts the daemons that have another limit", remedy.summary),
+        };
+    }
     let is_auto = component.is_some_and(|it| it.is_safe_to_restart)
         && sidecar_key(&container.name).is_none()
         && killed.is_reported()
-        && is_set
-        && fix.command.writes().len() == 1;
+        && culprit.is_set()
+        && remedy.steps.iter().all(|it| it.writes().len() == 1);
     // Under a usual limit, a message may show why it needs more.
-    let remedy = if is_set && memory::is_far_too_low(pod, container) {
-        Remedy::proved(summary)
-    } else {
-        Remedy::guided(summary)
-    };
-    let remedy = or_less_cache(remedy.step(fix.command), pod, &container.name);
+    if !culprit.is_set() || !memory::is_far_too_low(pod, container) {
+        remedy.basis = Basis::Likely;
+    }
+    let remedy = or_less_cache(remedy, pod, &container.name);
     if is_auto { remedy.auto() } else { remedy }
 }
 
@@ -290,7 +277,7 @@ fn or_less_cache(mut remedy: Remedy, pod: &Pod, container: &str) -> Remedy {
     let Some(filesystem) = pod.metadata.labels.get("rook_file_system").filter(|_| container == "mds") else {
         return remedy;
     };
-    if !remedy.is_proved {
+    if remedy.basis != Basis::Tested {
         remedy.summary = say!(
             "{}. Rook gives half of the limit to the MDS cache; if the limit is already large, lower that share with cacheMemoryLimitFactor instead (Rook 1.18.5 and later)",
             remedy.summary
@@ -306,55 +293,33 @@ pub fn is_mild(kind: &str, path: &[String]) -> bool {
     Component::with_resources_at(kind, path).is_some_and(|it| it.is_safe_to_restart)
 }
 
-/// Gives a container of a DaemonSet more memory.
-pub(crate) fn more_memory(pod: &Pod, name: &str) -> Remedy {
-    let owner = pod.metadata.controller().map_or(DAEMON_SET, |owner| owner.name.as_str());
-    if pod.container(name).is_some_and(|it| !it.resources.limits.contains_key("memory")) {
-        return Remedy::proved(say!(
-            "free memory on {}: {} has no limit, so the node itself ran out",
-            pod.spec.node_name,
-            name
-        ));
-    }
-    let remedy = Remedy::proved(say!("give {} more memory", name));
-    change_daemon_set(remedy, pod, set_memory(pod, "daemonset", owner, name))
-}
-
-/// The command that raises the limit of a container in its own workload.
-pub(crate) fn set_memory(pod: &Pod, kind: &str, owner: &str, name: &str) -> Command {
-    let patch = json!({"resources": {"limits": {"memory": memory::raised_in(pod, name)}}});
-    Mutation::Edit(Object::new(kind, &pod.metadata.namespace, owner), Edit::Container { name: name.into(), patch })
-        .into()
-}
-
-fn too_small(cluster: &CephCluster) -> impl Iterator<Item = Finding> {
-    cluster.spec.resources.iter().filter_map(|(daemon, resources)| {
-        // OSDs may have limits by device class, as `osd-nvme`.
-        let is_it = |(name, _): &&(&str, f64)| name == daemon || (*name == "osd" && daemon.starts_with("osd-"));
-        let (_, minimum) = MINIMUM.iter().find(is_it)?;
-        let limit = resources.pointer("/limits/memory")?;
-        if bytes(&text(limit))? >= minimum * MIB * SLACK {
-            return None;
-        }
-        let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-        let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
-        let summary =
-            say!("memory limit of {} is {}, below the {} MiB that it needs to work", daemon, text(limit), minimum)
-                .with_headline(say!(
-                    "the {} memory limit is {}, below the {} MiB that it needs",
-                    daemon,
-                    text(limit),
-                    minimum
-                ));
-        let patch = json!({"spec": {"resources": {daemon: {"limits": {"memory": format!("{minimum}Mi")}}}}});
-        let remedy = Remedy::guided(say!(
-            "raise spec.resources.{}.limits.memory; Rook then restarts these daemons one at a time",
-            daemon
-        ))
-        .step(Mutation::patch(Object::new("cephcluster", ns, name), patch).into());
-        let evidence = Evidence::field(&object, format!("spec.resources.{daemon}.limits.memory"), text(limit));
-        Some(Finding::warning(object, summary, remedy).detail(daemon).lacks(Some(&[])).evidence([evidence]))
-    })
+/// A limit in the CephCluster that is below Rook's minimum. OSDs may have limits by device class, as `osd-nvme`.
+fn below_minimum(cluster: &CephCluster, daemon: &str, limit: &Value) -> Option<Finding> {
+    let key = if daemon.starts_with("osd-") { "osd" } else { daemon };
+    let component =
+        Component::with_resources_at(kinds::CEPH_CLUSTER.kind, &["spec", "resources", key].map(String::from))?;
+    let (minimum, right) = (component.minimum, format!("{}Mi", component.memory));
+    bytes(&text(limit)).filter(|it| *it < f64::from(minimum) * MIB * SLACK)?;
+    let summary =
+        say!("memory limit of {} is {}, below the {} MiB that it needs to work", daemon, text(limit), minimum)
+            .with_headline(say!(
+                "the {} memory limit is {}, below the {} MiB that it needs",
+                daemon,
+                text(limit),
+                minimum
+            ));
+    let (object, field) =
+        (ObjectRef::of::<CephCluster>(&cluster.metadata), format!("spec.resources.{daemon}.limits.memory"));
+    let patch = json!({"spec": {"resources": {daemon: {"limits": {"memory": right}}}}});
+    let step = Mutation::patch(Object::new("cephcluster", &object.namespace, &object.name), patch).into();
+    let does = say!("raise spec.resources.{}.limits.memory; Rook then restarts these daemons one at a time", daemon);
+    let culprit = Culprit::new(object.clone(), field, limit.clone(), Flaw::TooLow).fitting(
+        (right.into(), ValueSource::Computed),
+        does,
+        step,
+    );
+    let remedy = Remedy { basis: Basis::Likely, ..culprit.remedy() };
+    Some(Finding::warning(object, summary, remedy).detail(daemon).lacks(Some(&[])).evidence([culprit.evidence()]))
 }
 
 /// The Multus default: it works until many pods start at once.

@@ -108,7 +108,7 @@ impl Eater<'_> {
             workload
         ))
         .step(Mutation::Restart(Object::pod(ns, pod)).into());
-        Finding { summary, remedy, ..finding }.evidence([Evidence::event(self.event)])
+        finding.explained(summary, remedy).evidence([Evidence::event(self.event)])
     }
 }
 

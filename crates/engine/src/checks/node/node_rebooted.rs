@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::node::boots::{Boot, boots};
 use crate::facts::tables::NodeRow;
@@ -91,7 +92,7 @@ fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
         "wait and check again in two minutes: the monitors form quorum as soon as their nodes' network is up, then mgr, OSDs and MDS follow; do not restore quorum manually, delete monitors or change the monmap"
     ));
     // Single-boot advice knows less and lacks the warning.
-    let remedy = Remedy { is_proved: true, ..remedy };
+    let remedy = Remedy { basis: Basis::Tested, ..remedy };
     Finding::critical(first, summary, remedy)
         .also(objects)
         .at(names.iter().map(|name| Place::node(*name)))

@@ -11,6 +11,7 @@ use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds, known, optional};
 use crate::findings::failed;
 use crate::objects::kube::Job;
+use crate::objects::kube::OOM_KILLED;
 use crate::say;
 use crate::state::State;
 use crate::status::{Phase, status};
@@ -49,7 +50,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // A permanently failed pod remains next to the replacement created by a job or after a node shutdown.
     let healthy: BTreeSet<(&str, &str)> = all().filter(|row| row.is_well()).map(workload).collect();
     let is_left =
-        |row: &PodRow| ["Error", "OOMKilled"].contains(&row.status.as_str()) && healthy.contains(&workload(row));
+        |row: &PodRow| ["Error", OOM_KILLED].contains(&row.status.as_str()) && healthy.contains(&workload(row));
     let mut failing: BTreeMap<(&str, &str), Vec<&PodRow>> = BTreeMap::new();
     let suspects = facts.each(all().filter(|row| is_forgotten(row) && !is_left(row)), |facts, row| {
         match status(facts, &Subject::pod(row)).settled()? {
@@ -133,7 +134,7 @@ fn workload(row: &PodRow) -> (&str, &str) {
 /// A failing container, excluding daemons, CSI plugins and canaries, which have their own checks. Pods still waiting for a
 /// node, network or volume are reported by those checks.
 fn is_forgotten(row: &PodRow) -> bool {
-    const FAILS: &[&str] = &["Error", "CrashLoopBackOff", "OOMKilled"];
+    const FAILS: &[&str] = &["Error", "CrashLoopBackOff", OOM_KILLED];
     let is_broken = FAILS.iter().any(|word| row.status.contains(word));
     let has_check = daemon_of(row).is_some() || row.name.contains("csi") || row.name.contains("-canary");
     is_broken && is_of_rook(&row.name) && !has_check

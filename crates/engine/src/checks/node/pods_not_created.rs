@@ -3,15 +3,16 @@ mod other_chart;
 use std::collections::BTreeMap;
 
 use crate::check;
+use crate::check::Culprit;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::kube::webhooks::{failed_webhook, webhook_object};
 use crate::cluster::rook::daemons::{DAEMONS, is_of_rook};
 use crate::cure::known::{named_by, remedy_of};
 use crate::cure::workloads::component::Component;
-use crate::cure::workloads::{Fix, Workload, priority};
+use crate::cure::workloads::{Workload, priority};
 use crate::facts::{Facts, Gap, both, kinds, optional};
 use crate::knowledge::Step;
-use crate::lang;
 use crate::objects::kube::{DaemonSet, Event, Job, ReplicaSet};
 use crate::state::State;
 use crate::time;
@@ -100,9 +101,9 @@ fn with_priority_class(facts: &Facts<'_>, refused: &[Refused<'_>], finding: Find
         workload.map_or(Ok(None), |it| priority::fix(facts, &it, &event.message))
     })?;
     let mut fixes = Vec::from_iter(fixes.seen.into_iter().filter_map(|(_, it)| it));
-    fixes.sort_by_key(|it| (it.evidence.from.clone(), it.evidence.field.clone(), it.origin));
-    fixes.dedup_by(|one, other| one.evidence == other.evidence);
-    Ok(match fixes.into_iter().reduce(Fix::and) {
+    fixes.sort_by_key(|it| (it.object.clone(), it.field.clone(), it.right().map(|it| it.source)));
+    fixes.dedup_by(|one, other| one.is_at(other));
+    Ok(match fixes.into_iter().reduce(Culprit::and) {
         Some(fix) => {
             let remedy = Remedy { summary: say!("create that PriorityClass"), ..finding.remedy };
             fix.add_to(Finding { remedy, ..finding }, "or, to name another class")
@@ -156,10 +157,10 @@ fn finding(facts: &Facts<'_>, refused: &[Refused<'_>]) -> Option<Finding> {
     let failure = Step::PodCreation.failure(&event.message);
     let why = failure.map_or_else(|| say!("the API server rejects its pods"), |failure| failure.why());
     let summary = match others.len() {
-        0 => say!("{} {} has {} of {} pods: {}", owner.kind, owner.name, have, want, lang::cause(&why)),
+        0 => Summary::quoting(say!("{} {} has {} of {} pods", owner.kind, owner.name, have, want), &why),
         more => {
             let others = plural!(more, "1 other workload", "{} other workloads");
-            say!("{} {} and {} cannot create pods: {}", owner.kind, owner.name, others, lang::cause(&why))
+            Summary::quoting(say!("{} {} and {} cannot create pods", owner.kind, owner.name, others), &why)
         }
     };
     let remedy = failure.map_or_else(

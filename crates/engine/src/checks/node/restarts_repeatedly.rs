@@ -16,6 +16,7 @@ use crate::facts::kinds;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, optional};
 use crate::lang::listed;
+use crate::objects::kube::OOM_KILLED;
 use crate::objects::kube::{ContainerStatus, Deployment, Event, Pod, Terminated};
 use crate::say;
 use crate::shell::Command;
@@ -135,7 +136,7 @@ fn last_run<'s>(facts: &Facts<'_>, status: &'s ContainerStatus) -> Option<&'s Te
     let end = status.last_state.terminated.as_ref().filter(|_| status.restart_count >= OFTEN)?;
     let lived = end.finished_at?.duration_since(end.started_at?);
     // The runtime writes Unknown for what a boot of the node ended.
-    let is_reported_elsewhere = ["OOMKilled", "Unknown", "ContainerStatusUnknown"].contains(&end.reason.as_str());
+    let is_reported_elsewhere = [OOM_KILLED, "Unknown", "ContainerStatusUnknown"].contains(&end.reason.as_str());
     (lived < LATELY && !older(facts, end.finished_at, LATELY) && !is_reported_elsewhere).then_some(end)
 }
 

@@ -8,12 +8,12 @@ use serde_json::json;
 use self::stuck_finalizer::stuck;
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::cluster::age::ago;
 use crate::cluster::rook::failures::{Said, newest, said};
 use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, Settled, Unknown, both, kinds, known};
-use crate::lang::cause;
 use crate::objects::kube::{Definition, Event, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
@@ -182,7 +182,7 @@ fn dependents(message: &str) -> Text {
 fn finding(facts: &Facts<'_>, object: ObjectRef, meta: &Meta, why: Text, evidence: Evidence) -> Finding {
     let since = meta.deletion_timestamp;
     let age = since.map_or_else(String::new, |at| ago(facts, at));
-    let summary = say!("{} {} has been terminating for {}: {}", object.kind, object.name, age, cause(&why));
+    let summary = Summary::quoting(say!("{} {} has been terminating for {}", object.kind, object.name, age), &why);
     let remedy = Remedy::proved(
         say!("find out whether the deletion was intended; if it was a mistake, touch nothing and follow Rook's \"Restoring CRDs After Deletion\"")
         .then_losing(

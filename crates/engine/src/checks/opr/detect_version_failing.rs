@@ -3,12 +3,12 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::cluster::age::ago;
 use crate::cluster::kube::pods::unschedulable;
 use crate::cluster::rook::daemons::VERSION_JOBS;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
-use crate::lang::cause;
 use crate::objects::kube::{ConfigMap, Pod, condition};
 use crate::objects::rook::CephCluster;
 use crate::operation::Edit;
@@ -92,13 +92,15 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
     let (why, evidence) = reason(pod);
     let age = since.map_or_else(String::new, |at| ago(facts, at));
     let summary = if job == CSI_JOB {
-        say!(
-            "Rook is not deploying any CSI driver: the job that detects the CSI image version has not finished after {}: {}",
-            age,
-            cause(&why)
+        Summary::quoting(
+            say!(
+                "Rook is not deploying any CSI driver: the job that detects the CSI image version has not finished after {}",
+                age
+            ),
+            &why,
         )
     } else {
-        say!("the job that detects the image's Ceph version has not finished after {}: {}", age, cause(&why))
+        Summary::quoting(say!("the job that detects the image's Ceph version has not finished after {}", age), &why)
     };
     let remedy = Remedy::open(say!("fix the cause; then delete the job, and the operator creates a new one"))
         .step(Mutation::Delete(Object::new("job", ns, job)).into());

@@ -1,13 +1,12 @@
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::node::memory_limit_too_small::{more_memory, set_memory};
 use crate::cluster::rook::failures::innermost;
 use crate::cluster::rook::operator::{OPERATOR, operator_object, operator_pod};
 use crate::cure::known::{named_by, remedy_of};
 use crate::cure::workloads::memory;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled};
 use crate::knowledge::Step;
-use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod, Terminated};
 use crate::say;
 use crate::state::State;
@@ -45,8 +44,6 @@ check! {
 
 /// So many restarts are no accident.
 const OFTEN: u32 = 3;
-/// The exit code of a container that was killed.
-const SIGKILL: i32 = 137;
 const PANIC: &[&str] = &["panic: ", "Panic: ", "fatal error: ", "[signal SIG"];
 /// The level that Rook logs before it gives up.
 const LAST_WORDS: &[&str] = &[" C | ", " E | "];
@@ -96,14 +93,15 @@ fn finding(
 ) -> Result<Finding, Gap> {
     let object = ObjectRef::pod(pod);
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
-    let killed = end.is_some_and(|end| end.reason == "OOMKilled");
+    let killed = end.is_some_and(|end| end.is_oom_killed());
     let (why, remedy, lacks) = if killed {
         (
             say!("it was OOMKilled"),
-            match pod.container(OPERATOR).and_then(memory::limit) {
-                Some(_) => Remedy::guided(say!("give it more memory, or remove the limit"))
-                    .step(set_memory(pod, "deployment", OPERATOR, OPERATOR).when("to raise the limit")),
-                None => more_memory(pod, OPERATOR),
+            match memory::culprit_in_workload(pod, OPERATOR) {
+                Some(culprit) => Remedy::guided(say!("give it more memory, or remove the limit"))
+                    .steps(culprit.steps().into_iter().map(|it| it.when("to raise the limit")))
+                    .blaming(&culprit),
+                None => memory::remedy_in_workload(pod, OPERATOR),
             },
             Some(&[State::PodLives][..]),
         )
@@ -113,11 +111,10 @@ fn finding(
         let why =
             words.map_or_else(|| say!("its last log lines are unavailable"), |line| say!("{}", innermost(&line.text)));
         // A missing permission or CRD makes it exit, but does not kill it.
-        let lacks =
-            end.filter(|end| end.exit_code == SIGKILL).map(|_| &[State::NodeUp, State::Booted, State::PodLives][..]);
+        let lacks = end.filter(|end| end.got_sigkill()).map(|_| &[State::NodeUp, State::Booted, State::PodLives][..]);
         (why, Remedy::guided(say!("fix what its last log lines report")), lacks)
     };
-    let summary = say!("the operator is crashing ({} restarts): {}", status.restart_count, cause(&why));
+    let summary = Summary::quoting(say!("the operator is crashing ({} restarts)", status.restart_count), &why);
     let excerpt = match end {
         Some(end) => format!("exit code {}, reason {}, {} restarts", end.exit_code, end.reason, status.restart_count),
         None => format!("{}, {} restarts", status.waiting_reason(), status.restart_count),

@@ -7,6 +7,7 @@ use self::service_monitor::Monitor;
 use crate::action::{Mutation, Object, Upgrade};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy, Text};
+use crate::check::{Cause, Joint, Summary};
 use crate::cluster::kube::refusal::refusal;
 use crate::cluster::rook::operator::{OPERATOR, operator, operator_log, operator_object, restart};
 use crate::cure::commands::patch_spec;
@@ -124,7 +125,8 @@ fn of_crds_and_log(
             && !is_of_monitoring
             && let Some((cause, remedy)) = missing_bindings(facts)?
         {
-            let finding = Finding::warning(object, say!("{}, because {}", summary, cause), remedy);
+            let finding =
+                Finding::warning(object, Summary::from(summary).with(Cause::Own(Joint::Because, cause)), remedy);
             findings.push(finding.detail(detail).since(line.at).evidence([evidence]));
             continue;
         }

@@ -1,6 +1,7 @@
 mod rule_limit;
 
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Lack, ObjectRef, Remedy};
 use crate::checks::osd::osd_prepare_failed;
 use crate::cluster::kube::unrecorded;
@@ -10,7 +11,6 @@ use crate::facts::{Facts, Gap, Settled, both, known, optional};
 use crate::facts::{Select, Unknown, kinds};
 use crate::findings::failed;
 use crate::knowledge::{Failure, Step, first_complaints};
-use crate::lang::cause;
 use crate::objects::kube::condition;
 use crate::objects::rook::CephCluster;
 use crate::reads::Reads;
@@ -187,7 +187,7 @@ fn told(object: ObjectRef, error: &str) -> Finding {
     let meaning =
         failure.filter(|it| !it.weak).map_or_else(|| say!("{}", innermost(&first_complaints(error))), Failure::why);
     let fix = failure.map_or_else(|| say!("fix what the end of the error reports"), Failure::cure);
-    let summary = say!("the operator cannot reconcile {} {}: {}", object.kind, object.name, cause(&meaning));
+    let summary = Summary::quoting(say!("the operator cannot reconcile {} {}", object.kind, object.name), &meaning);
     let remedy = Remedy::open(say!("{}; the operator retries automatically", fix));
     Finding::warning(object, summary, remedy)
 }

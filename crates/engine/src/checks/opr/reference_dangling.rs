@@ -4,10 +4,11 @@ use serde_json::{Value, json};
 
 use crate::activity::recovering;
 use crate::check::{Answered, Finding, ObjectRef, Remedy};
+use crate::check::{Culprit, Referent};
 use crate::facts::{Facts, Gap, Select, View, both, optional};
 use crate::objects::rook::{Phased, RadosNamespace, StoreUser, SubvolumeGroup};
 use crate::reads::is_unrecorded;
-use crate::references::{self, Referent, Target, Wrong};
+use crate::references::{self};
 use crate::shell::Command;
 use crate::time::older;
 use crate::{check, say, time};
@@ -39,11 +40,7 @@ check! {
     breaks: Existence,
 }
 
-const PARENTS: &[Referent] = &[
-    Referent::Named(Target::CephObjectStore),
-    Referent::Named(Target::CephFilesystem),
-    Referent::Named(Target::CephBlockPool),
-];
+const PARENTS: &[Referent] = &[Referent::CephObjectStore, Referent::CephFilesystem, Referent::CephBlockPool];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
@@ -77,14 +74,14 @@ fn dangling<S: View + Phased>(facts: &Facts<'_>, spec: fn(&S) -> &Value) -> Resu
     Ok(findings)
 }
 
-fn finding(wrong: &Wrong) -> Finding {
-    let remedy = if wrong.steps().is_empty() { recreate(wrong) } else { wrong.remedy() };
+fn finding(wrong: &Culprit) -> Finding {
+    let remedy = if wrong.steps().is_empty() { recreate(wrong).blaming(wrong) } else { wrong.remedy() };
     Finding::warning(wrong.object.clone(), wrong.cause(), remedy).evidence([wrong.evidence()])
 }
 
 /// For a field that is immutable.
-fn recreate(wrong: &Wrong) -> Remedy {
-    let (kind, name, key) = (wrong.referent.noun(), &wrong.name, wrong.path[1..].join("."));
+fn recreate(wrong: &Culprit) -> Remedy {
+    let (kind, name, key) = (wrong.noun(), &wrong.name(), wrong.field.trim_start_matches("spec."));
     let object @ ObjectRef { namespace: ns, name: own, .. } = &wrong.object;
     let remedy = match wrong.nearest() {
         Some(nearest) => Remedy::proved(say!("create {} {}, unless {} was meant", kind, name, nearest).then_losing(

@@ -3,12 +3,12 @@ mod volume_keys;
 use super::of_osds;
 use super::osd_crashing::{FETCHES_KEY, failed, may_crash};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::osd::osds::{id_of, names};
 use crate::cure::commands::edit_cluster;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
-use crate::lang::cause;
 use crate::objects::kube::{Event, condition};
 use crate::objects::rook::CephCluster;
 use crate::say;
@@ -70,7 +70,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn refused(cluster: &Cluster, object: &CephCluster) -> Option<Finding> {
     let failed = condition(&object.status.conditions, "Progressing").filter(|it| it.status == "False")?;
     let (_, why) = failed.message.split_once("failed to validate kms connection details: ")?;
-    let summary = say!("the operator cannot use the key management service in spec.security.kms: {}", cause(&why));
+    let summary =
+        Summary::quoting(say!("the operator cannot use the key management service in spec.security.kms"), &why);
     let remedy = Remedy::guided(say!(
         "fix connectionDetails and tokenSecretName, or restore the service; the operator retries automatically"
     ))

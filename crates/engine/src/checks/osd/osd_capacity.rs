@@ -132,7 +132,7 @@ fn with_largest_pool(facts: &Facts<'_>, is_full: bool, mut found: Finding) -> Re
     let Some(pool) = pool.filter(|_| total > 0.0) else { return Ok(found) };
     let share = (100.0 * pool.stats.bytes_used / total).round();
     let owners = optional(largest(facts, &pool.name))?.filter(|it| !it.is_empty());
-    found.summary = say!("{}; pool {} has {} % of the data", found.summary, pool.name, share);
+    found.summary = found.summary.extended(|it| say!("{}; pool {} has {} % of the data", it, pool.name, share));
     let owners = owners.map(|it| say!("the largest in {}: {}", pool.name, listed(it)).english());
     Ok(found.evidence(owners.map(|it| Evidence::ceph("df", it))))
 }
@@ -141,7 +141,7 @@ fn with_largest_pool(facts: &Facts<'_>, is_full: bool, mut found: Finding) -> Re
 fn caused_by(cause: Option<Finding>, found: Finding) -> Finding {
     let Some(cause) = cause else { return found };
     let summary = say!("{}; {}", found.summary, cause.summary);
-    Finding { summary, remedy: cause.remedy, ..found }.evidence(cause.evidence)
+    found.explained(summary, cause.remedy).evidence(cause.evidence)
 }
 
 /// Why some OSDs are far fuller than others.

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use self::memory_target::{Starved, starved};
 use super::{meanwhile, of_osds};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
 use crate::cluster::kube::probes;
 use crate::cluster::osd::crash_reasons::reason;
@@ -21,7 +22,6 @@ use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, optional};
 use crate::knowledge::{Failure, Step, Words};
-use crate::lang::cause;
 use crate::objects::kube::{ContainerStatus, Pod};
 use crate::say;
 use crate::shell::Command;
@@ -212,12 +212,12 @@ fn half_replaced(cluster: &Cluster, id: i64, purge: Option<Command>, finding: Fi
     .step(Command::disrupts(format!("kubectl -n {ns} delete deployment rook-ceph-osd-{id}")).when("when it is purged"))
     .step(operator::restart(&cluster.operator_ns).when("when the disk is empty"));
     let seen = Evidence::ceph("osd tree", format!("osd.{id} destroyed"));
-    Finding { summary, remedy, ..finding }.evidence([seen])
+    finding.explained(summary, remedy).evidence([seen])
 }
 
 /// The fix for the reason, with commands for each of the first OSDs.
 fn cure(cluster: &Cluster, reason: &'static Failure, crashes: &[Crash<'_>]) -> Remedy {
-    let mut remedy = Remedy { is_proved: reason.alone, ..Remedy::guided(reason.cure()) };
+    let mut remedy = Remedy::guided(reason.cure()).tested_if(reason.alone);
     for crash in crashes.iter().take(4) {
         let Cluster { ns, name, operator_ns, .. } = cluster;
         let words = [
@@ -241,11 +241,11 @@ fn finding(cluster: &Cluster, crashes: &[Crash<'_>]) -> Option<Finding> {
     let ids = || crashes.iter().map(|crash| crash.id);
     let (summary, remedy) = match first.reason {
         Some(reason) => (
-            say!("{} does not start (container {}): {}", names(ids()), container, cause(&reason.why())),
+            Summary::quoting(say!("{} does not start (container {})", names(ids()), container), &reason.why()),
             cure(cluster, reason, crashes),
         ),
         None => (
-            say!("{} does not start: container {} exits with code {}", names(ids()), container, end.exit_code),
+            say!("{} does not start: container {} exits with code {}", names(ids()), container, end.exit_code).into(),
             meanwhile(Remedy::guided(say!("fix the failing step; leave its disk as it is")), cluster, first.id),
         ),
     };

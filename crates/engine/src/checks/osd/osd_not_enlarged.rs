@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use super::osd_capacity::wrong_weight;
 use super::{of_osds, one_by_one, restart_osds};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::ceph::health::raised;
 use crate::cluster::kube::quantity::{bytes, text};
 use crate::cluster::osd::osds::{CAPACITY_CODES, names};
 use crate::cluster::rook::failures::innermost;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, optional};
-use crate::lang::{cause, listed};
+use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Status};
 use crate::objects::kube::{Claim, Event, Pod};
 use crate::say;
@@ -96,10 +97,9 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
     let told: Vec<(&Claim, &Event)> = told.collect();
     let Some((_, event)) = told.first() else { return Ok(None) };
     let objects: Vec<ObjectRef> = told.iter().map(|(pvc, _)| ObjectRef::of::<Claim>(&pvc.metadata)).collect();
-    let summary = say!(
-        "OSD volumes cannot be expanded ({}): {}",
-        listed(objects.iter().take(SHOWN).map(|object| &object.name)),
-        cause(&say!("{}", innermost(&event.message)))
+    let summary = Summary::quoting(
+        say!("OSD volumes cannot be expanded ({})", listed(objects.iter().take(SHOWN).map(|object| &object.name))),
+        &say!("{}", innermost(&event.message)),
     );
     let remedy = Remedy::open(say!(
         "fix what the end of the message reports; the resizer retries automatically. Then restart these OSDs one at a time, so that they pick up the new size. Restart each only when all PGs are active+clean"

@@ -9,6 +9,7 @@ use self::prepare_hangs::hanging;
 use self::prepare_jobs::once_more;
 use super::device_skipped::own_fsid;
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::osd::crash_reasons::first_told;
 use crate::cluster::osd::prepare_log::quote;
@@ -17,7 +18,7 @@ use crate::cluster::rook::failures::innermost;
 use crate::facts::tables::{JobRow, PodRow};
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, both, kinds};
 use crate::knowledge::Step;
-use crate::lang::cause;
+use crate::objects::kube::OOM_KILLED;
 use crate::say;
 use crate::state::State;
 
@@ -91,7 +92,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// A job that failed, or keeps failing, and its last pod.
 pub(crate) fn failure<'r>(job: &'r JobRow, pods: &'r [PodRow]) -> Option<(&'r JobRow, Option<&'r PodRow>)> {
     let mut own = pods.iter().filter(|pod| pod.is_of_daemon_set(&job.name));
-    let broken = |pod: &&PodRow| ["Error", "CrashLoop", "OOMKilled"].iter().any(|word| pod.status.contains(word));
+    let broken = |pod: &&PodRow| ["Error", "CrashLoop", OOM_KILLED].iter().any(|word| pod.status.contains(word));
     let pod = own.find(broken);
     let unfinished = job.completions.starts_with("0/") && pod.is_some();
     (job.status == "Failed" || unfinished).then_some((job, pod))
@@ -115,9 +116,9 @@ fn finding(
     };
     let on = pod.map_or("", |pod| pod.node.as_str());
     let summary = if on.is_empty() {
-        say!("job {} failed: {}", job.name, cause(&why))
+        Summary::quoting(say!("job {} failed", job.name), &why)
     } else {
-        say!("job {} failed on {}: {}", job.name, on, cause(&why))
+        Summary::quoting(say!("job {} failed on {}", job.name, on), &why)
     };
     let state = format!("{} {}", job.status, job.completions);
     Finding::new(severity, object.clone(), summary, once_more(remedy, cluster, &job.name, line.is_some()))

@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::cluster::kube::pods::unschedulable;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
-use crate::lang::cause;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::objects::rook::{CephCluster, Storage};
@@ -152,9 +152,9 @@ fn finding(
         0 => say!("{}", object.name),
         more => say!("{} and {} more", object.name, more),
     };
-    let summary = say!("PVCs of device set {} are Pending ({}): {}", set, pvcs, cause(&why));
+    let summary = Summary::quoting(say!("PVCs of device set {} are Pending ({})", set, pvcs), &why);
     // A missing class needs no further evidence.
-    let remedy = Remedy { is_proved: class.is_none(), ..Remedy::guided(remedy) };
+    let remedy = Remedy::guided(remedy).tested_if(class.is_none());
     let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {
         Some(patch) => remedy.step(patch.when("to use a class that exists")),
         None => remedy,

@@ -8,6 +8,7 @@ use super::{mark_out, networks, unset_flag};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Cause, Summary};
 use crate::cluster::ceph::health::{daemons, osds_of, quoted_codes, raised, worst};
 use crate::cluster::ceph::slow_ops::{DISKS, METADATA, WAITING};
 use crate::cluster::osd::osds::names;
@@ -133,7 +134,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 fn tellable(suspect: &Suspect<'_>, waiting: &BTreeSet<i64>, finding: &Finding) -> Option<Text> {
     match suspect {
         Suspect::Monitors => None,
-        Suspect::Disks(_) | Suspect::Metadata => Some(finding.summary.clone()),
+        Suspect::Disks(_) | Suspect::Metadata => Some(finding.summary.sentence()),
         Suspect::One(_) | Suspect::Node(_) | Suspect::Many => {
             Some(say!("requests are blocked on {}", names(waiting.iter().copied())))
         }
@@ -188,7 +189,7 @@ fn hung(cluster: &Cluster, finding: Finding, oldest: SignedDuration, osd: i64) -
     ))
     .step(ceph_call(Effect::Disrupts, cluster, &format!("osd down {osd}")));
     let remedy = remedy.steps(finding.remedy.steps.clone());
-    Finding { summary, remedy, ..finding }
+    finding.explained(summary, remedy)
 }
 
 /// The same finding where only the alert is left.
@@ -198,7 +199,7 @@ fn over(finding: Finding) -> Finding {
     ));
     let remedy = remedy.steps(finding.remedy.steps.iter().filter(|step| step.precondition.is_none()).cloned());
     let summary = say!("{}; their logs show none in the last hour", finding.summary);
-    Finding { severity: Severity::Info, summary, remedy, ..finding }
+    Finding { severity: Severity::Info, ..finding.explained(summary, remedy) }
 }
 
 fn monitors(check: &HealthCheck) -> impl Iterator<Item = &str> {
@@ -255,8 +256,8 @@ fn finding(
     let slow = if let Suspect::Disks(osds) = suspect { osds.clone() } else { BTreeSet::new() };
     let node = if let Suspect::Node(node) = suspect { Some(Place::node(*node)) } else { None };
     // Only BlueStore's own alert and the flag name a cause. Where requests wait is a symptom.
-    let has_reason = !slow.is_empty() || hidden.is_some();
-    Finding { has_reason, ..Finding::new(worst(raised, Severity::Warning), object, summary, remedy) }
+    let cause = if !slow.is_empty() || hidden.is_some() { Cause::Stated } else { Cause::Unstated };
+    Finding::new(worst(raised, Severity::Warning), object, Summary::from(summary).with(cause), remedy)
         .at(waiting.union(&slow).map(|osd| Place::daemon("osd", osd)))
         .at(mons.iter().map(|mon| Place::daemon("mon", mon)))
         .at(mds.iter().map(|mds| Place::daemon("mds", mds)))

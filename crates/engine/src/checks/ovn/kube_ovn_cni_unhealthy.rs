@@ -1,10 +1,10 @@
 use super::{LOG_ERRORS, pods};
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity, Text};
-use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::cluster::kube::pods::{delete, last_words};
 use crate::cluster::ovn::namespace;
 use crate::cure::workloads;
+use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
 use crate::findings::agent;
@@ -89,7 +89,7 @@ fn beside_others(facts: &Facts<'_>, pod: &Pod, pods: &[PodRow], finding: Finding
 fn not_ready(pod: &Pod, names_ovs: bool) -> Finding {
     let node = &pod.spec.node_name;
     let remedy = match killed(pod) {
-        Some(status) => more_memory(pod, &status.name),
+        Some(status) => memory::remedy_in_workload(pod, &status.name),
         None if fails_again(pod) => by_its_owner(pod),
         None if names_ovs => Remedy::guided(say!("fix ovs-ovn on {} first: this pod's log mentions OVS or the gateway. Delete this pod only if it does not recover after that", node))
             .step(delete(pod).preparing()),

@@ -7,11 +7,12 @@ use self::controller_missed::unserved;
 use super::{LOG_ERRORS, pods, scale_up};
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Culprit;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::cluster::kube::pods::delete;
 use crate::cluster::ovn::namespace;
 use crate::cure::workloads;
+use crate::cure::workloads::memory;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::findings::agent;
@@ -117,7 +118,7 @@ fn finding(pod: &Pod, served: bool) -> Finding {
         Remedy::proved(say!(
             "give kube-ovn-controller more memory; its pods are then replaced, which does not disrupt running pods"
         ))
-        .step(set_memory(pod, "deployment", CONTROLLER, CONTROLLER))
+        .steps(memory::culprit_in_workload(pod, CONTROLLER).iter().flat_map(Culprit::steps))
         .step(Command::reads(format!("kubectl -n {ns} rollout status deployment {CONTROLLER} --timeout=10m")))
     } else if fails_again(pod) {
         by_its_owner(pod)

@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use super::ovn_central_down::faults;
 use super::{LogOf, leader_log, proof};
 use crate::check;
+use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::cluster::net::networks::network;
 use crate::cluster::ovn::{central, central_object, namespace};
@@ -148,7 +149,7 @@ fn database(object: ObjectRef, broken: &[Broken<'_>], total: bool) -> Option<Fin
     let mut remedy = remedy_of(first.known, &words.map(|(name, word)| (name.into(), word.into())).into());
     remedy.summary = say!("{}; do not restart ovs-ovn on any node in the meantime", remedy.summary);
     // No other fix works on a full disk.
-    remedy.is_proved = first.known.name == "disk-full";
+    remedy.basis = if first.known.name == "disk-full" { Basis::Tested } else { Basis::Likely };
     let finding = Finding::new(severity, object, summary, remedy)
         .detail("database")
         .at(broken.iter().map(|it| Place::node(it.node)))

@@ -3,11 +3,12 @@ use serde_json::json;
 use super::{pods, wait};
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Culprit;
 use crate::check::{Answered, Finding, Remedy, Severity};
-use crate::checks::node::memory_limit_too_small::set_memory;
 use crate::cluster::kube::pods::delete;
 use crate::cluster::ovn::namespace;
 use crate::cure::workloads;
+use crate::cure::workloads::memory;
 use crate::facts::{Facts, Gap};
 use crate::findings::agent;
 use crate::findings::agent::{by_its_owner, each_down, fails_again, how, killed};
@@ -67,7 +68,7 @@ fn remedy(pod: &Pod) -> Remedy {
             node
         ))
         .step(Mutation::patch(Object::new("daemonset", ns, owner), strategy).into())
-        .step(set_memory(pod, "daemonset", owner, "openvswitch"));
+        .steps(memory::culprit_in_workload(pod, "openvswitch").iter().flat_map(Culprit::steps));
         return replaced(remedy);
     }
     if fails_again(pod) {

@@ -1,10 +1,10 @@
 use crate::action::{Mutation, Object};
 use crate::check;
+use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::net::networks::{network, storage_networks};
 use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap, both, kinds};
-use crate::lang::cause;
 use crate::objects::kube_ovn::{NodeCondition, ProviderNetwork, Subnet};
 use crate::say;
 use crate::shell::Command;
@@ -81,7 +81,7 @@ fn finding(
     let who = users.iter().map(|subnet| subnet.metadata.name.as_str()).collect::<Vec<_>>().join(", ");
     let who = if who.is_empty() { say!("no Subnet uses it") } else { say!("pods in {} have no network there", who) };
     let said = condition.map_or_else(|| say!("kube-ovn-cni gives no reason"), |it| say!("{}", it.message));
-    let summary = say!("the ProviderNetwork {} is not ready on {} ({}): {}", name, node, said, cause(&who));
+    let summary = Summary::quoting(say!("the ProviderNetwork {} is not ready on {} ({})", name, node, said), &who);
     let edit = Mutation::OpenEditor(Object::new("provider-networks.kubeovn.io", "", name));
     let remedy = Remedy::guided(say!("check that {} has the network interface that the ProviderNetwork specifies; exclude the node, or set another NIC in customInterfaces, with a console at hand: Kube-OVN takes over its addresses, which can cut off the node", node))
         .step(Command::reads("ip -br link").on(node))

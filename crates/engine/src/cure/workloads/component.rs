@@ -10,6 +10,8 @@ pub(crate) struct Component {
     pub set_in: SetIn,
     /// In MiB: a limit that upstream recommends or ships, and so the least to which one is raised.
     pub memory: u32,
+    /// In MiB: what Rook documents as its minimum; 0 if it has none.
+    pub minimum: u32,
     /// Whether the cluster can do without all its pods for a moment.
     pub is_safe_to_restart: bool,
 }
@@ -39,10 +41,10 @@ const fn row(
     names: &'static [&'static str],
     container: &'static str,
     set_in: SetIn,
-    memory: u32,
+    [minimum, memory]: [u32; 2],
     is_safe_to_restart: bool,
 ) -> Component {
-    Component { names, container, set_in, memory, is_safe_to_restart }
+    Component { names, container, set_in, memory, minimum, is_safe_to_restart }
 }
 
 const CONTROLLER: SetIn = SetIn::Csi { section: "controllerPlugin", word: "PROVISIONER" };
@@ -51,24 +53,24 @@ const NODE_PLUGIN: SetIn = SetIn::Csi { section: "nodePlugin", word: "PLUGIN" };
 /// The first match counts.
 #[rustfmt::skip]
 const TABLE: &[Component] = &[
-    row(&["rook-ceph-operator"], "rook-ceph-operator", SetIn::Workload, 512, false),
-    row(&["rook-ceph-mon-"], "mon", cluster("mon", "mon", "mon"), 1024, false),
-    row(&["rook-ceph-mgr-"], "mgr", cluster("mgr", "mgr", "mgr"), 512, true),
-    row(&["rook-ceph-osd-prepare-"], "provision", cluster("prepareosd", "prepareosd", "osd"), 1200, true),
-    row(&["rook-ceph-osd-"], "osd", cluster("osd", "osd", "osd"), 2048, false),
-    row(&["rook-ceph-exporter-"], "ceph-exporter", cluster("exporter", "", "exporter"), 128, true),
-    row(&["rook-ceph-crashcollector-"], "ceph-crash", cluster("crashcollector", "", "crashcollector"), 60, false),
-    row(&["rook-ceph-detect-version", "-controller-detect-version"], "cmd-reporter", cluster("cmd-reporter", "mon", ""), 1024, false),
-    row(&["rook-ceph-mds-"], "mds", resource(kinds::FILESYSTEM, "rook_file_system", "metadataServer"), 4096, true),
-    row(&["rook-ceph-rgw-"], "rgw", resource(kinds::OBJECT_STORE, "rook_object_store", "gateway"), 2048, false),
-    row(&["rook-ceph-nfs-"], "nfs-ganesha", resource(kinds::NFS, "ceph_nfs", "server"), 1024, false),
-    row(&["ceph-csi-controller-manager"], "manager", SetIn::Workload, 512, false),
-    row(&[".csi.ceph.com-ctrlplugin", "csi-rbdplugin-provisioner", "csi-cephfsplugin-provisioner", "csi-nfsplugin-provisioner"], "", CONTROLLER, 1024, false),
-    row(&[".csi.ceph.com-nodeplugin", "csi-rbdplugin", "csi-cephfsplugin", "csi-nfsplugin"], "", NODE_PLUGIN, 1024, false),
-    row(&["kube-multus", "multus", "whereabouts"], "", SetIn::Workload, 256, false),
-    row(&["ovs-ovn"], "openvswitch", SetIn::Workload, 1000, false),
-    row(&["kube-ovn-cni"], "cni-server", SetIn::Workload, 1024, false),
-    row(&["kube-ovn-controller"], "kube-ovn-controller", SetIn::Workload, 1024, false),
+    row(&["rook-ceph-operator"], "rook-ceph-operator", SetIn::Workload, [0, 512], false),
+    row(&["rook-ceph-mon-"], "mon", cluster("mon", "mon", "mon"), [1024, 1024], false),
+    row(&["rook-ceph-mgr-"], "mgr", cluster("mgr", "mgr", "mgr"), [512, 512], true),
+    row(&["rook-ceph-osd-prepare-"], "provision", cluster("prepareosd", "prepareosd", "osd"), [50, 1200], true),
+    row(&["rook-ceph-osd-"], "osd", cluster("osd", "osd", "osd"), [2048, 2048], false),
+    row(&["rook-ceph-exporter-"], "ceph-exporter", cluster("exporter", "", "exporter"), [0, 128], true),
+    row(&["rook-ceph-crashcollector-"], "ceph-crash", cluster("crashcollector", "", "crashcollector"), [0, 60], false),
+    row(&["rook-ceph-detect-version", "-controller-detect-version"], "cmd-reporter", cluster("cmd-reporter", "mon", ""), [0, 1024], false),
+    row(&["rook-ceph-mds-"], "mds", resource(kinds::FILESYSTEM, "rook_file_system", "metadataServer"), [0, 4096], true),
+    row(&["rook-ceph-rgw-"], "rgw", resource(kinds::OBJECT_STORE, "rook_object_store", "gateway"), [0, 2048], false),
+    row(&["rook-ceph-nfs-"], "nfs-ganesha", resource(kinds::NFS, "ceph_nfs", "server"), [0, 1024], false),
+    row(&["ceph-csi-controller-manager"], "manager", SetIn::Workload, [0, 512], false),
+    row(&[".csi.ceph.com-ctrlplugin", "csi-rbdplugin-provisioner", "csi-cephfsplugin-provisioner", "csi-nfsplugin-provisioner"], "", CONTROLLER, [0, 1024], false),
+    row(&[".csi.ceph.com-nodeplugin", "csi-rbdplugin", "csi-cephfsplugin", "csi-nfsplugin"], "", NODE_PLUGIN, [0, 1024], false),
+    row(&["kube-multus", "multus", "whereabouts"], "", SetIn::Workload, [0, 256], false),
+    row(&["ovs-ovn"], "openvswitch", SetIn::Workload, [0, 1000], false),
+    row(&["kube-ovn-cni"], "cni-server", SetIn::Workload, [0, 1024], false),
+    row(&["kube-ovn-controller"], "kube-ovn-controller", SetIn::Workload, [0, 1024], false),
 ];
 
 /// The containers that have settings of their own: their key in a CephCluster's or Driver's `resources`.

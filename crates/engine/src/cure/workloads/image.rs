@@ -2,11 +2,12 @@
 
 use serde_json::{Value, json};
 
+use super::Workload;
 use super::component::SetIn;
 use super::setting::{Field, IMAGE_SET, settings};
-use super::{Fix, Origin, Workload};
 use crate::action::{Mutation, Object};
-use crate::check::{Evidence, ObjectRef};
+use crate::check::ObjectRef;
+use crate::check::{Culprit, Flaw, ValueSource};
 use crate::cluster::kube::quantity::text;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::cure::commands::patch_spec;
@@ -44,7 +45,7 @@ pub(crate) fn roll_back(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Opt
 }
 
 /// The same for CSI, its operator and the network.
-pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Fix>, Gap> {
+pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Culprit>, Gap> {
     let is_csi = |it: &Workload<'_>| matches!(it.component.set_in, SetIn::Csi { .. }) || it.name == MANAGER;
     let workload = Workload::of_pod(pod).filter(|it| is_csi(it) || it.component.is_of_network());
     let Some((workload, image)) = workload.zip(image_of(&pod.spec, container)) else { return Ok(None) };
@@ -59,7 +60,7 @@ pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Optio
     // The ceph-csi-operator does not watch this ConfigMap.
     let restart =
         (setting.object().name == IMAGE_SET).then(|| Mutation::Restart(Object::deployment(workload.ns, MANAGER)));
-    Ok(Fix::new(facts, &workload, (&setting, &[]), known)?.map(|it| it.followed_by(restart)))
+    Ok(workload.blame(facts, (&setting, &[], &Flaw::Unpullable), known)?.map(|it| it.followed_by(restart)))
 }
 
 fn image_of<'p>(spec: &'p PodSpec, container: &str) -> Option<&'p str> {
@@ -71,8 +72,8 @@ fn in_all_containers(
     facts: &Facts<'_>,
     of_pod: &Workload<'_>,
     image: &str,
-    (right, origin): (Value, Origin),
-) -> Result<Option<Fix>, Gap> {
+    (right, origin): (Value, ValueSource),
+) -> Result<Option<Culprit>, Gap> {
     let Some(Workload { kind, ns, name, spec, .. }) = Workload::named(facts, of_pod.kind, of_pod.ns, of_pod.name)?
     else {
         return Ok(None);
@@ -86,10 +87,10 @@ fn in_all_containers(
         [json!({"op": "test", "path": path, "value": image}), json!({"op": "replace", "path": path, "value": right})]
     }));
     let object = ObjectRef::new(if kind == "DaemonSet" { kinds::DAEMON_SET } else { kinds::DEPLOYMENT }, ns, name);
-    let summary = origin.describe(say!("set {} in {} to {}", "image", object, text(&right)));
+    let does = say!("set {} in {} to {}", "image", object, text(&right));
     Ok((!patch.is_empty()).then(|| {
         let write = Mutation::Edit(Object::new(kind, ns, name), Edit::JsonPatch(patch.into()));
-        Fix::of_command(summary, write.into(), Evidence::field(&object, "image", image), origin)
+        Culprit::new(object, "image", image.into(), Flaw::Unpullable).fitting((right, origin), does, write.into())
     }))
 }
 

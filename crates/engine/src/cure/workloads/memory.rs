@@ -5,15 +5,18 @@ use serde_json::{Value, json};
 
 use super::component::{Component, SetIn, sidecar_key};
 use super::setting::{Field, settings};
-use super::{Fix, Origin, Workload, readable};
-use crate::action::Mutation;
-use crate::check::{Evidence, Remedy};
+use super::{Workload, readable};
+use crate::action::{Mutation, Object};
+use crate::check::{Culprit, Flaw, ValueSource};
+use crate::check::{ObjectRef, Remedy};
 use crate::cluster::kube::quantity::{MIB, bytes, text};
-use crate::facts::{Facts, Gap};
+use crate::cure::net::change_daemon_set;
+use crate::facts::{Facts, Gap, kinds};
 use crate::objects::kube::{Container, ContainerStatus, Node, Pod, PodSpec, Terminated};
+use crate::operation::Edit;
 use crate::say;
+use crate::shell::Command;
 
-const SIGKILL: i32 = 137;
 /// In MiB, for a sidecar and for a container of no known component.
 const ANY_CONTAINER: u32 = 256;
 /// In MiB: no daemon of Ceph starts with less, and neither does ceph-volume.
@@ -38,10 +41,6 @@ pub(crate) fn raised(component: Option<&Component>, container: &str, limit: f64)
     format!("{}Mi", ((2.0 * limit).max(least(component, container)) / MIB).ceil() as u64)
 }
 
-pub(crate) fn raised_in(pod: &Pod, container: &str) -> String {
-    raised(component(pod), container, pod.container(container).and_then(limit).unwrap_or_default())
-}
-
 /// Whether the limit is so low that it explains a kill, whatever the load was.
 pub(crate) fn is_far_too_low(pod: &Pod, container: &Container) -> bool {
     limit(container).is_some_and(|it| it < least(component(pod), &container.name) / 8.0)
@@ -54,18 +53,16 @@ pub(crate) fn kill<'s>(pod: &Pod, container: &Container, status: &'s ContainerSt
     // After a failed probe the kubelet sends SIGKILL too, but only when the grace period is over.
     let grace = SignedDuration::from_secs(pod.spec.termination_grace_period_seconds.unwrap_or(30));
     let is_early = end.finished_at.zip(end.started_at).is_some_and(|(end, start)| end.duration_since(start) <= grace);
-    let is_signalled = end.exit_code == SIGKILL
-        && end.reason == "Error"
-        && !status.ready
-        && (is_early || container.liveness_probe.is_none());
+    let is_signalled =
+        end.got_sigkill() && end.reason == "Error" && !status.ready && (is_early || container.liveness_probe.is_none());
     let is_unreported = is_signalled || end.message.contains("container init was OOM-killed");
-    let is_killed = end.reason == "OOMKilled" || (is_unreported && is_far_too_low(pod, container));
+    let is_killed = end.is_oom_killed() || (is_unreported && is_far_too_low(pod, container));
     (is_killed || has_lost_child(pod, container, status)).then_some(end)
 }
 
 /// If the kernel kills a child, such as ceph-volume, the script around it exits with an error of its own.
 pub(crate) fn has_lost_child(pod: &Pod, container: &Container, status: &ContainerStatus) -> bool {
-    let has_failed = status.terminated().is_some_and(|it| it.reason == "Error" && it.exit_code != SIGKILL);
+    let has_failed = status.terminated().is_some_and(|it| it.reason == "Error" && !it.got_sigkill());
     has_failed && !status.ready && starts_no_ceph_program(pod, container)
 }
 
@@ -103,15 +100,10 @@ pub(crate) fn fails_beside_sidecar(pod: &Pod) -> bool {
         && others.iter().any(|(it, status)| !is_sidecar(it) && has_failed(status))
 }
 
-pub(crate) enum Raise {
-    /// `is_set` if the setting has the pod's limit. If it has none, a LimitRange gave the pod one.
-    Needed { fix: Box<Fix>, is_set: bool },
-    /// The setting is higher already, and the pod has yet to be replaced. Rook may not do that for a daemon that is down.
-    Pending { setting: Evidence, rollback: Option<Box<Mutation>> },
-}
-
+/// The limit where it is set. Its flaw is `NotApplied` if that is higher already, and it is not set if a LimitRange gave the pod one.
+///
 /// `None` if the setting is not known, is lower still than the pod's limit, or the node has no room for a higher one.
-pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Raise>, Gap> {
+pub(crate) fn culprit(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Culprit>, Gap> {
     let Some((workload, current)) = Workload::of_pod(pod).zip(pod.container(container).and_then(limit)) else {
         return Ok(None);
     };
@@ -120,12 +112,19 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     let is_set = !setting.get(LIMIT).is_null();
     let configured = bytes(&text(setting.get(LIMIT)));
     if is_set && configured != Some(current) {
-        let (setting, rollback) = (setting.evidence(LIMIT), workload.stalled_rollback(facts)?.map(Box::new));
         let had_more = |old: &PodSpec| {
             old.containers.iter().any(|it| it.name == container && limit(it).is_none_or(|it| it > current))
         };
-        let rollback = if workload.previous(facts)?.as_ref().is_some_and(had_more) { rollback } else { None };
-        return Ok((configured > Some(current)).then_some(Raise::Pending { setting, rollback }));
+        let (mut culprit, rollback) = (setting.culprit(LIMIT, Flaw::NotApplied), workload.stalled_rollback(facts)?);
+        if let Some(rollback) = rollback.zip(workload.previous(facts)?.filter(had_more)).map(|(it, _)| it) {
+            let does = say!(
+                "{} is {} already, but Rook may not update a daemon that is down: roll back its Deployment",
+                culprit.field,
+                culprit.name()
+            );
+            culprit = culprit.fitting((setting.get(LIMIT).clone(), ValueSource::Computed), does, rollback.into());
+        }
+        return Ok((configured > Some(current)).then_some(culprit));
     }
     // `fix --yes` raises the limits of the components that are safe to restart, and does nothing else to them. It applies no rollback.
     let is_attended = !workload.component.is_safe_to_restart || workload.stalled_rollback(facts)?.is_some();
@@ -138,17 +137,17 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
         let value = other.resources.limits.get("memory");
         let is_enough = match limit(other) {
             // A peer may be on a larger node.
-            Some(limit) if origin == Origin::Peer && allocatable.is_none_or(|it| limit > it) => false,
+            Some(limit) if origin == ValueSource::Peer && allocatable.is_none_or(|it| limit > it) => false,
             Some(limit) => limit > current && limit >= least(Some(workload.component), container) / 8.0,
-            None => restores_all && origin == Origin::Previous,
+            None => restores_all && origin == ValueSource::Previous,
         };
-        let request = other.resources.requests.get("memory").filter(|_| origin == Origin::Previous);
+        let request = other.resources.requests.get("memory").filter(|_| origin == ValueSource::Previous);
         is_enough.then(|| (value.cloned().unwrap_or_default(), request.cloned().unwrap_or_default()))
     })?;
-    let ((value, request), origin) =
-        known.unwrap_or(((raised_in(pod, container).into(), Value::Null), Origin::Computed));
+    let ((value, request), origin) = known
+        .unwrap_or(((raised(Some(workload.component), container, current).into(), Value::Null), ValueSource::Computed));
     // Without a request, such a limit keeps the pod off its node.
-    if origin == Origin::Computed && allocatable.is_some_and(|it| bytes(&text(&value)) > Some(it)) {
+    if origin == ValueSource::Computed && allocatable.is_some_and(|it| bytes(&text(&value)) > Some(it)) {
         return Ok(None);
     }
     let (field, object) = (setting.field(LIMIT), setting.object());
@@ -159,18 +158,58 @@ pub(crate) fn raise(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Opt
     let mut patch = json!({"limits": {"memory": value}});
     // With the same request too, the pods that the update has not reached need no restart.
     let amount = |it: &Value| bytes(&text(it));
-    if restores_all && origin == Origin::Previous && amount(&request) != amount(setting.get(&["requests", "memory"])) {
+    if restores_all
+        && origin == ValueSource::Previous
+        && amount(&request) != amount(setting.get(&["requests", "memory"]))
+    {
         summary = say!("{} and restore its request", summary);
         patch["requests"] = json!({"memory": request});
     }
-    let fix = Fix::of_patch(facts, &workload, (setting, LIMIT), (patch, origin), summary)?;
-    Ok(fix.map(|fix| Raise::Needed { fix: Box::new(fix), is_set }))
+    workload.blame_with(facts, (setting, LIMIT, &Flaw::TooLow), (patch, origin), summary)
+}
+
+/// The same from the pod alone, for a workload that no operator writes. Any other pod is blamed itself, without a right value.
+pub(crate) fn culprit_in_workload(pod: &Pod, container: &str) -> Option<Culprit> {
+    let (own, field) = (pod.container(container)?, format!("containers[{container}].resources.limits.memory"));
+    let value = own.resources.limits.get("memory")?.clone();
+    let is_written = component(pod).is_some_and(|it| it.set_in != SetIn::Workload);
+    let kind = [kinds::DEPLOYMENT, kinds::DAEMON_SET]
+        .into_iter()
+        .find(|it| pod.workload().is_some_and(|(kind, _)| kind == it.kind));
+    let Some((kind, (_, name))) = kind.zip(pod.workload()).filter(|_| !is_written) else {
+        return Some(Culprit::new(ObjectRef::pod(pod), field, value, Flaw::TooLow));
+    };
+    let (ns, right) = (&pod.metadata.namespace, raised(component(pod), container, limit(own)?));
+    let edit = Edit::Container { name: container.into(), patch: json!({"resources": {"limits": {"memory": right}}}) };
+    let (does, step) =
+        (say!("give {} more memory", container), Command::from(Mutation::Edit(Object::new(kind.kind, ns, name), edit)));
+    Some(Culprit::new(ObjectRef::new(kind, ns, name), field, value, Flaw::TooLow).fitting(
+        (right.into(), ValueSource::Computed),
+        does,
+        step,
+    ))
+}
+
+/// For a container of such a workload that was killed. The pod of a DaemonSet is also replaced.
+pub(crate) fn remedy_in_workload(pod: &Pod, container: &str) -> Remedy {
+    let Some(culprit) = culprit_in_workload(pod, container) else {
+        return Remedy::proved(say!(
+            "free memory on {}: {} has no limit, so the node itself ran out",
+            pod.spec.node_name,
+            container
+        ));
+    };
+    let mut remedy = culprit.remedy();
+    match remedy.steps.pop_if(|_| culprit.object.kind == kinds::DAEMON_SET.kind) {
+        Some(change) => change_daemon_set(remedy, pod, change),
+        None => remedy,
+    }
 }
 
 /// For a check other than NODE009 that has found a limit to be too low. `None` if the setting is not known, or is corrected.
 pub(crate) fn remedy(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Option<Remedy>, Gap> {
-    let Some(Raise::Needed { fix, .. }) = raise(facts, pod, container)? else { return Ok(None) };
-    Ok(Some(Remedy::proved(fix.summary).step(fix.command.correcting_setting())))
+    let culprit = culprit(facts, pod, container)?.filter(|it| it.flaw == Flaw::TooLow);
+    Ok(culprit.map(|it| it.with_step(Command::correcting_setting).remedy()))
 }
 
 #[cfg(test)]

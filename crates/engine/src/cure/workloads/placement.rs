@@ -7,8 +7,9 @@ use serde_json::{Map, Value, json};
 
 use super::component::SetIn;
 use super::setting::{Field, Setting, settings};
-use super::{Fix, Origin, Workload, jobs, memory};
+use super::{Workload, jobs, memory};
 use crate::action::{Mutation, Object};
+use crate::check::{Culprit, Flaw, ValueSource};
 use crate::cluster::kube::pods::meant_for;
 use crate::cluster::kube::quantity::{bytes, text};
 use crate::cluster::node::hostnames::bound_node;
@@ -43,7 +44,7 @@ impl Obstacle {
 }
 
 /// `None` if no setting of the pod is seen to keep it off all nodes.
-pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<(Fix, Obstacle)>, Gap> {
+pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<(Culprit, Obstacle)>, Gap> {
     let Some(workload) = Workload::of_pod(pod) else { return Ok(None) };
     let Some(nodes) = possible_nodes(facts, pod)?.filter(|it| !it.is_empty()) else { return Ok(None) };
     let selected = Vec::from_iter(nodes.iter().copied().filter(|it| selects(&pod.spec, it)));
@@ -59,12 +60,12 @@ pub(crate) fn fix(facts: &Facts<'_>, pod: &Pod, message: &str) -> Result<Option<
 }
 
 /// For a DaemonSet whose node affinity or selector matches no node, so that it has no pod.
-pub(crate) fn of_daemon_set(facts: &Facts<'_>, workload: &Workload<'_>) -> Result<Option<Fix>, Gap> {
+pub(crate) fn of_daemon_set(facts: &Facts<'_>, workload: &Workload<'_>) -> Result<Option<Culprit>, Gap> {
     let nodes = nodes(facts, None)?.filter(|all| !all.is_empty() && all.iter().all(|it| !selects(workload.spec, it)));
     nodes.map_or(Ok(None), |it| rule(facts, workload, &it))
 }
 
-fn rule(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+fn rule(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Culprit>, Gap> {
     match selector(facts, workload, nodes)? {
         None => affinity(facts, workload, nodes),
         fix => Ok(fix),
@@ -120,7 +121,7 @@ fn untolerated<'n>(node: &'n Node, spec: &PodSpec) -> impl Iterator<Item = &'n T
     node.spec.taints.iter().filter(|it| !is_tolerated(it, &spec.tolerations))
 }
 
-fn selector(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+fn selector(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Culprit>, Gap> {
     let is_missing =
         |(key, value): &(&String, &String)| nodes.iter().all(|it| it.metadata.labels.get(*key) != Some(value));
     let Some((key, value)) = workload.spec.node_selector.iter().find(is_missing) else { return Ok(None) };
@@ -129,17 +130,17 @@ fn selector(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
         return Ok(None);
     };
     let right = match workload.previous(facts)?.filter(|old| nodes.iter().any(|it| selects(old, it))) {
-        Some(old) => (old.node_selector.get(key).cloned().into(), Origin::Previous),
-        None => (Value::Null, Origin::Computed),
+        Some(old) => (old.node_selector.get(key).cloned().into(), ValueSource::Previous),
+        None => (Value::Null, ValueSource::Computed),
     };
-    Fix::new(facts, workload, (&setting, &[key]), right)
+    workload.blame(facts, (&setting, &[key], &Flaw::Differs), right)
 }
 
 fn expressions(terms: &[Value]) -> Vec<&Value> {
     terms.iter().filter_map(|it| it["matchExpressions"].as_array()).flatten().collect()
 }
 
-fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Culprit>, Gap> {
     let fits = |terms: &[Value]| nodes.iter().any(|it| has_labels(workload.spec, it) && any_matches(terms, it));
     let current = terms(&workload.spec.affinity["nodeAffinity"]);
     let is_culprit = |it: &Setting| {
@@ -154,24 +155,24 @@ fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
     // This rule selects no disks: Rook starts the Jobs whatever it says.
     let is_of_prepare = setting.path.iter().any(|it| it == "prepareosd");
     let (right, origin) = match previous.as_ref().map(|it| terms(&it.affinity["nodeAffinity"])).filter(|it| fits(it)) {
-        Some(old) if own == current => (old.to_vec(), Origin::Previous),
+        Some(old) if own == current => (old.to_vec(), ValueSource::Previous),
         // Rook has merged the rules of several settings into one term.
         Some(old) if own.len() == 1 && old.len() <= 1 => {
             let (before, now) = (expressions(old), expressions(current));
             let kept = expressions(own).into_iter().filter(|it| before.contains(it));
-            (one_term(kept.chain(before.iter().copied().filter(|it| !now.contains(it)))), Origin::Previous)
+            (one_term(kept.chain(before.iter().copied().filter(|it| !now.contains(it)))), ValueSource::Previous)
         }
         // The one node of a pinned pod may have lost its label.
         _ if own.len() == 1
             && (is_of_prepare || (workload.spec.node_selector.is_empty() && workload.kind == "Deployment")) =>
         {
-            (one_term(expressions(own).into_iter().filter(|it| fits(&one_term([*it])))), Origin::Computed)
+            (one_term(expressions(own).into_iter().filter(|it| fits(&one_term([*it])))), ValueSource::Computed)
         }
         _ => return Ok(None),
     };
     // Without the rule, Rook would look for disks on nodes that it was meant to leave alone.
     let selects_disks = workload.component.selects_disks() || setting.path.iter().any(|it| it == "all");
-    if !fits(&right) || (origin == Origin::Computed && selects_disks && !is_of_prepare) {
+    if !fits(&right) || (origin == ValueSource::Computed && selects_disks && !is_of_prepare) {
         return Ok(None);
     }
     let (field, object) = (setting.field(&[]), setting.object());
@@ -184,10 +185,8 @@ fn affinity(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Resu
             say!("let {} in {} require {}", field, object, query(&right)),
         ),
     };
-    let fix = Fix::of_patch(facts, workload, (&setting, &[]), (patch, origin), summary)?;
-    let Some(mut fix) = fix else { return Ok(None) };
-    fix.evidence.excerpt = query(own);
-    fix.culprit = (query(own), say!("{} requires {}, which no node has", field, query(own)));
+    let at = (&setting, &[][..], &Flaw::MatchesNothing(query(own)));
+    let Some(fix) = workload.blame_with(facts, at, (patch, origin), summary)? else { return Ok(None) };
     if selects_disks { with_disk_hazard(facts, fix) } else { Ok(fix) }.map(Some)
 }
 
@@ -222,14 +221,14 @@ fn waiting_mons(facts: &Facts<'_>, workload: &Workload<'_>, added: &[Value]) -> 
     Ok(patches.collect())
 }
 
-fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Fix>, Gap> {
+fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Result<Option<Culprit>, Gap> {
     // The taints of Kubernetes and of known controllers show another fault, or a node that is not meant for storage.
     let mut candidates = nodes.iter().filter(|it| untolerated(it, workload.spec).all(is_custom));
     let previous = workload.previous(facts)?;
     let was_tolerated = |node: &&&Node| previous.as_ref().is_some_and(|old| untolerated(node, old).next().is_none());
     let (node, origin) = match (candidates.clone().find(was_tolerated), candidates.next()) {
-        (Some(node), _) => (node, Origin::Previous),
-        (None, Some(node)) => (node, Origin::Computed),
+        (Some(node), _) => (node, ValueSource::Previous),
+        (None, Some(node)) => (node, ValueSource::Computed),
         (None, None) => return Ok(None),
     };
     let (all, taints) =
@@ -238,8 +237,10 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
         Vec::from_iter(all.iter().flat_map(|it| Vec::<Toleration>::deserialize(&it.value).unwrap_or_default()));
     let Some(setting) = all.into_iter().next() else { return Ok(None) };
     let added = Vec::from_iter(taints.iter().map(|taint| {
-        let old =
-            previous.iter().flat_map(|it| &it.tolerations).find(|it| it.covers(taint) && origin == Origin::Previous);
+        let old = previous
+            .iter()
+            .flat_map(|it| &it.tolerations)
+            .find(|it| it.covers(taint) && origin == ValueSource::Previous);
         let fields =
             old.map_or([&*taint.key, "Exists", "", &taint.effect], |it| [&it.key, &it.operator, &it.value, &it.effect]);
         let set = ["key", "operator", "value", "effect"].into_iter().zip(fields).filter(|(_, it)| !it.is_empty());
@@ -249,24 +250,31 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
     let tolerations = Vec::from_iter(setting.value.as_array().into_iter().flatten().chain(missing).cloned());
     let of_mons = waiting_mons(facts, workload, &added)?;
     let names = listed(taints.iter().map(ToString::to_string));
-    let summary = say!("add a toleration for {} to {} in {}", names.clone(), setting.field(&[]), setting.object());
-    let culprit = (taints[0].key.clone(), say!("it does not tolerate the taint {}", names));
+    let summary = say!("add a toleration for {} to {} in {}", names, setting.field(&[]), setting.object());
+    let flaw = Flaw::Untolerated(taints.iter().map(ToString::to_string).collect());
     // The pod may be older than its settings.
     let fix = if taints.iter().all(|it| is_tolerated(it, &configured)) {
         let summary = say!("add the toleration to the Deployments of the mons that wait, which Rook has not updated");
-        (!of_mons.is_empty()).then(|| Fix::of_command(summary, Command::of(of_mons), setting.evidence(&[]), origin))
+        (!of_mons.is_empty()).then(|| {
+            setting.culprit(&[], flaw).fitting(
+                (tolerations.into(), ValueSource::Computed),
+                summary,
+                Command::of(of_mons),
+            )
+        })
     } else {
-        Fix::of_patch(facts, workload, (&setting, &[]), (tolerations.into(), origin), summary)?
-            .map(|fix| Fix { command: Command::of(of_mons.into_iter().chain(fix.command.writes().to_vec())), ..fix })
+        workload
+            .blame_with(facts, (&setting, &[], &flaw), (tolerations.into(), origin), summary)?
+            .map(|fix| fix.with_step(|it| Command::of(of_mons.into_iter().chain(it.writes().to_vec()))))
     };
-    match fix.map(|fix| Fix { culprit, ..fix }) {
+    match fix {
         Some(fix) if workload.component.selects_disks() => with_disk_hazard(facts, fix).map(Some),
         fix => Ok(fix),
     }
 }
 
 /// With `useAllNodes`, a wider placement may give a node its first OSDs.
-fn with_disk_hazard(facts: &Facts<'_>, fix: Fix) -> Result<Fix, Gap> {
+fn with_disk_hazard(facts: &Facts<'_>, fix: Culprit) -> Result<Culprit, Gap> {
     let facts = facts.fresh();
     let read = optional(both(facts.ceph_cluster(), both(facts.nodes(), facts.osd_pods())))?;
     let is_safe = read.is_some_and(|(cluster, (nodes, osds))| {
@@ -275,10 +283,10 @@ fn with_disk_hazard(facts: &Facts<'_>, fix: Fix) -> Result<Fix, Gap> {
         let unused = nodes.iter().filter(|node| osds.iter().all(|it| it.node != node.name)).count();
         cluster.spec.all["storage"]["useAllNodes"] != true || unused <= pending
     });
-    Ok(if is_safe { fix } else { Fix { command: fix.command.with_hazard(Hazard::NewOsds), ..fix } })
+    Ok(if is_safe { fix } else { fix.with_step(|it| it.with_hazard(Hazard::NewOsds)) })
 }
 
-fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message: &str) -> Result<Option<Fix>, Gap> {
+fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message: &str) -> Result<Option<Culprit>, Gap> {
     let amount = |it: &Value| bytes(&text(it));
     let lacking = ["memory", "cpu"].into_iter().filter(|it| message.contains(&format!("Insufficient {it}")));
     for resource in lacking {
@@ -305,7 +313,7 @@ fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message:
             // Without a request of its own, the pod would get the limit that is set now.
             let falls_back = value.is_none() && field[0] == "requests" && !setting.get(&["limits", resource]).is_null();
             // Healthy peers may be on larger nodes, so they show only that an impossible request is a mistake.
-            (needs < current && needs <= room && !falls_back && (origin == Origin::Previous || current > room))
+            (needs < current && needs <= room && !falls_back && (origin == ValueSource::Previous || current > room))
                 .then(|| (value.cloned().unwrap_or_default(), resources.limits.get(resource).cloned()))
         })?;
         let default =
@@ -313,12 +321,12 @@ fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message:
         // A request that works on other nodes is no mistake, and a lower limit could get the pod killed.
         let is_mistake = current > room && field[0] == "requests" && workload.peers(facts)?.is_empty();
         let computed =
-            (is_mistake && bytes(&default) <= Some(room)).then(|| ((default.into(), None), Origin::Computed));
+            (is_mistake && bytes(&default) <= Some(room)).then(|| ((default.into(), None), ValueSource::Computed));
         let Some(((request, its_limit), origin)) = known.or(computed) else { continue };
         // Ceph's daemons size their caches by the limit.
         let is_of_ceph = matches!(workload.component.set_in, SetIn::Cluster { .. } | SetIn::Resource { .. });
         if !is_of_ceph || field != ["requests", "memory"] || amount(setting.get(&["limits", resource])) <= Some(room) {
-            return Fix::new(facts, workload, (setting, &field), (request, origin));
+            return workload.blame(facts, (setting, &field, &Flaw::TooHigh), (request, origin));
         }
         let doubled = memory::raised(Some(workload.component), container, amount(&request).unwrap_or_default());
         let limit = its_limit.into_iter().chain([doubled.into()]).find(|it| amount(it).is_some_and(|it| it <= room));
@@ -326,7 +334,7 @@ fn request(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node], message:
         let (name, object) = (setting.field(&field), setting.object());
         let summary = say!("set {} in {} to {}, and its limit to {}", name, object, text(&request), text(&limit));
         let patch = json!({"requests": {"memory": request}, "limits": {"memory": limit}});
-        return Fix::of_patch(facts, workload, (setting, &field), (patch, origin), summary);
+        return workload.blame_with(facts, (setting, &field, &Flaw::TooHigh), (patch, origin), summary);
     }
     Ok(None)
 }

@@ -2,12 +2,13 @@
 
 use serde_json::Value;
 
+use super::Workload;
 use super::setting::{Field, settings};
-use super::{Fix, Origin, Workload};
+use crate::check::{Culprit, Flaw, Referent, ValueSource};
 use crate::facts::{Facts, Gap};
 
 /// `None` unless the API server's message names the class that the workload has now.
-pub(crate) fn fix(facts: &Facts<'_>, workload: &Workload<'_>, message: &str) -> Result<Option<Fix>, Gap> {
+pub(crate) fn fix(facts: &Facts<'_>, workload: &Workload<'_>, message: &str) -> Result<Option<Culprit>, Gap> {
     let class = &workload.spec.priority_class_name;
     if !message.contains(&format!("no PriorityClass with name {class} was found")) {
         return Ok(None);
@@ -18,5 +19,10 @@ pub(crate) fn fix(facts: &Facts<'_>, workload: &Workload<'_>, message: &str) -> 
         let other = &spec.priority_class_name;
         (other != class).then(|| Value::from(Some(other.as_str()).filter(|it| !it.is_empty())))
     })?;
-    Fix::new(facts, workload, (&setting, &[]), known.unwrap_or((Value::Null, Origin::Computed)))
+    let culprit = workload.blame(
+        facts,
+        (&setting, &[], &Flaw::Missing),
+        known.unwrap_or((Value::Null, ValueSource::Computed)),
+    )?;
+    Ok(culprit.map(|it| Culprit { referent: Some(Referent::PriorityClass), ..it }))
 }

@@ -5,10 +5,9 @@ use serde_json::{Value, json};
 use super::component::{SetIn, sidecar_key};
 use super::{Workload, readable};
 use crate::action::{Mutation, Object};
-use crate::check::{Evidence, ObjectRef, Text};
-use crate::cluster::kube::quantity::text;
+use crate::check::{Culprit, Flaw, ObjectRef, Text};
 use crate::cluster::rook::operator::{OPERATOR, OPERATOR_CONFIG};
-use crate::cure::known::{NOT_SET, rook_tag, running};
+use crate::cure::known::{rook_tag, running};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
 use crate::knowledge::{self, Words};
 use crate::objects::kube::Pod;
@@ -357,9 +356,8 @@ impl Setting {
         [&[own.as_str()], below].concat().join(".")
     }
 
-    pub fn evidence(&self, field: &[&str]) -> Evidence {
-        let value = Some(self.get(field)).filter(|it| !it.is_null()).map_or(NOT_SET.to_owned(), text);
-        Evidence::field(&self.object(), self.field(field), value)
+    pub fn culprit(&self, field: &[&str], flaw: Flaw) -> Culprit {
+        Culprit::new(self.object(), self.field(field), self.get(field).clone(), flaw)
     }
 
     /// Applies a merge patch to its value. `None` for an unset field in a list, whose parent may be missing too.

@@ -9,7 +9,7 @@ use crate::say;
 use crate::shell::Command;
 
 pub(super) fn is_mentioned(finding: &Finding) -> bool {
-    finding.remedy.steps.iter().any(is_restart) || finding.remedy.summary.english().contains("kube-proxy")
+    finding.remedy.steps.iter().any(|it| it.text.contains("kube-proxy"))
 }
 
 fn is_restart(step: &Command) -> bool {
@@ -29,19 +29,21 @@ pub(super) fn adapt(facts: &Facts<'_>, system: Option<System>, finding: &mut Fin
     let Some(Proxy { replacement, restart }) = proxy(facts, system, node).filter(|_| is_mentioned(finding)) else {
         return;
     };
-    let summary = &finding.remedy.summary;
+    let (summary, steps) = (&finding.remedy.summary, &finding.remedy.steps);
+    let only_restarts =
+        at.is_some_and(|at| steps[at].acts_now()) && steps.iter().all(|it| it.only_reads() || is_restart(it));
     match replacement {
-        Some(name) if summary.english().starts_with("restart kube-proxy") => {
+        Some(name) if only_restarts => {
             finding.remedy.summary = say!(
                 "restart {} on {}, which routes Services here; or look for a firewall rule that drops traffic to ClusterIPs",
                 name,
                 node
             );
         }
-        Some(name) if summary.english().contains("kube-proxy") => {
+        Some(name) => {
             finding.remedy.summary = say!("{} (here {} does the work of kube-proxy)", summary, name);
         }
-        _ => {}
+        None => {}
     }
     let Some(at) = at else { return };
     if replacement != Some("Cilium") || finding.remedy.steps.iter().all(|it| !restarts(it, "cilium")) {

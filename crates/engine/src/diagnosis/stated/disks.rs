@@ -1,6 +1,7 @@
 //! The disk that a pasted log of a prepare job skips. Rook logs that as information, among the disks of the system.
 
 use super::Found;
+use crate::check::Basis;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Source};
 use crate::checks::node::pasted_error;
 use crate::checks::osd::device_skipped;
@@ -16,7 +17,8 @@ pub(super) fn find(facts: &Facts<'_>, pieces: &Pieces, findings: &[Found]) -> Op
     let first = said.iter().find(|it| it.words.contains("cephosd: skipping "))?;
     let lines = Vec::from_iter(said.iter().filter(|it| it.from == first.from).map(|it| &it.words));
     let (source, cluster) = (Source::parse(&first.from), ObjectRef::cluster(facts.cluster().ok()?));
-    let is_read = |(_, it): &Found| it.remedy.is_proved && it.evidence.iter().any(|it| it.source() == source);
+    let is_read =
+        |(_, it): &Found| it.remedy.basis == Basis::Tested && it.evidence.iter().any(|it| it.source() == source);
     if findings.iter().any(is_read) {
         return None;
     }

@@ -2,6 +2,7 @@
 
 use crate::action::Mutation;
 use crate::changes::{Change, Rollback, Subject};
+use crate::check::Basis;
 use crate::check::{Confidence, Finding, FixKind, Remedy};
 use crate::facts::kinds;
 use crate::hazard::destructive::Destructive;
@@ -92,7 +93,7 @@ pub(super) fn instead_of_cause(change: &Change, rollback: &Rollback, own: &Remed
             change.by.as_deref().unwrap_or("?")
         )),
         Rollback::Manual => Remedy::advice(say!("roll back that change")),
-        Rollback::Unsafe(hazard) if own.steps.is_empty() && !own.is_open => {
+        Rollback::Unsafe(hazard) if own.steps.is_empty() && own.basis != Basis::Unknown => {
             without_rollback(say!("{}. Do not simply restore the old value: {}", own.summary, hazard.text()))
         }
         Rollback::Unsafe(hazard) => without_rollback(say!(

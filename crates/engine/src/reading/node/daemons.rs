@@ -2,13 +2,13 @@
 
 use super::{Inspected, Node, measured, proved};
 use crate::check::{Confidence, Evidence, ObjectRef, Remedy};
-use crate::checks::node::memory_limit_too_small::more_memory;
 use crate::checks::osd::osd_crashing::{dead_disk, replacement};
 use crate::cluster::node::node_access::Access;
 use crate::cluster::osd::{by_osd, env_of};
 use crate::cure::workloads::{Workload, memory};
 use crate::facts::inspect::node::{Disk, NodeOutput, Signature, Space};
-use crate::facts::{Facts, Gap, Inspection, both, optional};
+use crate::facts::{Gap, Inspection, both, optional};
+use crate::objects::kube::ContainerStatus;
 use crate::objects::kube::Pod;
 use crate::reading::candidate::{Candidate, Cause, Proximity};
 use crate::say;
@@ -128,19 +128,20 @@ pub(super) fn space(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
 
 /// A container whose process was killed reports `Error`, not `OOMKilled`, if the runtime missed the event.
 pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
-    const SIGKILL: i32 = 137;
     let pods = node.finding.objects.iter().filter(|object| object.kind == "Pod").take(3);
     let pods = node.facts.each(pods, |facts, object| facts.pod(&object.namespace, &object.name))?;
     let victim = |pod: &'_ Pod| {
-        let status = pod
-            .statuses()
-            .find(|it| it.terminated().is_some_and(|it| it.exit_code == SIGKILL && it.reason == "Error"))?;
+        let status =
+            pod.statuses().find(|it| it.terminated().is_some_and(|it| it.got_sigkill() && it.reason == "Error"))?;
         (pod.spec.node_name == node.name && !pod.metadata.uid.is_empty()).then(|| status.name.clone())
     };
     let Some((pod, container)) = pods.seen.iter().find_map(|(_, pod)| Some((*pod, victim(pod)?))) else {
         return Ok(Inspected::default());
     };
-    let (mut has_log, raise) = (false, raise_limit(node.facts, pod, &container)?);
+    let is_of_rook = Workload::of_pod(pod).is_some_and(|it| !it.component.is_of_network());
+    let is_agent = pod.workload().is_some_and(|(kind, _)| kind == "DaemonSet") && !is_of_rook;
+    let in_setting = if is_agent { None } else { memory::remedy(node.facts, pod, &container)? };
+    let (mut has_log, raise) = (false, in_setting.unwrap_or_else(|| memory::remedy_in_workload(pod, &container)));
     let read = node.read(
         |access| access.is_privileged().then_some(Inspection::Kernel),
         |output, _| {
@@ -163,36 +164,19 @@ pub(super) fn killed(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
     if has_log || node.messages("probe failed").next().is_some() {
         return Ok(read);
     }
-    Ok(Inspected { candidates: at_limit(pod, &container, raise).into_iter().collect(), ..read })
-}
-
-/// Where the kernel's log cannot be read. Only a failed probe would make the kubelet kill it.
-fn at_limit(pod: &Pod, name: &str, raise: Remedy) -> Option<Candidate> {
-    let (container, status) = pod.containers().find(|(container, _)| container.name == name)?;
-    let is_repeated = status.is_some_and(|it| it.restart_count > 0 && it.state.running.is_none());
-    let limit = container
-        .resources
-        .limits
-        .get("memory")?
-        .as_str()
-        .filter(|_| is_repeated && container.liveness_probe.is_none())?;
+    // The kernel's log cannot be read, and only a failed probe would make the kubelet kill it.
+    let repeats = |it: &ContainerStatus| it.restart_count > 0 && it.state.running.is_none();
+    let own = pod
+        .containers()
+        .find(|(it, status)| it.name == container && it.liveness_probe.is_none() && status.is_some_and(repeats));
+    let Some(limit) = own.and_then(|(it, _)| it.resources.limits.get("memory")?.as_str()) else { return Ok(read) };
     let cause = say!("the kernel kills it at its memory limit of {}", limit);
     let cause = Cause::Rule { id: "killed-at-memory-limit", cause, remedy: Box::new(raise) };
     let excerpt = format!("exit code 137; memory limit {limit}; no liveness probe");
-    let evidence = Evidence::field(&ObjectRef::pod(pod), format!("containers[{name}]"), excerpt);
+    let evidence = Evidence::field(&ObjectRef::pod(pod), format!("containers[{container}]"), excerpt);
     let mut candidate = Candidate::specific(cause, evidence, Confidence::Medium, Proximity::Backend);
     candidate.rank.lasts = true;
-    Some(candidate)
-}
-
-fn raise_limit(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<Remedy, Gap> {
-    let is_of_rook = Workload::of_pod(pod).is_some_and(|it| !it.component.is_of_network());
-    let by_hand =
-        || Remedy::advice(say!("raise the memory limit of {} in the resource that it is created from", container));
-    Ok(match pod.workload() {
-        Some(("DaemonSet", _)) if !is_of_rook => more_memory(pod, container),
-        _ => memory::remedy(facts, pod, container)?.unwrap_or_else(by_hand),
-    })
+    Ok(Inspected { candidates: vec![candidate], ..read })
 }
 
 pub(super) fn clock(node: &Node<'_, '_>) -> Result<Inspected, Gap> {

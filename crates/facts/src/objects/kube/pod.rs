@@ -402,7 +402,19 @@ pub struct Terminated {
     pub finished_at: Option<Timestamp>,
 }
 
+/// The reason of a container that the runtime has seen killed for memory, also as the status of its pod.
+pub const OOM_KILLED: &str = "OOMKilled";
+
 impl Terminated {
+    pub fn is_oom_killed(&self) -> bool {
+        self.reason == OOM_KILLED
+    }
+
+    /// The kernel sends that for memory, and the kubelet after a failed probe.
+    pub fn got_sigkill(&self) -> bool {
+        self.exit_code == 137
+    }
+
     /// How long it ran, if it exited with an error of its own within a minute. Higher codes are those of a signal or a reboot.
     fn failed_start(&self) -> Option<SignedDuration> {
         let ran = self.finished_at?.duration_since(self.started_at?);

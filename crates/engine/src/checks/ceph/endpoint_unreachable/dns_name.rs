@@ -1,12 +1,13 @@
 //! An S3 endpoint whose root gives 404. A gateway that has DNS names takes any other host name for a bucket.
 
+use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::cure::ceph_commands::restart_gateway;
 use crate::cure::commands::ceph;
 use crate::facts::{Facts, Gap, kinds, optional};
 use crate::objects::rook::ObjectStore;
 use crate::operation::CephChange;
-use crate::{lang, say};
+use crate::say;
 
 const OPTION: &str = "rgw_dns_name";
 
@@ -44,7 +45,7 @@ pub(crate) fn finding(facts: &Facts<'_>, store: &ObjectStore, url: &str) -> Resu
             )),
         ),
     };
-    let summary = say!("the S3 endpoint {} fails, although its gateway is Ready: {}", url, lang::cause(&cause));
+    let summary = Summary::quoting(say!("the S3 endpoint {} fails, although its gateway is Ready", url), &cause);
     let answer = Evidence::field(&object, "status.info", format!("HEAD {url} from the operator's pod: HTTP 404"));
     let option = setting.map(|it| Evidence::ceph("config dump", format!("{} {OPTION} = {}", it.section, it.value)));
     let finding = Finding::warning(object, summary, remedy).evidence([answer]).evidence(option).lacks(Some(&[]));

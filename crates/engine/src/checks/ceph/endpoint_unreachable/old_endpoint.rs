@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use super::endpoint_history::{History, written};
 use super::silent_clients::{self, Bucket, client_requests};
 use crate::action::{Mutation, Object};
+use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::ceph::gateways::{clients, store_of};
 use crate::cluster::ceph::head_request;
@@ -21,7 +22,7 @@ use crate::objects::object_bucket::{BucketClaim, BucketEndpoint, ObjectBucket};
 use crate::objects::rook::ObjectStore;
 use crate::shell::Command;
 use crate::subject::metadata::is_optional;
-use crate::{lang, say, time};
+use crate::{say, time};
 
 /// For all OBCs of the store, or `only` for one.
 pub(crate) fn finding(
@@ -154,11 +155,13 @@ impl Gateway<'_> {
             return Ok(None);
         }
         let obcs: Vec<_> = stale.iter().map(|(it, _)| ObjectRef::of::<BucketClaim>(&it.metadata)).collect();
-        let summary = say!(
-            "the S3 endpoint {} of {} is not the store's current one, and fails: {}",
-            failure.address,
-            name_some(&obcs, 0),
-            lang::cause(&failure.error)
+        let summary = Summary::quoting(
+            say!(
+                "the S3 endpoint {} of {} is not the store's current one, and fails",
+                failure.address,
+                name_some(&obcs, 0)
+            ),
+            &failure.error,
         );
         let class = facts.storage_classes()?.iter().find(|it| it.metadata.name == obc.spec.storage_class_name);
         let remedy = match class.filter(|it| it.parameters.get("endpoint").is_some_and(|it| !it.is_empty())) {

@@ -34,21 +34,19 @@ pub(crate) fn explain(facts: &Facts<'_>, health: &Health, finding: Finding) -> R
             ceph(cluster, CephChange::Flag { set: false, flag: FLAG.into(), of: Vec::new() })
                 .when("when the maintenance is over"),
         );
-        let summary = say!("{}, because the {} flag blocks it", broken, FLAG);
+        let summary = broken.because(say!("the {} flag blocks it", FLAG));
         let flags = Evidence::ceph("health detail", &flags.summary.message);
-        return Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([flags]));
+        return Ok(finding.explained(summary, remedy).evidence([flags]));
     }
     let Some(status) = facts.ceph_status().settled()?.ok().filter(|status| stands(status)) else {
         return changed_options::blamed(facts, CODE, broken, None, finding);
     };
-    let summary = say!(
-        "{}, because trimming has stalled: all PGs are clean, and none is trimming deleted snapshots or waiting to",
-        broken
-    );
+    let summary = broken
+        .because(say!("trimming has stalled: all PGs are clean, and none is trimming deleted snapshots or waiting to"));
     let remedy = Remedy::proved(say!(
         "re-peer the PGs that have a queue (ceph pg repeer), or restart the OSDs one at a time, with all PGs clean each time: they then resume trimming. Upgrade Ceph to the latest patch version, as it is a bug if they stall again"
     ));
     let repeer = longest(&finding).map(|pg| ceph_task(cluster, CephTask::RepeerPg(pg)));
     let remedy = remedy.steps(repeer);
-    Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([pg_states(status)]))
+    Ok(finding.explained(summary, remedy).evidence([pg_states(status)]))
 }

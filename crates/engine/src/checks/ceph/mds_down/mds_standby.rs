@@ -39,7 +39,7 @@ pub(crate) fn refused(
         say!("{} are on standby, but Ceph promotes none of them to active: {}", names, why)
     );
     let told = standbys.iter().map(|mds| format!("{} {}", mds.name, mds.state)).collect::<Vec<_>>().join(", ");
-    Finding { summary, remedy, ..finding }.evidence([Evidence::ceph("fs dump", format!("standbys: {told}"))])
+    finding.explained(summary, remedy).evidence([Evidence::ceph("fs dump", format!("standbys: {told}"))])
 }
 
 /// The command that restarts an MDS.

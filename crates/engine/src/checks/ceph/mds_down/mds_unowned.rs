@@ -61,5 +61,7 @@ pub(crate) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> R
         .step(Command::changes(format!("echo {} | kubectl create -f -", quoted(&manifest.to_string()))))
         .step(ceph(cluster, CephChange::Joinable(name.clone())).after_that());
     let missing = Evidence::field(&object, "metadata", "not found");
-    Ok(Finding { summary, remedy, objects: vec![object], detail: None, ..finding }.evidence([missing]).lacks(Some(&[])))
+    Ok(Finding { objects: vec![object], detail: None, ..finding.explained(summary, remedy) }
+        .evidence([missing])
+        .lacks(Some(&[])))
 }

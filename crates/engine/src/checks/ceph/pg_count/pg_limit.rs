@@ -37,7 +37,7 @@ pub(crate) fn with_load(facts: &Facts<'_>, finding: Finding) -> Result<Finding, 
     };
     let told = format!("pg_num x size of all pools: {replicas}, on {osds} OSDs that are in");
     let summary = say!("{}; {}", finding.summary, load);
-    Ok(Finding { summary, ..finding }.evidence([Evidence::ceph("osd pool ls detail", told)]))
+    Ok(Finding { summary: summary.into(), ..finding }.evidence([Evidence::ceph("osd pool ls detail", told)]))
 }
 
 fn number(value: &Value) -> Option<u64> {

@@ -53,7 +53,7 @@ pub(crate) fn explain(facts: &Facts<'_>, status: &Status, finding: Finding) -> R
     let ips = pod.status.pod_ips.iter().map(|it| it.ip.as_str()).collect::<Vec<_>>().join(", ");
     let told = format!("{ips}, and --ms-bind-ipv4, --ms-bind-ipv6 are true");
     let told = Evidence::field(&ObjectRef::pod(pod), "status.podIPs", told);
-    Ok(Finding { summary, remedy, ..finding }.also([ObjectRef::pod(pod)]).evidence([told]).lacks(Some(&[])))
+    Ok(finding.explained(summary, remedy).also([ObjectRef::pod(pod)]).evidence([told]).lacks(Some(&[])))
 }
 
 #[cfg(test)]

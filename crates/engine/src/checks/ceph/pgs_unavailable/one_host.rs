@@ -56,7 +56,7 @@ pub(crate) fn explain(
     let cordoned = nodes.iter().find(|node| is_crush_host(&node.name, host) && node.is_cordoned());
     let remedy = remedy.steps(cordoned.map(|node| Mutation::uncordon(&node.name).into()));
     let proof = Evidence::ceph("osd crush rule dump", format!("{first}: its rule chooses by osd"));
-    let finding = Finding { summary, remedy, ..finding }.evidence([proof]);
+    let finding = finding.explained(summary, remedy).evidence([proof]);
     // That a node is drained is no fault, and may stop nothing.
     let is_drained = cordoned.is_some_and(|node| node.is_ready());
     Ok(if is_drained { finding.lacks(Some(&[])) } else { finding })
@@ -74,7 +74,7 @@ fn too_few(pool: &Pool, hosts: usize, finding: Finding) -> Finding {
     let remedy = Remedy::proved(say!(
         "Add OSDs on more hosts: the pool then becomes active automatically. If there will only ever be one host, set failureDomain: osd in the resource that owns the pool; losing that host then loses its data"
     ));
-    Finding { summary, remedy, ..finding }
+    finding.explained(summary, remedy)
 }
 
 #[cfg(test)]

@@ -63,7 +63,7 @@ fn of_one(cluster: &Cluster, osd: i64, finding: Finding) -> Finding {
         osd
     ))
     .step(restart.when("if the same PGs are still peering a minute later"));
-    Finding { summary, remedy, ..finding }.at([Place::daemon("osd", osd.to_string())]).inferred()
+    finding.explained(summary, remedy).at([Place::daemon("osd", osd.to_string())]).inferred()
 }
 
 #[cfg(test)]

@@ -31,23 +31,15 @@ pub(crate) fn explain(
         return Ok(finding);
     }
     let nodes: BTreeSet<&str> = running.iter().map(|row| row.node.as_str()).collect();
-    let summary = say!(
-        "{}, probably because {} on {} cannot be reached: all OSDs are up, but the mgr gets no reports for these PGs",
-        finding.summary,
-        names(primaries.iter().copied()),
-        listed(nodes.iter().copied())
-    )
-    .with_headline(say!(
-        "{}, probably because {}",
-        finding.summary,
-        say!("{} on {} cannot be reached", names(primaries.iter().copied()), listed(nodes.iter().copied()))
-    ));
+    let short = say!("{} on {} cannot be reached", names(primaries.iter().copied()), listed(nodes.iter().copied()));
+    let cause = say!("{}: all OSDs are up, but the mgr gets no reports for these PGs", short).with_headline(short);
+    let summary = finding.summary.clone().probably_because(cause);
     let remedy = Remedy::proved(say!(
         "test the network on {}: the firewall must allow ports 6800 to 7568, and the MTU must be the same on all links. If the network is healthy, fail over the mgr",
         listed(nodes.iter().copied())
     ))
     .step(Command::reads("kubectl rookdoctor probe"))
     .step(ceph(facts.cluster()?, CephChange::FailMgr).when("if the network is healthy"));
-    let finding = Finding { summary, remedy, has_reason: true, ..finding }.inferred();
+    let finding = finding.explained(summary, remedy).inferred();
     Ok(finding.at(primaries.iter().map(|id| Place::daemon("osd", id))).at(nodes.into_iter().map(Place::node)))
 }

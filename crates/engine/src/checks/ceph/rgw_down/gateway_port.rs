@@ -61,7 +61,7 @@ pub(crate) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
         .step(set("port", listens));
         let told =
             Evidence::field(&ObjectRef::pod(pod), "probes and --rgw-frontends", format!("{asked}, port={listens}"));
-        return Ok(Finding { summary, remedy, ..finding }.evidence([told]));
+        return Ok(finding.explained(summary, remedy).evidence([told]));
     }
     if !pod.spec.host_network {
         return Ok(finding);
@@ -86,5 +86,5 @@ pub(crate) fn explain(facts: &Facts<'_>, store: &ObjectStore, pod: &Pod, finding
     ))
     .step(set(field, free.into()));
     let taken = Evidence::field(&other, "spec.containers[].ports", format!("port {port} on {}", pod.spec.node_name));
-    Ok(Finding { summary, remedy, ..finding }.evidence([taken]))
+    Ok(finding.explained(summary, remedy).evidence([taken]))
 }

@@ -56,5 +56,5 @@ pub(crate) fn explain(facts: &Facts<'_>, row: &VolumeRow, said: &str, finding: F
     };
     let object = ObjectRef::new(kinds::PERSISTENT_VOLUME, "", &row.name);
     let told = Evidence::field(&object, "spec.csi.nodeStageSecretRef", secret);
-    Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
+    Ok(finding.explained(summary, remedy).evidence([told]).lacks(Some(&[])))
 }

@@ -26,5 +26,5 @@ pub(crate) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], error: &str, findi
     .step(edit("pv", "", &row.name));
     let object = ObjectRef::of::<PersistentVolume>(&volume.metadata);
     let options = Evidence::field(&object, "spec.mountOptions", volume.spec.mount_options.join(", "));
-    Ok(Finding { summary, remedy, ..finding }.evidence([options]).lacks(Some(&[])))
+    Ok(finding.explained(summary, remedy).evidence([options]).lacks(Some(&[])))
 }

@@ -104,7 +104,7 @@ pub(crate) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
             "Recreate {} with the same name: clients then find it as before. The data is stored in Ceph, not in it",
             server
         ));
-        return Ok(Finding { summary, remedy, ..finding }.also([server]).evidence([told]).lacks(Some(&[])));
+        return Ok(finding.explained(summary, remedy).also([server]).evidence([told]).lacks(Some(&[])));
     }
     let (who, instead) = kind.words();
     let summary = say!(
@@ -119,7 +119,7 @@ pub(crate) fn explain(facts: &Facts<'_>, rows: &[&VolumeRow], finding: Finding) 
     .step(retain(name))
     .step(Command::reads(format!("kubectl get persistentvolume {name} -o yaml > {name}.yaml")))
     .step(Command::reads(format!("kubectl get storageclass {class} -o yaml > {class}.yaml")));
-    Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
+    Ok(finding.explained(summary, remedy).evidence([told]).lacks(Some(&[])))
 }
 
 fn is_address(text: &str) -> bool {

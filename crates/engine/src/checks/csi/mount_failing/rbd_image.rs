@@ -40,8 +40,8 @@ pub(crate) fn explain(facts: &Facts<'_>, volume: &str, error: &str, mut finding:
         // Without a watcher, or without the features, the next retry succeeds.
         return Ok(if is_about_features && !are_disabled(error, image) { finding } else { recovering(finding) });
     };
-    if let Some(clause) = finding.summary.cause_mut() {
-        *clause = crate::lang::cause(&cause);
+    if let Some(clause) = finding.summary.cause.quoted() {
+        *clause = cause;
     }
     finding.evidence.insert(0, Evidence::field(&ObjectRef::new(kinds::PERSISTENT_VOLUME, "", volume), spec, excerpt));
     Ok(Finding { remedy, ..finding }.lacks(Some(&[])))

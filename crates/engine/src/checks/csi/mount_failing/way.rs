@@ -72,7 +72,7 @@ pub(crate) fn of_mounts(facts: &Facts<'_>, cause: Cause, node: &str, finding: Fi
         Evidence::field(&ObjectRef::node(node), "status.nodeInfo.kernelVersion", kernel),
         Evidence::field(&map, format!("data.{key}"), value),
     ];
-    Ok(Finding { summary, remedy, ..finding }.inferred().evidence(proofs))
+    Ok(finding.explained(summary, remedy).inferred().evidence(proofs))
 }
 
 /// Explains PVCs of an external cluster that hang although its monitors respond, if no PVC of the class ever got a volume:
@@ -117,7 +117,7 @@ pub(crate) fn of_pvcs(
     let remedy = remedy.steps(tries);
     let proof =
         Evidence::ceph("osd dump", format!("all {} OSDs are up, on {}", status.osdmap.num_osds, hosts.join(", ")));
-    Ok(Finding { summary, remedy, ..finding }.inferred().evidence([proof]))
+    Ok(finding.explained(summary, remedy).inferred().evidence([proof]))
 }
 
 /// The public addresses of the OSDs' hosts.
@@ -155,5 +155,5 @@ fn off_host_network(facts: &Facts<'_>, driver: &str, finding: &Finding) -> Resul
         Evidence::field(&controller.object(), "spec.template.spec.hostNetwork", "false"),
         Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), format!("data.{SETTING}"), "true"),
     ];
-    Ok(Some(Finding { summary, remedy, ..finding.clone() }.inferred().evidence(evidence)))
+    Ok(Some(finding.clone().explained(summary, remedy).inferred().evidence(evidence)))
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::action::{Mutation, Object};
+use crate::check::{Culprit, Flaw, Referent};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::csi::claim_place;
 use crate::cluster::csi::events::pvcs_named;
@@ -14,7 +15,7 @@ use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::Claim;
-use crate::references::{self, BETA_CLASS, Flaw, Referent, Wrong};
+use crate::references::{self, BETA_CLASS};
 use crate::say;
 use crate::shell::Command;
 use crate::time;
@@ -101,20 +102,20 @@ fn recreate(facts: &Facts<'_>, class: &str) -> Result<Option<Remedy>, Gap> {
     }))
 }
 
-fn reference(facts: &Facts<'_>, pvc: &Claim) -> Result<Option<Wrong>, Gap> {
+fn reference(facts: &Facts<'_>, pvc: &Claim) -> Result<Option<Culprit>, Gap> {
     let Some(whole) = facts.whole(kinds::CLAIM, &pvc.metadata.namespace, &pvc.metadata.name)? else { return Ok(None) };
     Ok(references::wrong(facts, kinds::CLAIM, whole, &[Referent::StorageClass])?.pop())
 }
 
-fn replace(class: &str, wrong: Option<&Wrong>) -> Remedy {
-    match wrong.filter(|it| !it.candidates.is_empty()) {
+fn replace(class: &str, wrong: Option<&Culprit>) -> Remedy {
+    match wrong.filter(|it| !it.fits.is_empty()) {
         None => Remedy::proved(say!("Create StorageClass {}: the PVCs are provisioned as soon as it exists", class)),
-        Some(wrong @ Wrong { flaw: Flaw::Overrides(_), .. }) => wrong.remedy(),
+        Some(wrong @ Culprit { flaw: Flaw::Overrides(_), .. }) => wrong.remedy(),
         Some(wrong) => Remedy::proved(say!(
             "Specify an existing StorageClass, such as {}, where the PVC is defined (chart values, manifest). Then delete the pending PVC so that it is recreated: it holds no data. If {} is the right class, install whatever provides it: the PVCs are then provisioned",
             listed(wrong.names()),
             class
         ))
-        .steps(wrong.steps()),
+        .steps(wrong.steps()).blaming(wrong),
     }
 }

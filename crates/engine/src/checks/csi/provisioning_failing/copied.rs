@@ -27,7 +27,7 @@ fn of_failed(snapshot: &VolumeSnapshot, mut finding: Finding) -> Finding {
     let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
     let summary = say!("{}: its VolumeSnapshot {} is not ready", finding.summary, &snapshot.metadata.name);
     finding.evidence = vec![Evidence::field(&object, "status.error.message", snapshot.error())];
-    Finding { summary, ..finding }
+    Finding { summary: summary.into(), ..finding }
 }
 
 /// Quotes why the PVC's source snapshot is not ready, or names both filesystems if it requests a clone across them.
@@ -63,5 +63,5 @@ pub(crate) fn explain(facts: &Facts<'_>, pvc: &Claim, class: &StorageClass, find
         quoted(&json!({"metadata": {"annotations": null}, "spec": {"storageClassName": other}}).to_string())
     )).when("if the PVC is still Pending, and so has no data"));
     let told = Evidence::field(&object, "spec.dataSource", format!("{} {}", from.kind, from.name));
-    Ok(Finding { summary, remedy, ..finding }.evidence([told]).lacks(Some(&[])))
+    Ok(finding.explained(summary, remedy).evidence([told]).lacks(Some(&[])))
 }

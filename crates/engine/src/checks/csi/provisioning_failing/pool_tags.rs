@@ -57,5 +57,5 @@ pub(crate) fn explain(facts: &Facts<'_>, group: &[Waiting<'_>], finding: Finding
         Evidence::ceph("osd pool ls detail", format!("{}: application_metadata {tags}", pool.pool_name))
     });
     let places = pools.iter().map(|(pool, _)| Place::Pool(pool.pool_name.clone()));
-    Ok(Finding { summary, remedy, ..finding }.at(places).evidence(tags))
+    Ok(finding.explained(summary, remedy).at(places).evidence(tags))
 }

@@ -43,5 +43,5 @@ pub(crate) fn explain(cluster: &Cluster, group: &[Waiting<'_>], finding: Finding
     .step(Command::changes(write).when("with the user that the Secret names"));
     let object = ObjectRef::of::<StorageClass>(&class.metadata);
     let named = Evidence::field(&object, "parameters[csi.storage.k8s.io/provisioner-secret-name]", name);
-    Finding { summary, remedy, ..finding }.evidence([named])
+    finding.explained(summary, remedy).evidence([named])
 }

@@ -55,8 +55,8 @@ pub(crate) fn explain(
     if changes_mode && users.as_ref().is_some_and(|it| !it.is_empty()) {
         return Ok(finding);
     }
-    let Some(clause) = finding.summary.cause_mut() else { return Ok(finding) };
-    *clause = crate::lang::cause(&cause);
+    let Some(clause) = finding.summary.cause.quoted() else { return Ok(finding) };
+    *clause = cause;
     let remedy = match owner(pvc, users.as_deref().unwrap_or_default()) {
         Some(owner) => Remedy::proved(say!(
             "change its template in {}: {}. Then delete the PVC, only while it is Pending, and let it be created again",

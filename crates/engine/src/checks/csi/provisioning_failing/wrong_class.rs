@@ -1,12 +1,13 @@
 //! PVCs that nothing provisions, because their StorageClass names the wrong driver, or is one for buckets.
 
+use crate::check::{Culprit, Flaw, Referent};
 use crate::check::{Finding, Text};
 use crate::cluster::ceph::gateways::BUCKET_PROVISIONER;
 use crate::cluster::csi::events::pvcs_named;
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, kinds, optional};
 use crate::objects::kube::StorageClass;
-use crate::references::{self, Flaw, Referent, Wrong};
+use crate::references::{self};
 use crate::say;
 
 pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
@@ -26,8 +27,8 @@ pub(crate) fn findings(facts: &Facts<'_>, pvcs: &[ClaimRow], gaps: &mut Vec<Unkn
     Ok(read.seen.into_iter().flat_map(|(_, it)| it).collect())
 }
 
-fn of_driver(wrong: &Wrong) -> Finding {
-    let (name, provisioner) = (&wrong.object.name, &wrong.name);
+fn of_driver(wrong: &Culprit) -> Finding {
+    let (name, provisioner) = (&wrong.object.name, &wrong.name());
     let summary = match &wrong.flaw {
         Flaw::WrongKind(why) => {
             say!("PVCs of StorageClass {} stay Pending: its provisioner is {}, but {}", name, provisioner, why)
@@ -47,6 +48,6 @@ fn of_bucket_class(facts: &Facts<'_>, class: &StorageClass, row: &ClaimRow) -> R
     Ok(wrong.map(|it| finding(it, say!("a PVC stays Pending: {}", it.cause())).detail("bucket-class")).collect())
 }
 
-fn finding(wrong: &Wrong, summary: Text) -> Finding {
+fn finding(wrong: &Culprit, summary: Text) -> Finding {
     Finding::warning(wrong.object.clone(), summary, wrong.remedy()).lacks(Some(&[])).evidence([wrong.evidence()])
 }

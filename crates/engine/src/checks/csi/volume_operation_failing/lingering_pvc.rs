@@ -2,6 +2,7 @@
 
 use jiff::Timestamp;
 
+use crate::check::Basis;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::csi::{delete_pods, retain};
 use crate::cluster::csi::claim_place;
@@ -129,7 +130,7 @@ fn finding(pvc: &Claim, volume: &VolumeRow, keepers: &Keepers<'_>) -> Option<Fin
         [] => (Severity::Warning, summary),
         _ => (Severity::Critical, say!("{}. Until it is gone and recreated, {} cannot start", summary, named(waiting))),
     };
-    let lacks = remedy.is_proved.then_some(&[][..]);
+    let lacks = (remedy.basis == Basis::Tested).then_some(&[][..]);
     let finalizers = Evidence::field(&object, "metadata.finalizers", meta.finalizers.join(", "));
     let phase = |pod: &&Pod| Evidence::field(&ObjectRef::pod(pod), "status.phase", &pod.status.phase);
     let finding = Finding::new(severity, object, summary, remedy)

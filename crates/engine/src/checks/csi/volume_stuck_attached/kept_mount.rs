@@ -61,5 +61,5 @@ pub(crate) fn explain(
         format!("volumeMounts of {container}"),
         "a hostPath directory without mountPropagation",
     );
-    Ok(Finding { summary, remedy, ..finding }.inferred().also([object]).at([Place::node(node)]).evidence([told]))
+    Ok(finding.explained(summary, remedy).inferred().also([object]).at([Place::node(node)]).evidence([told]))
 }

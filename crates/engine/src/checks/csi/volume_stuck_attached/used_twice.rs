@@ -61,7 +61,8 @@ pub(crate) fn explain(facts: &Facts<'_>, pod: &Pod, rows: &[&VolumeRow], finding
     let summary =
         say!("pod {} is waiting for {}, which is ReadWriteOnce and in use on {} by pod {}", name, pvc, node, other);
     let evidence = Evidence::field(&ObjectRef::pod(user), "spec.volumes", format!("{pvc} on {node}"));
-    Ok(Finding { summary, remedy: remedy(&pvc, [node, &hostname(facts, node)?], pod, Some(user)), ..finding }
+    Ok(finding
+        .explained(summary, remedy(&pvc, [node, &hostname(facts, node)?], pod, Some(user)))
         .evidence([evidence])
         .lacks(Some(&[])))
 }

@@ -185,7 +185,7 @@ fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, 
     let is_it = |pod: &Pod| pod.metadata.name == at.pod.metadata.name;
     let cut_off: Vec<&Pod> = pods.iter().filter(uses).filter(|pod| is_it(pod) || is_cut_off(pod, &servers)).collect();
     let name = &server.pod.metadata.name;
-    let killed = server.status.last_state.terminated.as_ref().filter(|end| end.reason == "OOMKilled");
+    let killed = server.status.last_state.terminated.as_ref().filter(|end| end.is_oom_killed());
     let (why, fix) = if killed.is_some() {
         let place = setting::place(facts, server.pod, "resources")?;
         let place = place.unwrap_or_else(|| say!("the resources of its workload"));

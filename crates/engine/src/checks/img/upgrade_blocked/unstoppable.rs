@@ -1,5 +1,6 @@
 //! Pools without a replica to spare, which never let one of their OSDs stop.
 
+use crate::check::{Cause, Joint};
 use crate::check::{Evidence, Finding, Remedy, Text};
 use crate::cure::ceph_commands::set_pool;
 use crate::facts::{Facts, Gap, both, optional};
@@ -69,10 +70,11 @@ pub(crate) fn explain(facts: &Facts<'_>, blocking: &[&Pool], mut finding: Findin
             ),
         ),
     ];
-    let summary = say!("{}, because {}", finding.summary, clauses(causes.into_iter().flatten()));
+    let summary =
+        finding.summary.clone().with(Cause::Own(Joint::Because, say!("{}", clauses(causes.into_iter().flatten()))));
     let remedy =
         Remedy::proved(say!("{}; the update then continues automatically", clauses(fixes.into_iter().flatten())))
             .steps(single.iter().map(|it| set_pool(cluster, &it.pool_name, "size", 3)))
             .steps(lowered.iter().map(|it| set_pool(cluster, &it.pool_name, "min_size", it.size - 1)));
-    Ok(Finding { summary, remedy, ..finding }.lacks(single.is_empty().then_some(&[])))
+    Ok(finding.explained(summary, remedy).lacks(single.is_empty().then_some(&[])))
 }

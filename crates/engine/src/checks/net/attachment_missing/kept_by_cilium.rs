@@ -34,5 +34,5 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     });
     let remedy = remedy.steps(steps.into_iter().map(|step| step.or_when("when Multus is Ready again")));
     let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), "data.cni-exclusive", "true");
-    Ok(Finding { summary, remedy, ..finding }.evidence([seen]))
+    Ok(finding.explained(summary, remedy).evidence([seen]))
 }

@@ -51,5 +51,5 @@ pub(crate) fn despite_agent(facts: &Facts<'_>, node: &NodeRow, finding: Finding)
     .step(Mutation::Restart(Object::pod(&writer.ns, &writer.name)).into())
     .step(Command::reads("ls -l /etc/cni/net.d").on(&node.name))
     .step(restart_runtime(node).when("if the files are correct and the node stays NotReady"));
-    Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence))
+    Ok(finding.explained(summary, remedy).inferred().evidence(evidence))
 }

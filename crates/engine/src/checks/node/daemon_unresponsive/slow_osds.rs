@@ -1,5 +1,6 @@
 //! Findings about OSDs that are far slower than their peers.
 
+use crate::check::{Cause, Joint, Summary};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source};
 use crate::cure::ceph_commands::mark_out;
 use crate::facts::query::OsdLatency;
@@ -88,8 +89,11 @@ fn finding(cluster: &Cluster, &Outlier { id, latency, ops, throttling, reason }:
         Reason::Load => Remedy::proved(say!("find the volume that loads it")).step(own_command("top volumes")),
         Reason::Unknown => Remedy::proved(say!("check its disk and its CPU limit")).step(out),
     };
-    let summary =
-        if reason == Reason::Unknown { symptom } else { say!("{}, probably because {}", symptom, reason.text()) };
+    let summary = if reason == Reason::Unknown {
+        symptom.into()
+    } else {
+        Summary::from(symptom).with(Cause::Own(Joint::Probably, reason.text()))
+    };
     let object = ObjectRef::new(kinds::DEPLOYMENT, &cluster.ns, &format!("rook-ceph-osd-{id}"));
     let load = ops.map(|Compared { own, peers }| {
         Evidence::new(

@@ -42,5 +42,5 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     ))
     .step(Command::disrupts(format!("helm -n {ns} upgrade {name} rook-release/rook-ceph --version {chart} --reuse-values --set image.tag={chart}")).when("if no newer Rook has updated the cluster yet"));
     let told = Evidence::field(&object, format!("image, and label {CHART}"), format!("{tag}, {chart}"));
-    Ok(Finding { summary, remedy, ..finding }.evidence([told]))
+    Ok(finding.explained(summary, remedy).evidence([told]))
 }

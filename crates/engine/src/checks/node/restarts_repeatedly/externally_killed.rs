@@ -16,8 +16,6 @@ use crate::say;
 use crate::shell::Command;
 use crate::time::older;
 
-/// SIGKILL exit code.
-const KILLED: i32 = 137;
 const AT_ONCE: SignedDuration = SignedDuration::from_secs(3);
 const LATELY: SignedDuration = SignedDuration::from_hours(2);
 const NAMED: usize = 4;
@@ -26,7 +24,7 @@ const NAMED: usize = 4;
 fn killed_at(pod: &Pod) -> Option<Timestamp> {
     let ends = pod.status.container_statuses.iter().map(|status| {
         let end = status.last_state.terminated.as_ref()?;
-        end.finished_at.filter(|_| end.exit_code == KILLED && end.reason == "Error")
+        end.finished_at.filter(|_| end.got_sigkill() && end.reason == "Error")
     });
     let ends: Vec<Timestamp> = ends.collect::<Option<_>>()?;
     let (first, last) = (*ends.iter().min()?, *ends.iter().max()?);
@@ -61,10 +59,9 @@ pub(crate) fn found<'s>(
 fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Finding> {
     let times = pods.iter().flat_map(|(_, pod)| pod.statuses()).map(|status| status.restart_count).max()?;
     let summary = say!(
-        "entire pods on {} keep getting killed ({} times, exit status {}): when the node runs low on memory, those without memory requests go first, such as {}",
+        "entire pods on {} keep getting killed ({} times, exit status 137): when the node runs low on memory, those without memory requests go first, such as {}",
         node,
         times,
-        KILLED,
         listed(pods.iter().take(NAMED).map(|(row, _)| &row.name))
     );
 
@@ -76,7 +73,7 @@ fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Fi
     .step(edit_cluster(cluster));
     let ended = pods.iter().take(NAMED).map(|(_, pod)| {
         let object = ObjectRef::pod(pod);
-        Evidence::field(&object, "last state of all containers", format!("Error exit code {KILLED}")).at(killed_at(pod))
+        Evidence::field(&object, "last state of all containers", "Error exit code 137").at(killed_at(pod))
     });
     let objects: Vec<ObjectRef> = pods.iter().map(|(_, pod)| ObjectRef::pod(pod)).collect();
     Some(

@@ -1,11 +1,11 @@
 //! Modules of the mgr that the operator could not set up. It does so once in each reconcile, and not again when that ended.
 
+use crate::check::Summary;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::cluster::rook::failures::innermost;
 use crate::cluster::rook::operator::{OPERATOR, operator_object, restart};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine};
-use crate::lang::cause;
 use crate::say;
 use crate::state::State;
 
@@ -29,8 +29,10 @@ pub(crate) fn findings(facts: &Facts<'_>, pod: &PodRow, log: &Log) -> Result<Vec
     let ns = &pod.ns;
     let finding = |(module, line): (&str, &LogLine)| {
         let why = innermost(&line.text);
-        let summary =
-            say!("the operator could not set up mgr module {}, and does not retry on its own: {}", module, cause(&why));
+        let summary = Summary::quoting(
+            say!("the operator could not set up mgr module {}, and does not retry on its own", module),
+            &why,
+        );
         let remedy = Remedy::guided(say!(
             "fix the reported error. If it only timed out, restart the operator: it then sets up module {} again",
             module

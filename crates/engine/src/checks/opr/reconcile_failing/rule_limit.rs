@@ -37,13 +37,12 @@ pub(crate) fn explain(facts: &Facts<'_>, error: &str, finding: Finding) -> Resul
     let idle = |rule: &&CrushRule| !used.contains(&rule.rule_id) && Some(rule.rule_id) != first;
     let idle: Vec<&CrushRule> = rules.iter().filter(idle).collect();
     let cluster = facts.cluster()?;
-    let summary = say!(
-        "{}, because Ceph allows at most {} CRUSH rules and has {} now, {} of them unused by any pool",
-        finding.summary.clone(),
+    let summary = finding.summary.clone().because(say!(
+        "Ceph allows at most {} CRUSH rules and has {} now, {} of them unused by any pool",
         MOST,
         rules.len(),
         idle.len()
-    );
+    ));
     let remedy = Remedy::proved(say!(
         "delete CRUSH rules that no pool uses: Rook creates one per pool, and leaves it behind when the pool is deleted or switches rules. The operator then continues automatically"
     ));
@@ -51,5 +50,5 @@ pub(crate) fn explain(facts: &Facts<'_>, error: &str, finding: Finding) -> Resul
         remedy.step(ceph_call(Effect::Changes, cluster, &format!("osd crush rule rm {}", quoted(&rule.rule_name))))
     });
     let told = format!("{} rules; {} pools use {} of them", rules.len(), pools.len(), used.len());
-    Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([Evidence::ceph("osd crush rule dump", told)]))
+    Ok(finding.explained(summary, remedy).evidence([Evidence::ceph("osd crush rule dump", told)]))
 }

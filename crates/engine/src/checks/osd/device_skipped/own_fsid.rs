@@ -75,7 +75,7 @@ pub(crate) fn of_job(facts: &Facts<'_>, line: Option<&LogLine>, finding: Finding
     let Some(own) = of_ceph(facts)?.filter(|own| line.text.contains(&format!("cluster \"{own}\""))) else {
         return Ok(finding);
     };
-    Ok(Finding { summary: wrong(own), remedy: remedy(facts, own)?, ..finding })
+    Ok(finding.explained(wrong(own), remedy(facts, own)?))
 }
 
 pub(crate) fn wrong(own: &str) -> Text {

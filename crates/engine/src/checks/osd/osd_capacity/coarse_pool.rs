@@ -41,7 +41,8 @@ pub(crate) fn blamed(cluster: &Cluster, pool: &Pool, finding: Finding) -> Findin
     .step(set("pg_autoscale_mode", "on"))
     .step(set("bulk", "true"));
     let told = format!("{name}: pg_num {groups}, size {}, pg_autoscale_mode {}", pool.size, pool.pg_autoscale_mode);
-    Finding { summary, remedy, ..finding }
+    finding
+        .explained(summary, remedy)
         .at([Place::Pool(name.clone())])
         .evidence([Evidence::ceph("osd pool ls detail", told)])
 }

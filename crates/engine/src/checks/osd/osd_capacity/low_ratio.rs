@@ -47,7 +47,7 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
         }
     };
     let summary =
-        say!("{}, because {} is {} (default {})", finding.summary, raised.name, raised.shown(), raised.default);
+        finding.summary.clone().because(say!("{} is {} (default {})", raised.name, raised.shown(), raised.default));
     let cure = if low.iter().all(|it| value(it) == it.default) {
         say!("reset the thresholds to their defaults")
     } else {
@@ -62,7 +62,7 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
     });
     let remedy = remedy.steps(low.iter().map(reset));
     let values: Vec<String> = low.iter().map(|it| format!("{} {}", it.name, it.shown())).collect();
-    let mut finding = Finding { summary, remedy, has_reason: true, ..finding.clone() };
+    let mut finding = finding.clone().explained(summary, remedy);
     finding.evidence.insert(0, Evidence::ceph("osd dump", values.join(", ")));
     Ok(Some(finding))
 }

@@ -51,7 +51,8 @@ pub(crate) fn blamed(cluster: &Cluster, osds: &[&OsdUsage], finding: Finding) ->
         .iter()
         .take(SHOWN)
         .map(|osd| format!("osd.{}: weight {:.3}, size {:.3} TiB", osd.id, osd.crush_weight, osd.kb / TIB));
-    Finding { summary, remedy, ..finding }
+    finding
+        .explained(summary, remedy)
         .at(osds.iter().map(|osd| Place::daemon("osd", osd.id)))
         .evidence([Evidence::ceph("osd df", told.collect::<Vec<_>>().join("; "))])
 }

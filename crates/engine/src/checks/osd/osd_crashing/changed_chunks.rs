@@ -49,7 +49,7 @@ pub(crate) fn explain(facts: &Facts<'_>, ended: Evidence, finding: Finding) -> R
         }
         let asked = Evidence::field(&object, "erasureCoded", format!("dataChunks {data}, codingChunks {coding}"));
         let has = Evidence::ceph("osd pool ls detail", format!("{}: size {}", pool.pool_name, pool.size));
-        let finding = Finding { summary, remedy, ..finding }.lacks(Some(&[]));
+        let finding = finding.explained(summary, remedy).lacks(Some(&[]));
         return Ok(finding.at([Place::Pool(pool.pool_name.clone())]).evidence([ended, asked, has]));
     }
     Ok(finding)

@@ -39,7 +39,7 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         "{}. As all data has its replicas elsewhere, an OSD whose disk is gone can also be removed for good, along with its Deployment: drains then proceed. Rook 1.16.5 and later unblocks them automatically once all data is clean",
         finding.remedy.summary
     );
-    let remedy = Remedy { summary: way, fix: FixKind::Guided, ..finding.remedy };
+    let remedy = Remedy { summary: way, fix: FixKind::Guided, ..finding.remedy.clone() };
     let cluster = facts.cluster()?;
     let remedy = remedy
         .step(ceph_call(Effect::Reads, cluster, &format!("osd safe-to-destroy {osd}")))
@@ -47,5 +47,5 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     let told = closed.iter().take(3).map(|budget| {
         Evidence::field(&ObjectRef::of::<DisruptionBudget>(&budget.metadata), "status.disruptionsAllowed", 0)
     });
-    Ok(Finding { summary, remedy, ..finding }.evidence(told))
+    Ok(finding.explained(summary, remedy).evidence(told))
 }

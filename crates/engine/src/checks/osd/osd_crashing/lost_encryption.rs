@@ -31,7 +31,7 @@ pub(crate) fn explain(facts: &Facts<'_>, id: i64, pod: &Pod, finding: Finding) -
     .step(edit_cluster(facts.cluster()?));
     let seen = Evidence::field(&ObjectRef::of::<ReplicaSet>(&before.metadata), "spec.template", format!("had {OPENS}"));
     let gone = Evidence::field(&deployment(ns, id), "spec.template", format!("has no {OPENS}"));
-    Ok(Finding { summary, remedy, ..finding }.evidence([seen, gone]))
+    Ok(finding.explained(summary, remedy).evidence([seen, gone]))
 }
 
 /// The newest ReplicaSet that opened the disk, if this pod of a device set does not.

@@ -26,7 +26,7 @@ pub(crate) fn while_cordoned(finding: Finding, host: &str) -> Finding {
 /// The pods of a node that is not Ready keep their last status, so `Running` says nothing there.
 pub(crate) fn on_lost_node(finding: Finding, osds: &[&Lost<'_>], host: &str) -> Finding {
     let names = names(osds.iter().map(|osd| osd.id));
-    Finding { summary: say!("{} down on {}", names, host).with_headline(are_down(osds, &host)), ..finding }
+    Finding { summary: say!("{} down on {}", names, host).with_headline(are_down(osds, &host)).into(), ..finding }
 }
 
 fn are_down(osds: &[&Lost<'_>], host: &impl Told) -> Text {
@@ -107,13 +107,13 @@ pub(crate) fn scaled_down(facts: &Facts<'_>, osds: &[&Lost<'_>], finding: Findin
     let scaled: Vec<(&String, ScaledToZero<'_>)> = scaled.collect();
     let Some((_, first)) = scaled.first().filter(|_| scaled.len() == osds.len()) else { return Ok(finding) };
     let summary = match scaled.len() {
-        1 => say!("{}, because its Deployment is scaled to 0", finding.summary),
-        _ => say!("{}, because their Deployments are scaled to 0", finding.summary),
+        1 => say!("its Deployment is scaled to 0"),
+        _ => say!("their Deployments are scaled to 0"),
     };
-    let summary = first.attributed(facts, summary);
+    let summary = finding.summary.because(first.attributed(facts, summary));
     let scale = Command::of(scaled.iter().map(|(name, _)| Mutation::scale(ns, name, 1)));
     let remedy = Remedy::proved(say!("scale the OSD's Deployment back to one replica"))
         .step(scale.when("if no maintenance is going on"));
     let evidence = scaled.iter().map(|(_, it)| it.evidence.clone()).chain(finding.evidence).collect();
-    Ok(Finding { summary, remedy, evidence, has_reason: true, ..finding }.since(first.at))
+    Ok(Finding { summary, remedy, evidence, ..finding }.since(first.at))
 }

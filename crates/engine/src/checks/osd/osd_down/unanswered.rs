@@ -71,7 +71,7 @@ fn bound_to_ipv4(cluster: &Cluster, silent: &[i64], finding: Finding) -> Finding
     ))
     .step(patch_spec(cluster, json!({"network": {"ipFamily": "IPv6"}})))
     .step(restart_osds(cluster, silent.iter().copied()).when("when the operator has taken it up"));
-    Finding { summary, remedy, ..finding }
+    finding.explained(summary, remedy)
 }
 
 /// The peers that report these as unresponsive, and where.
@@ -114,7 +114,7 @@ fn unreached(
             .iter()
             .fold(remedy, |remedy, node| remedy.step(Command::reads(format!("ip -s link show{master}")).on(*node)));
         let remedy = remedy.step(restart.when("when the frames pass"));
-        return Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence));
+        return Ok(finding.explained(summary, remedy).inferred().evidence(evidence));
     }
     let remedy = Remedy::proved(say!(
         "open ports 6800 to 7568 in the firewall on {} to allow OSD traffic (firewalld: the ceph service). If they are open, large packets are being dropped along the path: set the pod network's MTU to a size that every link supports. \"kubectl rookdoctor probe\" shows which of the two it is. Then restart these OSDs",
@@ -126,7 +126,7 @@ fn unreached(
         remedy.step(open.when("if the node runs firewalld"))
     });
     let remedy = remedy.step(restart.when("when the storage network works"));
-    Ok(Finding { summary, remedy, ..finding }.inferred().evidence(evidence))
+    Ok(finding.explained(summary, remedy).inferred().evidence(evidence))
 }
 
 /// The first OSD's own message about being unreachable.

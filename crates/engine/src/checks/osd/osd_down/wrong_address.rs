@@ -104,7 +104,7 @@ pub(crate) fn explain(
     let seen = misled
         .iter()
         .map(|it| Evidence::ceph("osd dump", format!("osd.{} at {}, its node has {}", it.osd, it.known_as, it.node)));
-    Ok(Some(Finding { summary, remedy, ..finding.clone() }.evidence(seen)))
+    Ok(Some(finding.clone().explained(summary, remedy).evidence(seen)))
 }
 
 #[cfg(test)]

@@ -93,7 +93,7 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
         }
         _ => return Ok(finding),
     };
-    let summary = say!("{}; {}", finding.summary, cause);
+    let summary = finding.summary.because(cause);
     let evidence = [evidence].into_iter().chain(finding.evidence).collect();
-    Ok(Finding { summary, remedy, evidence, has_reason: true, ..finding })
+    Ok(Finding { summary, remedy, evidence, ..finding })
 }

@@ -24,7 +24,7 @@ pub(crate) fn explain(facts: &Facts<'_>, mut finding: Finding) -> Result<Finding
     finding
         .evidence
         .splice(..0, ids.iter().map(|id| Evidence::ceph("osd dump", format!("osd.{id} exists,new up_from 0"))));
-    Ok(Finding { summary, remedy, ..finding }.lacks(Some(&[])))
+    Ok(finding.explained(summary, remedy).lacks(Some(&[])))
 }
 
 /// Whether they have never been up, and every prepare job has finished without a trace of them or a disk that it skipped.

@@ -55,7 +55,7 @@ pub(crate) fn half_made(
         let status = pod.statuses().find(|status| status.name == CONTAINER);
         let end = status.and_then(|status| status.last_state.terminated.as_ref()).filter(|end| end.exit_code != 0);
         let Some(end) = end.filter(|_| begun.osd.is_none_or(|osd| !osds.contains(&osd))) else { continue };
-        let (object, was_killed) = (ObjectRef::pod(pod), end.reason == "OOMKilled");
+        let (object, was_killed) = (ObjectRef::pod(pod), end.is_oom_killed());
         let ended = format!("{} exit code {}", end.reason, end.exit_code);
         let ended = Evidence::field(&object, format!("last state of container {CONTAINER}"), ended).at(end.finished_at);
         let limit = pod.container(CONTAINER).and_then(|it| it.resources.limits.get("memory")).filter(|_| was_killed);
@@ -88,7 +88,7 @@ pub(crate) fn by_limit(cluster: &Cluster, object: &CephCluster, finding: Finding
         say!("remove the job's memory limit (spec.resources.prepareosd in the CephCluster). Then {}", remedy.summary);
     remedy.steps.insert(0, set_limit(cluster, None));
     let set = Evidence::field(&ObjectRef::cluster(cluster), "spec.resources.prepareosd.limits.memory", limit);
-    Finding { summary, remedy, ..finding }.inferred().evidence([set])
+    finding.explained(summary, remedy).inferred().evidence([set])
 }
 
 /// The contents that made the next run skip the disk, if any.

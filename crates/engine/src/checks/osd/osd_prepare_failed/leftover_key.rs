@@ -32,5 +32,6 @@ pub(crate) fn explain(facts: &Facts<'_>, error: Option<&LogLine>, finding: Findi
     .step(operator::restart(&cluster.operator_ns).after_that());
     let key = Evidence::ceph("auth ls", format!("{name}, which is not in the OSD map"));
     let (messages, state): (Vec<_>, Vec<_>) = finding.evidence.iter().cloned().partition(|it| it.source().is_log());
-    Ok(Finding { summary, remedy, evidence: [messages, vec![key], state].concat(), ..finding }.lacks(Some(&[])))
+    Ok(Finding { evidence: [messages, vec![key], state].concat(), ..finding.explained(summary, remedy) }
+        .lacks(Some(&[])))
 }

@@ -1,6 +1,7 @@
 //! Failure reports about OSDs that a monitor keeps after the OSDs are up again. Ceph counts them as slow ops for ever.
 
 use crate::action::{Mutation, Object};
+use crate::check::{Cause, Summary};
 use crate::check::{Evidence, Finding, Remedy, Source};
 use crate::cluster::mon::mons;
 use crate::facts::{Facts, Gap, MonPod, both, optional};
@@ -23,8 +24,9 @@ pub(crate) fn explain(facts: &Facts<'_>, id: &str, finding: Finding) -> Result<F
         return Ok(finding);
     };
     let summary = say!("the slow ops of mon.{} are old failure reports about OSDs that are up; no client waits", id);
+    let summary = Summary::from(summary).with(Cause::Stated);
     let restart = Mutation::Restart(Object::pod(&mon.pod.ns, &mon.pod.name));
     let remedy = Remedy::proved(say!("restart mon.{}, which drops them", id)).step(restart.into());
     let evidence = Evidence::new(Source::AdminSocket { daemon: &format!("mon.{id}") }, "ops", first);
-    Ok(Finding { summary, remedy, has_reason: true, ..finding }.evidence([evidence]))
+    Ok(finding.explained(summary, remedy).evidence([evidence]))
 }
