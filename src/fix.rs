@@ -13,6 +13,7 @@ pub(crate) mod gate;
 pub(crate) mod goal;
 pub mod hazard;
 pub mod journal;
+mod node_selection;
 pub mod object;
 pub mod obstacle;
 pub(crate) mod outlook;

@@ -68,9 +68,7 @@ impl Manual {
             }
             () if has(|it| it.hazard() == Some(Hazard::LoseData)) => Self::LosesData,
             () if has(|it| it.runs_on != RunsOn::Workstation) => Self::OnHost,
-            () if finding.evidence.iter().any(|it| it.field.ends_with("Ref") || it.field.ends_with("secret-name")) => {
-                Self::SecretValue
-            }
+            () if finding.objects.first().is_some_and(|it| it.kind == "Secret") => Self::SecretValue,
             () => Self::Forbidden,
         }
     }

@@ -59,17 +59,23 @@ pub(super) fn review(
     if let Some(why) = super::scheduling::review(facts, &mut plan)? {
         return Ok(Proposal::refused(why));
     }
+    if let Some(why) = super::node_selection::review(facts, &mut plan)? {
+        return Ok(Proposal::refused(why));
+    }
     // The user may have given the values, or chosen a step that is refused.
     for precondition in steps.iter().filter_map(|it| action::preconditions(&it.command)).flatten() {
         let harm = match precondition {
-            Precondition::HasRebooted(_) => Harm::Unfence,
-            Precondition::IsAbovePoolUse { .. } => Harm::StopIo,
+            Precondition::HasRebooted(_) => Some(Harm::Unfence),
+            Precondition::IsAbovePoolUse { .. } => Some(Harm::StopIo),
+            Precondition::HasNoData(_) => None,
             _ => continue,
         };
-        match optional(holds(facts, &precondition))?.flatten() {
-            Some(true) => {}
-            Some(false) => return Ok(Proposal::refused(precondition.harm())),
-            None => plan.add_harm(harm, say!("it cannot be ruled out that {}", precondition.harm())),
+        let unknown = say!("it cannot be ruled out that {}", precondition.harm());
+        match (optional(holds(facts, &precondition))?.flatten(), harm) {
+            (Some(true), _) => {}
+            (Some(false), _) => return Ok(Proposal::refused(precondition.harm())),
+            (None, Some(harm)) => plan.add_harm(harm, unknown),
+            (None, None) => return Ok(Proposal::refused(unknown)),
         }
     }
     if let Some(recorded) = choice.restores() {

@@ -488,9 +488,13 @@ impl Finding {
     pub fn denies(self, state: State) -> Self {
         Self { denies: Some(state), ..self }
     }
-    /// With a closer look's account of it, and the remedy for that.
+    /// With a closer look's account of it, and the remedy for that. A cause that was found stays found.
     pub fn explained(self, summary: impl Into<Summary>, remedy: Remedy) -> Self {
-        Self { summary: summary.into(), remedy, ..self }
+        let mut summary = summary.into();
+        if summary.cause == Cause::Unstated && self.summary.cause.is_found() {
+            summary.cause = Cause::Stated;
+        }
+        Self { summary, remedy, ..self }
     }
     /// For a known reason: only findings that violate these states can cause it. With no states, it is its own cause.
     pub fn lacks(self, states: Option<&[State]>) -> Self {

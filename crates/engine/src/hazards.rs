@@ -2,6 +2,9 @@
 //!
 //! Where the current value is not at hand, the action keeps its hazard.
 
+mod selection;
+
+pub use selection::selected_disks;
 use serde_json::{Value, json};
 
 use crate::action::{Mutation, Object};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::capacity::{is_above_osd_use, is_above_pool_use, keeps_backfill};
+use super::capacity::{has_no_data, is_above_osd_use, is_above_pool_use, keeps_backfill};
 use super::fencing::has_rebooted;
 use super::mounts::{self, Mounts};
 use super::reconcile::{mons_are_known, operator_can_start};
@@ -124,6 +124,7 @@ pub fn holds(facts: &Facts<'_>, precondition: &Precondition) -> Result<Option<bo
         Precondition::IsAboveOsdUse(ratio) => is_above_osd_use(facts, ratio),
         Precondition::KeepsBackfill(ratio) => keeps_backfill(facts, ratio),
         Precondition::IsAbovePoolUse { pool, field, quota } => is_above_pool_use(facts, pool, field, quota),
+        Precondition::HasNoData(owner) => has_no_data(facts, owner),
         Precondition::DataFits(movements) => Ok(movement::forecast(facts, movements)?.fits()),
         Precondition::HasNoDiskErrors(osd) => {
             let failing = failing_disks(facts.ceph_health()?);

@@ -132,7 +132,9 @@ impl Culprit {
             _ => self.name(),
         };
         if !finding.summary.sentence().quotes(&value) {
-            finding.summary = finding.summary.extended(|it| say!("{}; {}", it, self.cause()));
+            // The message has said that it is missing.
+            let setting = if self.flaw == Flaw::Missing { say!("{} is {}", self.field, value) } else { self.cause() };
+            finding.summary = finding.summary.extended(|it| say!("{}; {}", it, setting));
         }
         finding.evidence([self.evidence()])
     }

@@ -24,6 +24,8 @@ pub enum Class {
     Count,
     /// It decides what can fail together, or who has access. Any change has the hazard of its safeguard.
     Guarded,
+    /// It decides on which nodes Rook turns blank disks into OSDs.
+    NodeSelection,
     /// Only the image that runs may be restored: any other is an upgrade.
     CephImage,
     /// A mark that stops Rook, or overrides a field. It may only be removed.
@@ -43,6 +45,8 @@ pub(super) enum Reach {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Use {
     Always,
+    /// To restore a recorded value, or after a person has picked the value and read the plan.
+    Asked,
     /// Only to restore a recorded value.
     Rollback,
     /// An exception to a later row.
@@ -130,21 +134,24 @@ pub(super) const TABLE: &[Row] = &[
     (CLUSTER, Rollback, Setting, CephDaemons, &["spec annotations", "spec labels", "spec cephVersion imagePullPolicy"]),
     (CLUSTER, Rollback, Setting, Nothing, &["spec cephConfig * *", "spec csi cephfs", "spec dashboard urlPrefix"]),
     (CLUSTER, Always, Setting, Nothing, &["spec storage *ullRatio"]),
+    (CLUSTER, Asked, NodeSelection, Nothing, &["spec storage useAllNodes", "spec storage nodes * name"]),
 
     (POOL, Always, Count, Data, &["spec replicated size", "spec parameters min_size"]),
     (POOL, Always, Guarded, Data, &["spec failureDomain"]),
     (POOL, Always, Setting, Data, &["spec enableCrushUpdates", "spec quotas", "spec application", "spec parameters pg_autoscale_mode"]),
-    (POOL, Rollback, Setting, Data, &["spec deviceClass", "spec crushRoot", "spec parameters compression_*"]),
+    (POOL, Asked, Setting, Data, &["spec deviceClass"]),
+    (POOL, Rollback, Setting, Data, &["spec crushRoot", "spec parameters compression_*"]),
     (FS_OR_STORE, Always, Count, Data, &["spec *Pool replicated size", "spec *Pool parameters min_size"]),
     (FS_OR_STORE, Always, Guarded, Data, &["spec *Pool failureDomain"]),
     (FS_OR_STORE, Always, Setting, Data, &["spec *Pool enableCrushUpdates"]),
     (FS_OR_STORE, Always, Setting, CephDaemons, &["spec * placement", "spec * priorityClassName"]),
     (FS_OR_STORE, Always, Rollout, CephDaemons, &["spec * resources"]),
     (FS_OR_STORE, Rollback, Setting, CephDaemons, &["spec * annotations", "spec * labels"]),
-    (FS_OR_STORE, Rollback, Setting, Data, &["spec *Pool deviceClass", "spec *Pool quotas"]),
+    (FS_OR_STORE, Asked, Setting, Data, &["spec *Pool deviceClass", "spec dataPools * deviceClass"]),
+    (FS_OR_STORE, Rollback, Setting, Data, &["spec *Pool quotas"]),
     (FS, Always, Setting, CephDaemons, &["spec metadataServer *Probe"]),
     (FS, Rollback, Setting, CephDaemons, &["spec metadataServer active*"]),
-    (FS, Rollback, Setting, Data, &["spec dataPools * deviceClass", "spec dataPools * quotas"]),
+    (FS, Rollback, Setting, Data, &["spec dataPools * quotas"]),
     (STORE, Always, Setting, CephDaemons, &["spec gateway port", "spec gateway securePort", "spec gateway instances", "spec healthCheck"]),
     (STORE, Rollback, Setting, CephDaemons, &["spec gateway *Ref", "spec gateway rgwCommandFlags", "spec gateway hostNetwork", "spec hosting", "spec protocols"]),
 ];
@@ -171,7 +178,8 @@ pub fn class(kind: &Kind, path: &[String], after: &Value, is_rollback: bool) -> 
         (_, Rollback) => {
             is_rollback || matches!(path, [_, config, _, it] if config == "cephConfig" && is_listed_option(it))
         }
-        (_, used) => *used == Always,
+        (NodeSelection, _) => !after.is_null(),
+        (_, used) => *used != Never,
     };
     is_allowed.then_some(*class)
 }
@@ -183,9 +191,15 @@ pub fn hazard(kind: &Kind, name: &str, path: &[String], before: Option<&Value>, 
             let is_lower = count(after) < before.map_or(Some(1), count);
             (is_lower && name != OPERATOR).then_some(Hazard::LowerRedundancy)
         }
+        Some(NodeSelection) if before != Some(after) => Some(Hazard::NewOsds),
         Some(Guarded) if before != Some(after) => Safeguard::at(path).map(|it| it.hazard),
         _ => of_field(path, before, after),
     }
+}
+
+/// Whether a person must pick the value of this field.
+pub(super) fn is_asked(kind: &Kind, path: &[String]) -> bool {
+    row(kind, path).is_some_and(|(_, used, ..)| *used == Asked)
 }
 
 pub(super) fn reach(kind: &Kind, path: &[String]) -> Option<Reach> {

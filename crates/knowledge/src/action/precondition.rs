@@ -90,6 +90,8 @@ pub enum Precondition {
         field: String,
         quota: String,
     },
+    /// The pools of this CephBlockPool, CephFilesystem or CephObjectStore are empty, or do not exist.
+    HasNoData(Object),
     /// After these changes the data has a place under each pool's CRUSH rule, and no OSD that gets some is nearly full.
     DataFits(Vec<Movement>),
 }
@@ -169,6 +171,7 @@ impl Precondition {
             Self::IsFreeOsdId(osd) => say!("if osd.{} is not in the OSD map, and has no Deployment", osd),
             Self::IsAboveOsdUse(ratio) | Self::KeepsBackfill(ratio) => say!("if every OSD is less full than {}", ratio),
             Self::IsAbovePoolUse { pool, .. } => say!("if the new quota is above what {} holds", pool),
+            Self::HasNoData(owner) => say!("if the pools of {} are empty", owner.name),
             Self::DataFits(_) => say!("if the data fits on the OSDs that its CRUSH rule allows"),
         }
     }
@@ -228,6 +231,7 @@ impl Precondition {
             Self::IsAbovePoolUse { pool, quota, .. } => {
                 say!("{} has reached {} already, and would refuse writes", pool, quota)
             }
+            Self::HasNoData(owner) => say!("all data of {} would move to other OSDs", owner.name),
             Self::DataFits(_) => say!("the data does not fit on the OSDs that its CRUSH rule allows"),
         }
     }
@@ -248,6 +252,7 @@ impl Precondition {
                 | IsUnbound(_)
                 | HasRebooted(_)
                 | IsAbovePoolUse { .. }
+                | HasNoData(_)
                 | DataFits(_)
         )
     }

@@ -1,3 +1,5 @@
+mod rooks_secrets;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
@@ -67,6 +69,8 @@ enum Flaw {
 struct Complaint<'s> {
     message: Evidence,
     since: Option<Timestamp>,
+    /// A PV names the Secret, and keeps that name whatever becomes of its class.
+    is_of_mount: bool,
     /// The namespace and name of the PVC or pod.
     waiting: (&'s str, &'s str),
     class: &'s StorageClass,
@@ -143,7 +147,7 @@ fn logged<'s>(facts: &Facts<'s>, pvc: &'s Claim, class: &'s StorageClass) -> Res
         is_current && line.text.split_once(&error).is_some_and(|(_, rest)| rest.contains("\" not found"))
     })?;
     let (waiting, secret) = ((&*pvc.metadata.namespace, &*pvc.metadata.name), (ns.to_owned(), name.to_owned()));
-    Ok(line.map(|message| Complaint { message, since, waiting, class, flaw: Flaw::Absent, secret }))
+    Ok(line.map(|message| Complaint { message, since, is_of_mount: false, waiting, class, flaw: Flaw::Absent, secret }))
 }
 
 fn of_another_driver(facts: &Facts<'_>, class: &StorageClass) -> Result<Option<Finding>, Gap> {
@@ -179,7 +183,8 @@ fn complaint<'s>(event: &'s Event, class: &'s StorageClass) -> Option<Complaint<
     let ns = key.map(|key| format!("{}-namespace", key.trim_end_matches("-name")));
     let ns = ns.and_then(|key| class.parameters.get(&key)).cloned().unwrap_or_default();
     let (message, secret) = (Evidence::event(event), (ns, name.to_owned()));
-    Some(Complaint { message, since: event.first_seen(), waiting: subject(event), class, flaw, secret })
+    let is_of_mount = event.involved_object.kind == "Pod";
+    Some(Complaint { message, since: event.first_seen(), is_of_mount, waiting: subject(event), class, flaw, secret })
 }
 
 pub(crate) fn parameter<'c>(class: &'c StorageClass, key: &str) -> &'c str {
@@ -300,6 +305,7 @@ fn finding(
             "create {} with the keys of a Ceph user for CSI, or recreate the StorageClass with an existing Secret",
             object
         ))
+        .steps(rooks_secrets::steps(group, (namespace, name), cluster))
         .step(Command::changes(write).when("with the Ceph user, without client., and its key"))
     };
     let newest = group.iter().max_by_key(|complaint| complaint.message.at)?;

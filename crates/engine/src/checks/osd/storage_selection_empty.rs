@@ -2,18 +2,22 @@ pub(crate) mod node_names;
 
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
 use super::osd_prepare_failed::prepare_jobs::{is_wanted, short};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::ceph::is_new;
 use crate::cluster::osd::prepare_log::{PrepareLog, Verdict, parse, quote};
 use crate::cluster::osd::{OsdPods, by_osd, deployed};
-use crate::cure::commands::edit_cluster;
+use crate::cure::commands::{edit_cluster, patch_spec};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, both};
+use crate::hazards::takes_blank_disks;
 use crate::lang::listed;
 use crate::objects::rook::Storage;
 use crate::say;
+use crate::shell::Command;
 
 check! {
     /// # What it finds
@@ -54,9 +58,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ((object, prepare), osds) = both(both(facts.ceph_cluster(), facts.prepare_pods()), facts.osd_pods())?;
     let storage = &object.spec.storage;
     let present = by_osd(osds);
-    let mut findings: Vec<Finding> = ignored_nodes(cluster, storage).into_iter().collect();
+    let mut findings: Vec<Finding> = ignored_nodes(cluster, storage, &present).into_iter().collect();
     if selects_nothing(storage) && present.is_empty() && deployed(facts.daemon_deployments()?).is_empty() {
-        findings.push(nothing_selected(cluster, is_new(object, facts.now())));
+        findings.push(nothing_selected(cluster, storage, is_new(object, facts.now())));
     }
     let (unknown_nodes, gaps) = node_names::unknown(facts, storage, prepare, &present)?;
     findings.extend(node_names::finding(cluster, storage, &unknown_nodes, present.is_empty()));
@@ -73,7 +77,7 @@ fn is_ignored(storage: &Storage) -> bool {
 }
 
 /// A list that has no effect. One that selects devices shows that others were not meant.
-fn ignored_nodes(cluster: &Cluster, storage: &Storage) -> Option<Finding> {
+fn ignored_nodes(cluster: &Cluster, storage: &Storage, present: &BTreeMap<i64, OsdPods<'_>>) -> Option<Finding> {
     if !storage.use_all_nodes || storage.nodes.is_empty() {
         return None;
     }
@@ -81,8 +85,15 @@ fn ignored_nodes(cluster: &Cluster, storage: &Storage) -> Option<Finding> {
     let names = storage.nodes.iter().map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ");
     let object = ObjectRef::cluster(cluster);
     let summary = say!("spec.storage.nodes is ignored, as useAllNodes is true: {}", names);
-    let remedy = Remedy::proved(say!("set useAllNodes to false, so that the list takes effect; or remove the list, and select disks on all nodes with deviceFilter or devicePathFilter. Rook takes every empty disk that matches, so check what else does"))
-        .step(edit_cluster(cluster));
+    let remedy = Remedy::proved(say!(
+        "set useAllNodes to false, so that the list takes effect; or remove the list, and select disks on all nodes with deviceFilter or devicePathFilter. Rook takes every empty disk that matches, so check what else does"
+    ));
+    // Rook no longer updates the OSDs of a node that is not listed.
+    let is_listed = |osd: &OsdPods<'_>| storage.nodes.iter().any(|node| osd.node() == Some(&node.name));
+    let remedy = remedy.step(match is_ignored(storage) && present.values().all(is_listed) {
+        true => use_all_nodes(cluster, false).when("to use only the listed nodes").named("use-listed-nodes"),
+        false => edit_cluster(cluster),
+    });
     let evidence = Evidence::field(&object, "spec.storage", format!("useAllNodes: true, nodes: {names}"));
     Some(Finding::new(severity, object, summary, remedy).detail("useAllNodes").evidence([evidence]))
 }
@@ -92,12 +103,20 @@ fn selects_nothing(storage: &Storage) -> bool {
     !storage.use_all_nodes && storage.nodes.is_empty() && !pvcs
 }
 
-fn nothing_selected(cluster: &Cluster, is_young: bool) -> Finding {
+fn use_all_nodes(cluster: &Cluster, is_set: bool) -> Command {
+    patch_spec(cluster, json!({"storage": {"useAllNodes": is_set}}))
+}
+
+fn nothing_selected(cluster: &Cluster, storage: &Storage, is_young: bool) -> Finding {
     let object = ObjectRef::cluster(cluster);
     let severity = if is_young { Severity::Warning } else { Severity::Critical };
     let summary = say!("spec.storage selects nothing: no nodes, no device sets, and useAllNodes is false");
-    let remedy =
-        Remedy::guided(say!("list nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster));
+    let remedy = if takes_blank_disks(storage) || !storage.devices.is_empty() {
+        Remedy::proved(say!("set useAllNodes to true, or list the nodes in spec.storage. Rook takes every empty disk that matches, so check what else does"))
+            .step(use_all_nodes(cluster, true).when("to use the matching disks of all nodes").named("use-all-nodes"))
+    } else {
+        Remedy::guided(say!("list nodes and devices, or device sets, in spec.storage")).step(edit_cluster(cluster))
+    };
     let evidence = Evidence::field(&object, "spec.storage", "useAllNodes: false, no nodes, no storageClassDeviceSets");
     Finding::new(severity, object, summary, remedy).detail("nothing").evidence([evidence])
 }

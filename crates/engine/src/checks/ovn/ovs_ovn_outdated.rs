@@ -85,7 +85,8 @@ fn finding(set: &DaemonSet, pods: &[Pod]) -> Option<Finding> {
         node
     ))
     .step(Command::from(Mutation::Restart(Object::pod(ns, &first.metadata.name))).when("if ovn-central is Ready on the new version, and the node can pull that image"))
-    .step(wait(ns, app_of(set).unwrap_or(OVS), node));
+    .step(wait(ns, app_of(set).unwrap_or(OVS), node))
+.by_hand(say!("the new pod runs another version, which is an upgrade"));
     let severity = if minor(&has) == minor(&wants) { Severity::Info } else { Severity::Warning };
     let evidence =
         old.iter().take(2).map(|pod| Evidence::field(&ObjectRef::pod(pod), "spec.containers[0].image", image(pod)));

@@ -60,7 +60,8 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
     let mut is_applied = true;
     for (path, after) in &fields {
         fields::class(&object.kind, path, after, is_rollback)?;
-        is_applied &= is_applied_to(object, path, is_rollback)?;
+        is_applied &=
+            is_applied_to(object, path, is_rollback)? && (is_rollback || !fields::is_asked(&object.kind, path));
         if object.kind == Kind::NetworkAttachment && has_bad_range_end(after) {
             return None;
         }
@@ -93,10 +94,7 @@ fn terms(write: &Mutation, is_rollback: bool) -> Option<Terms> {
             .requiring(write.starts_operator().then_some(Precondition::OperatorHasCrds))
             .requiring(fields.iter().filter_map(|(path, after)| of_capacity_limit(object, path, after)))
             .requiring(
-                fields
-                    .iter()
-                    .filter(|_| !is_rollback)
-                    .filter_map(|(path, after)| of_shared_setting(object, path, after)),
+                fields.iter().filter(|_| !is_rollback).filter_map(|(path, after)| of_new_value(object, path, after)),
             ),
     )
 }
@@ -115,14 +113,15 @@ fn of_capacity_limit(object: &Object, path: &[String], after: &Value) -> Option<
     }
 }
 
-/// A setting that several nodes, gateways or clusters share may be right for the others.
-fn of_shared_setting(object: &Object, path: &[String], after: &Value) -> Option<Precondition> {
+/// A setting that several nodes, gateways or clusters share may be right for the others. Another device class moves all data.
+fn of_new_value(object: &Object, path: &[String], after: &Value) -> Option<Precondition> {
     match Vec::from_iter(path.iter().map(String::as_str))[..] {
         ["data", "ROOK_CSI_KUBELET_DIR_PATH"] | ["spec", .., "nodePlugin", "kubeletDirPath"] => Some(
             after.as_str().map_or(Precondition::NoDriverIsRegistered, |it| Precondition::IsKubeletDirectory(it.into())),
         ),
         ["data", "ROOK_CURRENT_NAMESPACE_ONLY"] if after != "true" => Some(Precondition::IsOnlyOperator),
         ["data", key] if key.ends_with("_IMAGE") => Some(Precondition::UsesPublicImages),
+        ["spec", .., "deviceClass"] => Some(Precondition::HasNoData(object.clone())),
         ["spec", "gateway", "port" | "securePort"] => Some(Precondition::NoGatewayServes(object.clone())),
         _ => None,
     }

@@ -25,9 +25,10 @@ fn source<'s>(facts: &Facts<'s>, pvc: &Claim) -> Result<Option<&'s Claim>, Gap> 
 /// The error of the snapshot is that of the PVC, and comes first, so that it is the one that is read on from.
 fn of_failed(snapshot: &VolumeSnapshot, mut finding: Finding) -> Finding {
     let object = ObjectRef::of::<VolumeSnapshot>(&snapshot.metadata);
-    let summary = say!("{}: its VolumeSnapshot {} is not ready", finding.summary, &snapshot.metadata.name);
+    finding.summary =
+        finding.summary.extended(|it| say!("{}: its VolumeSnapshot {} is not ready", it, &snapshot.metadata.name));
     finding.evidence = vec![Evidence::field(&object, "status.error.message", snapshot.error())];
-    Finding { summary: summary.into(), ..finding }
+    finding
 }
 
 /// Quotes why the PVC's source snapshot is not ready, or names both filesystems if it requests a clone across them.

@@ -2,17 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::json;
+
+use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::osd::osd_prepare_failed::prepare_jobs::is_of;
 use crate::cluster::osd::OsdPods;
 use crate::cluster::rook::operator::OPERATOR_CONFIG;
-use crate::cure::commands::edit_cluster;
+use crate::cure::commands::{cluster_object, edit_cluster};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Cluster, Fact, Facts, Gap, Select, Settled, Unknown, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{ConfigMap, Node};
 use crate::objects::rook::Storage;
+use crate::operation::Edit;
 use crate::say;
+use crate::shell::Command;
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 const CUSTOM: &str = "ROOK_CUSTOM_HOSTNAME_LABEL";
@@ -90,10 +95,27 @@ pub(crate) fn finding(
     let meant = meant.collect::<Vec<_>>().join(", ");
     let label = if meant.is_empty() { HOSTNAME.to_owned() } else { format!("{HOSTNAME} ({meant})") };
     let remedy = say!("use the name from the node's {} label, or remove the nodes that are gone", label);
+    let step = renamed(cluster, storage, unknown).unwrap_or_else(|| edit_cluster(cluster));
     let object = ObjectRef::cluster(cluster);
-    let finding = Finding::new(severity, object.clone(), summary, Remedy::guided(remedy).step(edit_cluster(cluster)));
+    let finding = Finding::new(severity, object.clone(), summary, Remedy::guided(remedy).step(step));
     let evidence = unknown.iter().map(|node| Evidence::field(&object, "spec.storage.nodes", node.name));
     Some(finding.detail("nodes").at(unknown.iter().map(|node| Place::node(node.name))).evidence(evidence))
+}
+
+/// `None` unless each name has a node of its own that was probably meant.
+fn renamed(cluster: &Cluster, storage: &Storage, unknown: &[UnknownNode<'_>]) -> Option<Command> {
+    let (mut patch, mut names) = (Vec::new(), Vec::new());
+    for UnknownNode { name, meant } in unknown {
+        let meant = meant.as_deref().filter(|it| !names.contains(it))?;
+        let path = format!("/spec/storage/nodes/{}/name", storage.nodes.iter().position(|it| it.name == *name)?);
+        patch.extend([
+            json!({"op": "test", "path": path, "value": name}),
+            json!({"op": "replace", "path": path, "value": meant}),
+        ]);
+        names.push(meant);
+    }
+    let step = Command::from(Mutation::Edit(cluster_object(cluster), Edit::JsonPatch(patch.into())));
+    Some(step.when(format!("to use {}", names.join(", "))).named(format!("use-{}", names.join("-"))))
 }
 
 #[cfg(test)]
