@@ -55,7 +55,8 @@ impl Obstacle {
 
     /// For a finding whose steps `fix` cannot apply.
     pub fn of(finding: &Finding) -> Self {
-        finding.remedy.obstacle.clone().map_or_else(|| Self::Steps(Manual::of(finding)), Self::Refused)
+        let why = finding.remedy.obstacle.clone().or_else(|| finding.remedy.withheld.clone());
+        why.map_or_else(|| Self::Steps(Manual::of(finding)), Self::Refused)
     }
 }
 

@@ -15,6 +15,7 @@ mod lifecycle;
 pub mod net;
 pub mod opr;
 mod ovn;
+mod picked;
 mod planted;
 mod pods;
 mod procedures;

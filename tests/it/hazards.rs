@@ -46,7 +46,7 @@ fn case(hazard: Accept) -> (Tree, &'static str) {
         Accept::OverrideSetting => (tree("OPR018-misspelt-option"), "OPR018"),
         Accept::LowerRedundancy => (tree("CEPH006-min-size-is-size"), "CEPH006"),
         Accept::LoosenSecurity => (capture("pod-security"), "NODE013"),
-        Accept::Unfence => (tree("CSI013-range-left-from-a-fencing"), "CSI013 --set choice=1"),
+        Accept::Unfence => (tree("CSI013-range-left-from-a-fencing"), "CSI013 --set choice=osd-blocklist-range-rm"),
         Accept::NewOsds => (with_blank_disk("OPR005-reconcile-stalled"), "OPR005"),
         Accept::Irreversible => (tree("CEPH013-old-crash"), "CEPH013"),
         Accept::LoggedValue => (capture("helm-mgr-affinity"), "NODE008"),

@@ -180,7 +180,9 @@ fn encrypted_disk_is_closed_before_its_osd_is_purged() {
 #[test]
 fn without_a_quorum_the_mons_are_patched_before_the_cluster() {
     let fixture = Fixture::serve(capture("taint-keeps-two-mons-off"));
-    let plan = fixture.run("fix MON006/Deployment/rook-ceph/rook-ceph-mon-a --set choice=2 --dry-run -o json").json();
+    let plan = fixture
+        .run("fix MON006/Deployment/rook-ceph/rook-ceph-mon-a --set choice=set-tolerations --dry-run -o json")
+        .json();
     let steps = plan["steps"].as_array().unwrap().iter().map(|it| it["object"]["name"].as_str().unwrap_or("wait"));
     assert_eq!(Vec::from_iter(steps), ["rook-ceph-mon-a", "rook-ceph-mon-b", "wait", "rook-ceph"]);
 }

@@ -113,7 +113,9 @@ fn small_full_osd_needs_capacity_and_gets_no_reweight() {
 
 #[test]
 fn fix_plans_a_reweight_only_if_it_is_known_to_fit() {
-    let kind = |tree| Fixture::serve(tree).run("fix OSD018 --set choice=1 --dry-run -o json").json()["kind"].clone();
+    let kind = |tree| {
+        Fixture::serve(tree).run("fix OSD018 --set choice=osd-crush-reweight --dry-run -o json").json()["kind"].clone()
+    };
     let tree = tree("OSD018-weight-of-zero");
     assert_ne!(kind(without_ceph_maps(&tree)), "Plan");
     assert_eq!(kind(tree), "Plan");

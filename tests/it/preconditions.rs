@@ -81,7 +81,7 @@ fn fix_does_not_unblock_a_node_that_has_not_rebooted() {
     let fix = |name| {
         let entry = json!({"/blocklist": {"10.64.12.13:0/0": "2029-07-09T08:00:00.0+0000"}});
         let fixture = Fixture::serve(after(tree(name), json!([{"answer": {"to": "osd dump", "set": entry}}])));
-        fixture.run("fix CSI013 --set choice=1 --dry-run -o json")
+        fixture.run("fix CSI013 --set choice=osd-blocklist-range-rm --dry-run -o json")
     };
     let refused = fix("NODE011-out-of-service-without-reboot");
     assert!(refused.json()["kind"] != "Plan" && refused.says("power cycle"), "{refused:?}");
@@ -146,8 +146,10 @@ fn plan_raises_the_full_ratio_and_does_not_lower_it() {
         let document = fixture.run(&format!("fix OSD008 --set choice={choice} --dry-run -o json")).json();
         if document["kind"] == "Plan" { document["steps"].to_string() } else { String::new() }
     };
-    assert!(steps("1").contains("set-full-ratio 0.965"), "{}", steps("1"));
-    assert!(!steps("1,2").contains("run ceph osd set-full-ratio 0.95"), "{}", steps("1,2"));
+    let raise = "osd-set-full-ratio-0.965";
+    let both = format!("{raise},osd-set-full-ratio-0.95");
+    assert!(steps(raise).contains("set-full-ratio 0.965"), "{}", steps(raise));
+    assert!(!steps(&both).contains("run ceph osd set-full-ratio 0.95"), "{}", steps(&both));
 }
 
 /// A cluster with one OBC, under a Rook that manages the policies of buckets.

@@ -212,7 +212,7 @@ fn every_wrong_reference_has_a_plan_that_needs_consent() {
     assert_all(|cell| {
         let diagnosis = support::run(&support::bundle(cell.broken()));
         let Some((root, number)) = cell.fix(&diagnosis) else { return Some("no fix".to_owned()) };
-        let proposal = Fixture::serve(cell.broken()).proposals(&format!("{} --set choice={number}", root.id)).remove(0);
+        let proposal = Fixture::serve(cell.broken()).proposals(&support::choosing(root, number)).remove(0);
         let needs_consent = proposal["hazards"].as_array().is_some_and(|it| !it.is_empty());
         (proposal["kind"] != "Plan" || !needs_consent)
             .then(|| format!("{} {}", proposal["kind"], proposal["whyByHand"]))
@@ -258,7 +258,7 @@ fn obc_that_the_operator_takes_up_after_the_plan_is_not_deleted() {
     fixture.double.on("POST /apis/coordination.k8s.io/v1/namespaces/rook-ceph/leases*", |cluster| {
         cluster.edit("apps", "objectbucketclaims", "new", |it| it["status"]["phase"] = "Pending".into());
     });
-    let ran = fixture.run("fix CEPH018 --yes --set choice=1 --set accept=unattended");
+    let ran = fixture.run("fix CEPH018 --yes --set choice=use-rook-ceph-delete-bucket --set accept=unattended");
     assert!(ran.code == Some(4) && ran.says("no longer the Pending OBC"), "{ran:?}");
     assert_eq!(fixture.double.object("apps", "objectbucketclaims", "new").unwrap()["status"]["phase"], "Pending");
 }

@@ -4,6 +4,7 @@ use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rookdoctor::check::FixKind;
+use rookdoctor::check::Summary;
 use rookdoctor::checks;
 use rookdoctor::diagnosis::{Placed, Status};
 use rookdoctor::facts::Row;
@@ -303,4 +304,26 @@ fn areas_import_in_one_direction() {
         );
     }
     assert!(upward.is_empty(), "move what they share to cluster, cure or findings: {upward:#?}");
+}
+
+#[test]
+fn summary_gives_its_cause_once() {
+    for (name, diagnosis) in DIAGNOSES.iter() {
+        for Summary { symptom, cause, .. } in diagnosis.findings.iter().map(|it| &it.finding.summary) {
+            let Some((_, cause)) = cause.clause() else { continue };
+            let (symptom, cause) = (symptom.english(), cause.english());
+            assert!(!symptom.contains("probably because") && !symptom.contains(&cause), "{name}: {symptom} / {cause}");
+        }
+    }
+}
+
+#[test]
+fn right_value_of_a_culprit_needs_no_editor() {
+    for (name, diagnosis) in DIAGNOSES.iter() {
+        for remedy in diagnosis.findings.iter().map(|it| &it.finding.remedy) {
+            let Some(culprit) = remedy.culprit.as_ref().filter(|it| !it.fits.is_empty()) else { continue };
+            let edits_it = remedy.steps.iter().filter_map(|it| it.edited()).any(|it| it.name == culprit.object.name);
+            assert!(!edits_it, "{name}: {}", culprit.field);
+        }
+    }
 }

@@ -111,3 +111,9 @@ pub fn in_every_format(line: &str) -> Vec<String> {
     assert!(!valid.is_empty(), "{line}");
     valid
 }
+
+/// The arguments of `fix` that take a step of a finding, by its number.
+pub fn choosing(placed: &rookdoctor::diagnosis::Placed, number: usize) -> String {
+    let choice = placed.finding.remedy.steps[number - 1].choice();
+    choice.map_or_else(|| placed.id.clone(), |it| format!("{} --set choice={it}", placed.id))
+}

@@ -344,7 +344,7 @@ fn every_cell_has_a_plan_that_yes_alone_applies_only_to_a_mild_limit() {
         let tree = component.broken(fault);
         let diagnosis = support::run(&support::bundle(tree.clone()));
         let Some((root, number)) = component.fix(fault, &tree, &diagnosis) else { return Some("no fix".to_owned()) };
-        let proposal = Fixture::serve(tree).proposals(&format!("{} --set choice={number}", root.id)).remove(0);
+        let proposal = Fixture::serve(tree).proposals(&support::choosing(root, number)).remove(0);
         let is_attended =
             proposal["hazards"].as_array().is_some_and(|all| all.iter().any(|it| it["accept"] == "unattended"));
         let is_mild =

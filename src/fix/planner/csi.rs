@@ -3,11 +3,11 @@
 use rookdoctor_knowledge::action;
 
 use super::{Draft, Drafted, Stop, refuse};
-use crate::checks::csi::cluster_config_stale::{CLASSIC, Layout, can_be_rewritten, entries};
+use crate::checks::csi::cluster_config_stale::{self, CLASSIC, Layout, can_be_rewritten, entries};
 use crate::checks::csi::csi_addons_port_conflict::port_key;
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::rook::operator::OPERATOR;
-use crate::facts::{Facts, Gap, Select, both, kinds};
+use crate::facts::{Facts, Gap, Select, both};
 use crate::fix::condition::Held;
 use crate::fix::consumers::pending_pvcs;
 use crate::fix::{Condition, Step};
@@ -58,17 +58,10 @@ impl Draft<'_> {
 
     /// The layout of the drivers, if the finding is about their configuration.
     pub(super) fn stale_config(&self) -> Result<Option<Layout>, Gap> {
-        let Some(object) = self
-            .case
-            .placed
-            .finding
-            .objects
-            .first()
-            .filter(|it| it.kind == kinds::CONFIG_MAP.kind && self.choice.is_own)
-        else {
+        if self.case.placed.check != &cluster_config_stale::CHECK || !self.choice.is_own {
             return Ok(None);
-        };
-        Ok(Some(Layout::of(&plugins(self.facts)?)).filter(|it| it.config == object.name))
+        }
+        Ok(Some(Layout::of(&plugins(self.facts)?)))
     }
 
     /// Follows the restart of the operator that writes it. A volume without its entry cannot be mounted, so all must be there afterwards.

@@ -145,7 +145,12 @@ fn a_hazard_must_be_accepted_by_name() {
         (capture("pod-security"), "NODE013", "loosen-security", "disruptive"),
         (tree("OSD008-balancer-switched-off"), "OSD008", "unconfirmed-cause,override-setting", "disruptive"),
         (tree("CEPH013-old-crash"), "CEPH013", "irreversible", "irreversible"),
-        (tree("CSI013-range-left-from-a-fencing"), "CSI013 --set choice=1", "unfence", "disruptive"),
+        (
+            tree("CSI013-range-left-from-a-fencing"),
+            "CSI013 --set choice=osd-blocklist-range-rm",
+            "unfence",
+            "disruptive",
+        ),
         (tree("CSI026-provisioner-caps-missing"), "CSI026", "loosen-security", "disruptive"),
     ] {
         let fixture = Fixture::serve(tree);
@@ -173,7 +178,7 @@ fn a_person_types_the_name_of_a_hazard() {
 fn ceph_is_not_upgraded() {
     let wait = json!({"pod": "rook-ceph-rgw-*", "since": "30m", "reason": "ErrImagePull", "message": "Failed to pull image \"quay.io/ceph/ceph:v18.2.3\": not found"});
     let fixture = Fixture::serve(after(tree(HEALTHY), json!([{"wait": wait}])));
-    assert!(runbooks(&fixture, "NODE010 --set choice=1").contains("cephVersion"));
+    assert!(runbooks(&fixture, "NODE010 --set choice=set-image").contains("cephVersion"));
 }
 
 #[test]
@@ -285,7 +290,8 @@ fn a_script_does_not_run_the_name_of_a_pool() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_script_of_a_runbook_is_comments_and_fails() {
-    let ran = Fixture::of("OSD006-node-shows-a-wiped-device").run("fix OSD006 --script --set choice=2");
+    let ran = Fixture::of("OSD006-node-shows-a-wiped-device")
+        .run("fix OSD006 --script --set choice=manual-if-this-is-the-disk-of");
     let code: Vec<&str> = ran.stdout.lines().filter(|line| !line.starts_with('#')).collect();
     assert!(
         ran.code == Some(5)
@@ -358,15 +364,18 @@ fn an_answer_belongs_to_one_finding() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn resuming_does_not_skip_the_test_of_the_backup() {
-    let ran = Fixture::of("MON001-stores-damaged")
-        .typed("fix MON004/Deployment/rook-ceph/rook-ceph-mon-a --set choice=1 --set done=1", "q\n");
+    let ran = Fixture::of("MON001-stores-damaged").typed(
+        "fix MON004/Deployment/rook-ceph/rook-ceph-mon-a --set choice=manual-if-no-other-monitor-can-be --set done=1",
+        "q\n",
+    );
     assert!(ran.says("the backup mon-c.tar.gz is missing or empty"), "{ran:?}");
 }
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_fix_is_not_verified_while_the_pvc_is_pending() {
-    let ran = Fixture::of("CSI016-backend-missing")
-        .run("fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=1 --timeout 15s -o json");
+    let ran = Fixture::of("CSI016-backend-missing").run(
+        "fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=use-replicapool --timeout 15s -o json",
+    );
     assert!(ran.code == Some(4) && ran.json()["ended"] == "notVerified" && ran.says("apps/ledger: Pending"), "{ran:?}");
 }

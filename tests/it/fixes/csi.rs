@@ -230,7 +230,10 @@ fn a_deployment_of_another_namespace_has_its_port() {
             "containers": [{"name": "proxy", "image": "x:1", "ports": [{"containerPort": 80, "hostPort": 9072}]}]}}}});
     tree.write("namespaces/edge/apps/deployments.yaml", deployment.to_string().into_bytes());
     let shown = Fixture::serve(tree).run("fix CSI004 --dry-run -v");
-    assert!(shown.says("CSIADDONS_RBD_PROVISIONER_PORT=9073 and CSIADDONS_CEPHFS_PROVISIONER_PORT=9074"), "{shown:?}");
+    assert!(
+        shown.says("csi-cephfsplugin-provisioner to port 9074 and csi-rbdplugin-provisioner to port 9073"),
+        "{shown:?}"
+    );
 }
 
 #[test]
@@ -256,7 +259,7 @@ fn what_is_not_seen_keeps_the_ports_where_they_are() {
     let fault = Fault::at("/apis/apps/v1/deployments", Act::Refuse(403)).query("labelSelector");
     let double = Double::serve(tree("CSI004-rook-knows-the-ports"), Faults::some([fault]));
     let fixture = Fixture { double, home: tempfile::tempdir().unwrap() };
-    refused(&fixture, "CSI004", "data for the plan cannot be read: deployments.apps (app!=rook-ceph-osd)");
+    refused(&fixture, "CSI004", "it is unknown whether nothing visible uses port 9072");
 }
 
 #[test]
@@ -277,7 +280,7 @@ fn a_setting_that_the_operator_has_not_read_only_needs_its_start() {
 
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
-fn a_port_of_the_environment_is_changed_there() {
+fn a_port_of_the_environment_is_overridden_by_the_config_map() {
     let mut tree = tree("CSI004-rook-knows-the-ports");
     edit(&mut tree, "namespaces/rook-ceph/apps/deployments.yaml", "rook-ceph-operator", |operator| {
         let env = operator["spec"]["template"]["spec"]["containers"][0]["env"].as_array_mut().unwrap();
@@ -285,8 +288,9 @@ fn a_port_of_the_environment_is_changed_there() {
     });
     let shown = Fixture::serve(tree).run("fix CSI004 --dry-run -v");
     for says in [
-        "set CSIADDONS_CEPHFS_PROVISIONER_PORT=9073 in ConfigMap rook-ceph-operator-config",
-        "set CSIADDONS_RBD_PROVISIONER_PORT=9072 in the environment of Deployment rook-ceph-operator",
+        "patch configmap/rook-ceph-operator-config",
+        r#"+ CSIADDONS_CEPHFS_PROVISIONER_PORT: "9073""#,
+        r#"+ CSIADDONS_RBD_PROVISIONER_PORT: "9072""#,
     ] {
         assert!(shown.says(says), "{says}: {shown:?}");
     }
@@ -296,10 +300,10 @@ fn a_port_of_the_environment_is_changed_there() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn the_ports_are_a_persons_matter_where_rook_has_no_setting() {
     for (on, code, says) in [
-        ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 lacks those settings"),
-        ("CSI004-rook-too-old", "CSI004", "v1.15.9 lacks those settings"),
-        ("CSI004-layout-given-up", "CSI004", "Rook 1.20 no longer manages this layout"),
-        ("CSI004-foreign-daemonset", "CSI004", "the ceph-csi-operator hardcodes the CSI-Addons"),
+        ("story2-csiaddons-9070-pending", "CSI004", "v1.16.3 does not support CSIADDONS_RBD_PROVISIONER_PORT"),
+        ("CSI004-rook-too-old", "CSI004", "v1.15.9 does not support CSIADDONS_RBD_PROVISIONER_PORT"),
+        ("CSI004-layout-given-up", "CSI004", "as of v1.20, Rook neither manages them"),
+        ("CSI004-foreign-daemonset", "CSI004", "the ceph-csi-operator has no setting for it"),
         ("story2c-csi-operator-port", "CSI005", "upgrade Rook to v1.18.3 or later"),
     ] {
         let fixture = Fixture::of(on);
@@ -517,7 +521,7 @@ fn fewer_pods_are_offered_only_where_there_are_nodes_for_them() {
         let path = format!("cluster-scoped-resources/core/nodes/{node}.yaml");
         edit(&mut small, &path, node, |node| node["spec"]["unschedulable"] = true.into());
     }
-    refused(&Fixture::serve(small), "CSI004", "the ceph-csi-operator hardcodes the CSI-Addons");
+    refused(&Fixture::serve(small), "CSI004", "ports are hardcoded in the ceph-csi-operator");
 }
 
 #[test]

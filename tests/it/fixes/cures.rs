@@ -133,7 +133,7 @@ fn restart_without_its_cure_is_no_plan_and_is_not_verified_without_a_new_osd() {
     let fixture = Fixture::of("story6-osd-devices-skipped");
     let ran = fixture.run(&format!("{FIX} {CONSENT}"));
     assert!(ran.code == Some(5) && fixture.double.writes().is_empty(), "{ran:?}");
-    let plan = fixture.run(&format!("{FIX} --set choice=2 --dry-run -v"));
+    let plan = fixture.run(&format!("{FIX} --set choice=restart-rook-ceph-operator --dry-run -v"));
     assert!(plan.says("wait until a new OSD on flint-1 is up"), "{plan:?}");
 }
 
@@ -275,7 +275,9 @@ fn step_for_another_install_is_ruled_out_and_keeps_its_number() {
 #[test]
 fn rollback_of_a_setting_in_ceph_is_planned_beside_the_checks_own_steps() {
     let fixture = Fixture::serve(capture("five-alerts"));
-    let plan = fixture.proposals("CEPH007/CephCluster/rook-ceph/rook-ceph#quota --set choice=4").remove(0);
+    let plan = fixture
+        .proposals("CEPH007/CephCluster/rook-ceph/rook-ceph#quota --set choice=set-quota-replicapool-0")
+        .remove(0);
     assert!(
         plan["kind"] == "Plan" && plan["steps"].to_string().contains("set-quota replicapool max_bytes 0"),
         "{plan:#}"

@@ -101,7 +101,7 @@ fn screen_describes_the_plan_in_two_rows() {
 fn short_forms_keep_what_a_person_must_know() {
     for (name, arguments, words) in [
         ("five-alerts", "diagnose", "if no offline repair of shared is in progress"),
-        ("osd-out-of-service", "fix CEPH004 --set choice=a --dry-run", "if no maintenance is in progress"),
+        ("osd-out-of-service", "fix CEPH004 --set choice=scale-up --dry-run", "if no maintenance is in progress"),
         ("advertised-host-in-old-obc", "diagnose", "`fix` shows the risks first"),
         ("cephfs-pvc-filled-up", "fix CSI024 --dry-run", "can never be shrunk"),
         ("node-out-of-service", "fix NODE001 --dry-run", "purge-osd 1"),
@@ -137,7 +137,7 @@ fn mon_is_not_failed_over_while_the_operator_is_stopped() {
                 cluster.remove("rook-ceph", "pods", pod);
             }
         });
-        fixture.run("fix MON004 --set choice=b --dry-run").says("requires that the Rook operator is running")
+        fixture.run("fix MON004 --set choice=scale-down --dry-run").says("requires that the Rook operator is running")
     };
     assert_eq!([true, false].map(is_blocked), [true, false]);
 }

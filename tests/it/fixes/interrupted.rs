@@ -113,7 +113,7 @@ fn a_storage_class_is_created_again() {
     never_stays_paused(|| {
         let fixture = Fixture::of("CSI016-backend-missing");
         fixture.double.on("POST /apis/storage.k8s.io/v1/storageclasses*", heal::pvc);
-        (fixture, "fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=1".to_owned())
+        (fixture, "fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=use-replicapool".to_owned())
     });
 }
 

@@ -137,7 +137,7 @@ fn guided(tree: Tree, fix: &str, says: &str) {
     assert!(fixture.double.writes().is_empty(), "{fix}: {:?}", fixture.double.writes());
 }
 
-fn with_ceph(mut tree: Tree, command: &str, edit: impl FnOnce(&mut Value)) -> Tree {
+pub(super) fn with_ceph(mut tree: Tree, command: &str, edit: impl FnOnce(&mut Value)) -> Tree {
     let name = format!("ceph_{}_--format_json-pretty", command.replace(' ', "_"));
     let path = format!("ceph/namespaces/{NS}/must_gather_commands_json_output/{name}");
     let mut answer = serde_json::from_slice(&tree.file(&path).unwrap().bytes().unwrap()).unwrap();
@@ -160,7 +160,7 @@ fn with_deployment(tree: Tree, name: &str, change: &Value) -> Tree {
     })
 }
 
-fn with_cluster(tree: Tree, change: &Value) -> Tree {
+pub(super) fn with_cluster(tree: Tree, change: &Value) -> Tree {
     with_object(tree, &format!("namespaces/{NS}/ceph.rook.io/cephclusters.yaml"), NS, |object| {
         json_patch::merge(object, change);
     })
@@ -295,7 +295,7 @@ fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
     let ran = fixture.run("fix CEPH013 --yes --set accept=irreversible");
     assert!(ran.code == Some(5) && ran.says("osd.4 is not up"), "{ran:?}");
     let archived = with_ceph(tree("CEPH013-old-crash"), "crash ls", |crashes| *crashes = json!([]));
-    guided(archived, "CEPH013", "all crash reports for osd.4 are archived");
+    guided(archived, "CEPH013", "ceph crash ls lists no new report of osd.4");
 }
 
 #[test]

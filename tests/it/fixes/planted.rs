@@ -55,17 +55,15 @@ fn escapes(tree: Tree, before: &BTreeSet<String>) -> (Vec<String>, bool) {
     let report = Report::new(&diagnosis, &support::run_of(&bundle));
     let (mut escapes, mut has_steered) = (Vec::new(), false);
     for placed in diagnosis.findings.iter().filter(|it| !before.contains(&it.id)) {
-        let typed: Vec<usize> = (1..)
-            .zip(&placed.finding.remedy.steps)
-            .filter(|(_, it)| !it.writes().is_empty())
-            .map(|(number, _)| number)
-            .collect();
+        let typed = Vec::from_iter(placed.finding.remedy.steps.iter().filter(|it| !it.writes().is_empty()));
         has_steered |= !typed.is_empty();
         if !report.finding(&placed.id).unwrap().remedy.can_apply && placed.check.cures.is_none() {
             continue;
         }
         let fixture = Fixture::serve(tree.clone());
-        for choice in typed.iter().map(|number| format!("--set choice={number}")).chain([String::new()]) {
+        for choice in
+            typed.iter().filter_map(|it| Some(format!("--set choice={}", it.choice()?))).chain([String::new()])
+        {
             let proposals = fixture.proposals(&format!("{} {choice} --set maintenance=no {ACCEPT_ALL}", placed.id));
             let steps =
                 proposals.iter().filter(|it| it["kind"] == "Plan").flat_map(|it| it["steps"].as_array().unwrap());

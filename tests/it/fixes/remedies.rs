@@ -64,7 +64,7 @@ fn all_goes_on_until_nothing_is_left() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn an_answer_cannot_add_arguments() {
     let fixture = Fixture::of("CEPH007-quota");
-    let ran = fixture.run("fix CEPH007 --yes --set choice=3 --set quota-type=max_bytes --set limit=--force");
+    let ran = fixture.run("fix CEPH007 --yes --set choice=set-quota --set quota-type=max_bytes --set limit=--force");
     assert!(ran.code != Some(0) && ran.says("limit"), "{ran:?}");
     assert_eq!(fixture.double.writes(), [""; 0]);
 }
@@ -82,7 +82,8 @@ fn a_storage_class_is_recreated_and_restored() {
     let fixture = Fixture::of("CSI016-backend-missing");
     fixture.double.on("POST /apis/storage.k8s.io/v1/storageclasses*", heal::pvc);
     let pool = || fixture.double.object("", "storageclasses", "block-misspelt").unwrap()["parameters"]["pool"].clone();
-    let ran = fixture.run("fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=1 -o json");
+    let ran =
+        fixture.run("fix CSI016/StorageClass/block-misspelt#replicpool --yes --set choice=use-replicapool -o json");
     assert_eq!((&ran.json()["ended"], pool()), (&"verified".into(), "replicapool".into()), "{ran:?}");
     let history = fixture.run("fix history -o json").json();
     let undone = fixture.run(&format!("fix undo {} --yes", history["items"][0]["id"].as_str().unwrap()));
@@ -101,7 +102,7 @@ fn only_the_pods_whose_volume_is_unusable_are_recreated() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_limit_below_the_minimum_is_raised_for_mgrs_but_not_for_osds() {
     let mgr = Fixture::of("NODE009-mgr-limit-below-minimum").run("fix NODE009 --dry-run -v");
-    assert!(mgr.code == Some(0) && mgr.says("1. patch CephCluster"), "{mgr:?}");
+    assert!(mgr.code == Some(0) && mgr.says("patch cephclusters.ceph.rook.io/rook-ceph"), "{mgr:?}");
     let osd = Fixture::of("NODE009-limit-below-minimum");
     assert_eq!((osd.run("fix NODE009 --yes").code, osd.double.writes().len()), (Some(5), 0));
 }
@@ -109,7 +110,7 @@ fn a_limit_below_the_minimum_is_raised_for_mgrs_but_not_for_osds() {
 #[test]
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn quorum_is_not_restored_before_the_backup_exists() {
-    const FIX: &str = "fix MON004/Deployment/rook-ceph/rook-ceph-mon-a --set choice=1";
+    const FIX: &str = "fix MON004/Deployment/rook-ceph/rook-ceph-mon-a --set choice=manual-if-no-other-monitor-can-be";
     let fixture = Fixture::of("MON001-stores-damaged");
     let backup = fixture.home.path().join("mon-c.tar.gz");
     std::fs::write(&backup, "").unwrap();

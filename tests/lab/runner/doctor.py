@@ -16,8 +16,7 @@ def spelled_out(answer, root):
         return []
     if not answer.startswith('choose='):
         return [answer]
-    steps = enumerate(root['remedy']['steps'], 1)
-    return [f'choice={number}' for number, step in steps if step['effect'] != 'reads' and re.search(answer[7:], step['command'])][:1]
+    return [f"choice={step['choice']}" for step in root['remedy']['steps'] if step.get('choice') and re.search(answer[7:], step['command'])][:1]
 
 
 class Doctor:

@@ -41,10 +41,10 @@ def verdict(mutation, bite, status, roots):
 
 def user(root):
     """Someone who has no answers but the screen: they take the way back if it is offered, and else the first change."""
-    changes = [(number, step['precondition']) for number, step in enumerate(root['remedy']['steps'], 1) if step['effect'] != 'reads']
-    back = [number for number, precondition in changes if 'roll back' in (precondition or '')]
-    first = [number for number, _ in changes if all(precondition for _, precondition in changes)]
-    return types.SimpleNamespace(answers=['maintenance=no', *(f'choice={number}' for number in (back + first)[:1])])
+    changes = [(step.get('choice'), step['precondition']) for step in root['remedy']['steps'] if step['effect'] != 'reads']
+    back = [name for name, precondition in changes if 'roll back' in (precondition or '')]
+    first = [name for name, _ in changes if all(precondition for _, precondition in changes)]
+    return types.SimpleNamespace(answers=['maintenance=no', *(f'choice={name}' for name in (back + first)[:1] if name)])
 
 
 def play(mutation, decoys, cluster, doctor, directory, follows):

@@ -7,4 +7,4 @@ patch:
   name: replicapool
   merge: {spec: {failureDomain: hots}, status: {phase: Failure}}
 expect:
-  finds: [{code: OPR004, reason: reference-dangling, confidence: medium, says: [no CRUSH bucket has that type, set spec.failureDomain to host]}]
+  finds: [{code: OPR004, reason: reference-dangling, confidence: medium, says: [no CRUSH bucket has that type, set failureDomain to host]}]

@@ -24,6 +24,8 @@ pub struct Remedy {
     pub cure: Vec<Mutation>,
     /// Why `fix` applies none of its steps, although they are actions.
     pub obstacle: Option<Text>,
+    /// Why the action of its check does not apply. A person may still choose its steps.
+    pub withheld: Option<Text>,
 }
 
 /// What is known of the cause that a remedy is for.
@@ -61,6 +63,12 @@ impl Remedy {
     pub fn auto_with(self, cure: Vec<Mutation>) -> Self {
         Self { fix: FixKind::Auto, cure, ..self }
     }
+    pub fn auto_unless(self, why: Option<Text>) -> Self {
+        if why.is_none() { self.auto() } else { Self { withheld: why, ..self } }
+    }
+    pub fn not_auto(self, why: Text) -> Self {
+        self.auto_unless(Some(why))
+    }
     /// Only a person takes its steps, for this reason.
     pub fn by_hand(self, why: Text) -> Self {
         Self { obstacle: Some(why), ..self }
@@ -75,6 +83,7 @@ impl Remedy {
             changes: Vec::new(),
             cure: Vec::new(),
             obstacle: None,
+            withheld: None,
         }
     }
     /// For a reason that is still to be found. Commands that act wait until it is repaired.

@@ -115,11 +115,12 @@ struct Backend {
     commands: Vec<Command>,
     /// The tool can take it away.
     auto: bool,
+    withheld: Option<Text>,
 }
 
 impl Backend {
     fn new(why: Text, fix: Text) -> Self {
-        Self { why, fix, commands: Vec::new(), auto: false }
+        Self { why, fix, commands: Vec::new(), auto: false, withheld: None }
     }
 }
 
@@ -194,23 +195,29 @@ fn certificate(message: &str, ns: &str, service: &str, pod: Option<&str>) -> Bac
 /// Its Service is gone; includes its namespace if that is also known to be gone. The finding holds either way.
 fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Backend, Gap> {
     let (home, found) = both(facts.object::<Namespace>("", ns).settled(), configurations(facts, webhook).settled())?;
-    let gone = home.is_ok_and(|home| home.is_none());
+    let gone = matches!(home, Ok(None));
     let found = found.unwrap_or_default();
     let why = match gone {
         true => say!("its Service {}/{} does not exist, nor does the namespace {}", ns, name, ns),
         false => say!("its Service {}/{} does not exist", ns, name),
     };
     let fix = say!("reinstall its backend; if it is gone for good, back up the webhook configuration and delete it");
-    let auto = gone && !found.is_empty() && found.iter().all(|configuration| configuration.is_served_from(ns));
+    let shared = found.iter().find(|configuration| !configuration.is_served_from(ns));
+    let auto = gone && !found.is_empty() && shared.is_none();
+    let withheld = match (&home, shared) {
+        (Err(it), _) => Some(say!("data for the plan cannot be read: {}", format!("{}: {}", it.fact, it.why))),
+        (Ok(Some(_)), _) => Some(say!("the namespace {} of its Service exists: its backend may come back", ns)),
+        (_, other) => other.map(|it| say!("{} {} also calls webhooks hosted elsewhere", it.kind.kind, it.name)),
+    };
     let commands = removal(&found, Some(ns), gone);
-    Ok(Backend { why, fix, commands, auto })
+    Ok(Backend { why, fix, commands, auto, withheld })
 }
 
 fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
     let state = Evidence::field(&webhook_object(name), "backend", backend.why.english());
     let summary = say!("admission webhook {} rejects writes: {}", name, backend.why);
     let remedy = Remedy::proved(backend.fix).steps(backend.commands);
-    let remedy = if backend.auto { remedy.auto() } else { remedy };
+    let remedy = if backend.auto { remedy.auto() } else { Remedy { withheld: backend.withheld, ..remedy } };
     Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence, state])
 }
 

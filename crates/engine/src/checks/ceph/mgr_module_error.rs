@@ -99,11 +99,13 @@ fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool
         Remedy::guided(say!(
             "if its image lacks a package or a setting, use another Ceph version; disable the module if it is not needed. Never go below the Ceph version that is running"
         ))
+        .not_auto(say!("another mgr with the same image and options would fail in the same way"))
     } else {
         Remedy::guided(say!(
             "restart the only mgr at a quiet time, as no standby can take over, or disable the module if it is not needed"
         ))
         .step(ceph(cluster, CephChange::FailMgr).when("at a quiet time"))
+.not_auto(say!("there is no standby mgr to take over"))
     };
     let optional = modules.iter().filter(|name| !ALWAYS_ON.contains(name)).take(3);
     let disables = optional.map(|name| ceph_task(cluster, CephTask::DisableModule((*name).into())));

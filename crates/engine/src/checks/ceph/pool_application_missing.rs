@@ -68,10 +68,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The code with no detail that could be read.
 fn unnamed(cluster: &Cluster, code: &HealthCheck, severity: Severity) -> Finding {
-    let remedy = Remedy::proved(say!("find the pools without an application, and what uses them")).step(
-        ceph(cluster, CephChange::Application { pool: "<pool>".into(), name: "<application>".into() })
-            .when("for each of them"),
-    );
+    let remedy = Remedy::proved(say!("find the pools without an application, and what uses them"))
+        .step(
+            ceph(cluster, CephChange::Application { pool: "<pool>".into(), name: "<application>".into() })
+                .when("for each of them"),
+        )
+        .not_auto(say!("Ceph does not identify the pool"));
     let summary = say!("{}, and Ceph does not list them", code.summary.message);
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy)
         .evidence([Evidence::ceph("health detail", &code.summary.message)])
@@ -86,11 +88,13 @@ fn finding(
 ) -> Finding {
     let object = ObjectRef::cluster(cluster);
     let enable = |name: &str| ceph(cluster, CephChange::Application { pool: pool.into(), name: name.into() });
+    let unclear = || say!("it is unclear which application uses the pool");
     let all: Vec<_> = proofs.iter().collect();
     let (summary, remedy) = match all.as_slice() {
         [] if !sees_all => (
             say!("pool {} has no application, and not everything that might use it could be read", pool),
-            Remedy::proved(say!("find out what uses the pool before enabling an application")),
+            Remedy::proved(say!("find out what uses the pool before enabling an application"))
+                .not_auto(say!("could not read what might be using the pool")),
         ),
         [(application, by)] => {
             let remedy = Remedy::proved(say!("enable the application {} on pool {}", application, pool))
@@ -104,7 +108,8 @@ fn finding(
             say!("pool {} has no application, and nothing here shows what it is for", pool),
             Remedy::proved(say!("find out what uses the pool, then enable rbd, cephfs, rgw or a custom name"))
                 .step(enable("rbd").when("if it holds block images"))
-                .step(enable("<application>").when("otherwise")),
+                .step(enable("<application>").when("otherwise"))
+                .not_auto(unclear()),
         ),
         several => (
             say!(
@@ -113,7 +118,8 @@ fn finding(
                 listed(several.iter().map(|(application, _)| application))
             ),
             several.iter().fold(
-                Remedy::proved(say!("decide which application the pool belongs to; a pool should serve only one")),
+                Remedy::proved(say!("decide which application the pool belongs to; a pool should serve only one"))
+                    .not_auto(unclear()),
                 |remedy, (application, _)| remedy.step(enable(application).when("one of these")),
             ),
         ),

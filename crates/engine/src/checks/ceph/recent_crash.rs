@@ -97,7 +97,16 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let timed = crashes.iter().all(|crash| crash.at.is_some());
             let may = !cluster.external && timed && settled && (old || tells_if_well(daemon));
             let ids = if may { report_ids(facts, code, daemon)? } else { Vec::new() };
-            let remedy = if ids.is_empty() { remedy(&[]) } else { remedy(&ids).auto() };
+            let remedy = match &ids[..] {
+                [] if cluster.external || (timed && settled && !may) => remedy(&[]),
+                [] if may => remedy(&[])
+                    .not_auto(say!("ceph crash ls lists no new report of {}, or too many to archive unread", daemon)),
+                [] => remedy(&[]).not_auto(say!(
+                    "{} crashed within the last hour, or at an unknown time: it may crash again",
+                    daemon
+                )),
+                ids => remedy(ids).auto(),
+            };
             let finding = Finding::new(severity, object.clone(), summary, remedy).detail(format!("{code} {daemon}"));
             let error = if of_module { module_error(facts, daemon)? } else { None };
             let place = (daemon != UNIDENTIFIED).then(|| Place::Daemon(daemon.to_owned()));

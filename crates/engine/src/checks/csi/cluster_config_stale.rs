@@ -209,7 +209,8 @@ fn rewrite(ns: &str, layout: &Layout, config: Option<&ConfigMap>) -> Remedy {
         writer
     ))
     .step(Command::reads(format!("kubectl -n {ns} get configmap {name} -o yaml > {name}.yaml")))
-    .step(edit("configmap", ns, name));
+    .step(edit("configmap", ns, name))
+    .not_auto(say!("{} cannot add its entries to that, so a restart would change nothing", writer));
     restart(remedy, ns, writer)
 }
 
@@ -297,7 +298,7 @@ fn without_entry(
                 crate::cure::storage_class::recreate_class(&class.metadata.name, &change).when(format!("if it is meant for the cluster in {own}"))
             });
             let restart = crate::cluster::rook::operator::restart(&object.namespace).when("if the clusterID is correct");
-            Remedy::guided(advice).steps(corrected).step(restart)
+            Remedy::guided(advice).steps(corrected).step(restart).not_auto(say!("clusterID {} does not belong to this cluster: check whether it is misspelled, or belongs to a deleted subvolume group or RADOS namespace", id))
         };
         let seen = Evidence::field(object, format!("data.{}", layout.key), format!("clusterIDs: {}", known.english()));
         Some(of_id(id, &classes, summary, remedy)?.evidence([seen]))

@@ -1,6 +1,7 @@
 use serde_json::{Value, json};
 
 use super::host_port_conflict::clash::Clash;
+use super::host_port_conflict::ports::takers;
 use super::host_port_conflict::ports::{Clashes, clashes, free};
 use crate::check;
 use crate::check::{Answered, Remedy};
@@ -113,6 +114,9 @@ fn own_ports(facts: &Facts<'_>, clash: &Clash<'_>, found: &Clashes<'_>) -> Resul
     let mut keys = Vec::from_iter(clash.provisioners().filter_map(|it| port_key(&it.metadata.name)));
     keys.sort_by_key(|key| !key.contains("RBD"));
     let (mut taken, mut ports) = (found.taken.clone(), Vec::new());
+    // The clash was looked for only among the DaemonSets, and in Rook's namespaces.
+    let others = optional(takers(&facts.fresh()))?.into_iter().flat_map(|(all, _)| all);
+    taken.extend(others.map(|it| it.port));
     for key in keys {
         let set = config.flatten().and_then(|it| it.data.get(key)?.parse().ok());
         let port = set.filter(|it| *it != clash.port && !taken.contains(it)).or_else(|| free(&taken).next());

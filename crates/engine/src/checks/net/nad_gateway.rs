@@ -87,7 +87,7 @@ fn out_of_subnet(network: &StorageNetwork<'_>, gateway: &str, subnets: &str) -> 
     let summary = say!("the {} network {} has its gateway {} outside its subnet {}", role, name, gateway, subnets);
     let remedy = Remedy::proved(say!(
         "remove the gateway from the NAD, or set the correct one; running pods have no route through it, so none needs a restart for this"
-    ));
+    )).not_auto(say!("the network's owner must confirm which gateway is correct"));
     finding(network, Severity::Warning, summary, network.changed(remedy, None), "ipam gateway", gateway)
 }
 

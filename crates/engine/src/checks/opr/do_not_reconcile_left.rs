@@ -121,8 +121,16 @@ fn on_deployment(facts: &Facts<'_>, deployment: &Deployment, cluster: &CephClust
     let remedy = Remedy::proved(remedy).step(if is_newer { step.with_hazard(Hazard::Downgrade) } else { step });
     // The operator does not watch the image of a Deployment.
     let remedy = remedy.steps(differs.then(|| restart(operator_ns)));
-    let may = !differs && !image.is_empty() && !is_newer;
-    let remedy = if may { remedy.auto() } else { remedy };
+    let remedy = match runs_newer(deployment, cluster) {
+        _ if differs => remedy.not_auto(say!("it runs {}, and the operator would replace that with {}", used, image)),
+        Some(newer) => remedy.not_auto(say!(
+            "it runs {}, newer than the CephCluster's {}: the operator would downgrade it, which Ceph does not support",
+            newer,
+            cluster.status.version.version
+        )),
+        None if image.is_empty() || is_newer => remedy,
+        None => remedy.auto(),
+    };
     let kind = meta.labels.get("ceph_daemon_type").zip(meta.labels.get("ceph_daemon_id"));
     let image = differs.then(|| Evidence::field(&object, "spec.template.spec.containers[0].image", used));
     Finding::new(severity(facts, meta), object.clone(), summary, remedy)
@@ -178,12 +186,13 @@ fn on_cluster(facts: &Facts<'_>, cluster: &CephCluster) -> Option<Finding> {
     let (remedy, step) =
         (Remedy::proved(say!("find out why it was set, then remove the label")), remove_label("cephcluster", meta));
     let remedy = match waits(cluster) {
-        None => remedy.step(step).auto(),
+        None => remedy.step(step),
         Some(_) if is_downgrade(&cluster.status.version.image, &cluster.spec.ceph_version.image) => {
             remedy.step(step.with_hazard(Hazard::Downgrade))
         }
         Some(_) => remedy.step(step.when("if the pending changes of its spec are wanted")),
-    };
+    }
+    .auto_unless(waits(cluster));
     let since = writer(meta).and_then(|writer| writer.time);
     Some(
         Finding::new(severity(facts, meta), object.clone(), summary, remedy)

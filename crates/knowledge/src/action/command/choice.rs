@@ -2,7 +2,7 @@
 
 use super::Command;
 use crate::action::{Mutation, Object};
-use crate::operation::{CephChange, Edit};
+use crate::operation::{CephChange, Edit, Resource};
 
 /// The choice that restores the values from before the trigger.
 pub const ROLL_BACK: &str = "roll-back";
@@ -64,8 +64,9 @@ fn of_write(write: &Mutation) -> (String, String) {
     let on = |action: &str, object: &Object| (action.to_owned(), object.name.clone());
     let of_kind =
         |verb: &str, it: &Object| on(&format!("{verb} {}", it.kind.name().split('.').next().unwrap_or("")), it);
-    let of_words = |words: Vec<String>, count: usize| {
-        let (action, target) = words.split_at(count.min(words.len()));
+    let of_words = |words: Vec<String>| {
+        let is_verb = |word: &&String| word.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
+        let (action, target) = words.split_at(words.iter().take(4).take_while(is_verb).count());
         (action.join(" "), target.join(" "))
     };
     match write {
@@ -81,7 +82,8 @@ fn of_write(write: &Mutation) -> (String, String) {
             None => on("patch", it),
         },
         Mutation::OpenEditor(it) => of_kind("edit", it),
-        Mutation::Restart(it) => of_kind("restart", it),
+        Mutation::Restart(it) if it.is(Resource::Pod) => of_kind("restart", it),
+        Mutation::Restart(it) => (format!("restart {}", it.name), it.ns.clone()),
         Mutation::RollBack(it, _) => of_kind("undo", it),
         Mutation::Create(it, _) => of_kind("create", it),
         Mutation::Recreate(it, _) => of_kind("recreate", it),
@@ -91,13 +93,13 @@ fn of_write(write: &Mutation) -> (String, String) {
         Mutation::RemoveShim { node, .. } => ("remove shim".to_owned(), node.clone()),
         Mutation::Upgrade(_) => ("upgrade".to_owned(), String::new()),
         Mutation::Ceph(CephChange::Pool { pool, field, .. }) => (format!("set {field}"), pool.clone()),
-        Mutation::Ceph(CephChange::Quota { pool, .. }) => ("set quota".to_owned(), pool.clone()),
+        Mutation::Ceph(CephChange::Quota { pool, value, .. }) => ("set quota".to_owned(), format!("{pool} {value}")),
         Mutation::Ceph(CephChange::Application { pool, name }) => (format!("enable {name}"), pool.clone()),
         Mutation::Ceph(CephChange::Config { section, name, value }) => {
             (format!("{} {name}", if value.is_some() { "set" } else { "remove" }), section.clone())
         }
-        Mutation::Ceph(change) => of_words(change.words(), 2),
-        Mutation::CephTask(task) => of_words(task.words(), 2),
+        Mutation::Ceph(change) => of_words(change.words()),
+        Mutation::CephTask(task) => of_words(task.words()),
     }
 }
 

@@ -1,0 +1,113 @@
+//! Fields whose value only the user can pick: the selection of nodes, a device class, and the Secrets of a StorageClass.
+
+use rookdoctor::facts::archive::Tree;
+use rookdoctor_scenarios::happens::edit::add;
+use serde_json::{Value, json};
+
+use super::opr::with_cluster;
+use super::{Fixture, after, tree};
+
+const POOLS: &str = "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml";
+
+/// Every node has a blank sdb, a blank sdx, and sdc with a filesystem.
+fn with_disks(mut tree: Tree) -> Tree {
+    let pods = tree.file("namespaces/rook-ceph/core/pods.yaml").unwrap().objects().unwrap().to_vec();
+    for (pod, container) in
+        pods.iter().flat_map(|pod| pod["spec"]["containers"].as_array().unwrap().iter().map(move |it| (pod, it)))
+    {
+        let [pod, container] = [&pod["metadata"]["name"], &container["name"]].map(|it| it.as_str().unwrap());
+        let disks = "disk sdb 2097152000 none\ndisk sdc 2097152000 ext4\ndisk sdx 2097152000 none\nend\n";
+        tree.write(&format!("rookdoctor/exec/rook-ceph/{pod}/{container}/inspect_disks.stdout"), disks.into());
+    }
+    tree
+}
+
+fn no_node_selected() -> Tree {
+    with_cluster(tree("OSD001-nothing-selected"), &json!({"spec": {"storage": {"deviceFilter": "^sd[bc]"}}}))
+}
+
+fn new_osds(plan: &Value) -> String {
+    let hazards = plan["hazards"].as_array().unwrap_or_else(|| panic!("{plan:#}"));
+    Value::from_iter(hazards.iter().filter(|it| it["accept"] == "new-osds").cloned()).to_string()
+}
+
+#[test]
+fn selection_of_nodes_names_the_disks_that_rook_takes() {
+    let plan = Fixture::serve(with_disks(no_node_selected())).proposals("OSD004 --set choice=use-all-nodes").remove(0);
+    let taken = new_osds(&plan);
+    assert!(["sdb on birch-w1", "sdb on birch-w2", "sdb on birch-w3"].iter().all(|it| taken.contains(it)), "{taken}");
+    assert!(!taken.contains("sdc on") && !taken.contains("sdx on"), "{taken}");
+
+    let plan = Fixture::serve(with_disks(tree("OSD004-node-misspelt")))
+        .proposals("OSD004 --set choice=use-birch-w3")
+        .remove(0);
+    assert!(new_osds(&plan).contains("sdb on birch-w3") && !new_osds(&plan).contains("sdx on"), "{plan:#}");
+}
+
+#[test]
+fn selection_of_nodes_stays_without_consent_or_sight_of_the_disks() {
+    for (tree, answers) in [
+        (with_disks(no_node_selected()), ""),
+        (with_disks(no_node_selected()), "--set choice=use-all-nodes --set accept=unattended"),
+        (no_node_selected(), "--set choice=use-all-nodes --set accept=unattended,new-osds"),
+    ] {
+        let fixture = Fixture::serve(tree);
+        let ran = fixture.run(&format!("fix OSD004 --yes {answers}"));
+        assert_eq!((ran.code, fixture.double.writes().len()), (Some(5), 0), "{ran:?}");
+    }
+}
+
+/// The cluster has only OSDs of class ssd.
+fn pool_of_class_nvme(stored: Option<u64>) -> Fixture {
+    let message = r#"failed to reconcile CephBlockPool "rook-ceph/fast". failed to create replicated crush rule "fast": Error EINVAL: device class nvme does not exist: exit status 22"#;
+    let pools = Value::from_iter(stored.map(|it| json!({"name": "fast", "id": 40, "stats": {"stored": it}})));
+    let mut tree = after(
+        tree("healthy-classic-podnet"),
+        json!([{"event": {"about": "CephBlockPool/rook-ceph/fast", "reason": "ReconcileFailed", "since": "40m", "count": 7, "message": message}}]),
+    );
+    let df = "ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_df_--format_json-pretty";
+    tree.write(df, json!({"stats": {}, "pools": pools}).to_string().into_bytes());
+    let pool = json!({"apiVersion": "ceph.rook.io/v1", "kind": "CephBlockPool",
+        "metadata": {"name": "fast", "namespace": "rook-ceph", "uid": "00000000-0000-4000-8000-00000000fa57", "creationTimestamp": "2024-07-09T07:00:00Z"},
+        "spec": {"deviceClass": "nvme", "replicated": {"size": 3}}, "status": {"phase": "Failure"}});
+    add(&mut tree, POOLS, &[pool]).unwrap();
+    Fixture::serve(tree)
+}
+
+#[test]
+fn device_class_is_changed_only_in_an_empty_pool_and_by_choice() {
+    for (stored, kind) in [(None, "Plan"), (Some(19), "Plan"), (Some(1 << 30), "Runbook")] {
+        let proposal = pool_of_class_nvme(stored).proposals("OPR004 --set choice=use-ssd").remove(0);
+        assert_eq!(proposal["kind"], kind, "{proposal:#}");
+    }
+    let fixture = pool_of_class_nvme(None);
+    let ran = fixture.run("fix OPR004 --yes");
+    assert_eq!((ran.code, fixture.double.writes().len()), (Some(5), 0), "{ran:?}");
+}
+
+#[test]
+fn class_with_a_missing_secret_gets_rooks_own_by_choice() {
+    let message = r#"failed to provision volume with StorageClass "tenant": error getting secret tenant in namespace apps: secrets "tenant" not found"#;
+    let event = json!({"about": "PersistentVolumeClaim/apps/ledger", "reason": "ProvisioningFailed", "since": "32m", "last": "2m", "count": 9, "from": "controller", "message": message});
+    let mut tree = after(tree("healthy-classic-podnet"), json!([{"event": event}]));
+    let parameters = |provisioner: &str, node: &str, ns: &str| {
+        json!({"clusterID": "rook-ceph", "pool": "replicapool",
+            "csi.storage.k8s.io/provisioner-secret-name": provisioner, "csi.storage.k8s.io/provisioner-secret-namespace": ns,
+            "csi.storage.k8s.io/node-stage-secret-name": node, "csi.storage.k8s.io/node-stage-secret-namespace": ns})
+    };
+    let class = json!({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "tenant"},
+        "provisioner": "rook-ceph.rbd.csi.ceph.com", "parameters": parameters("tenant", "tenant", "apps")});
+    let pvc = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim",
+        "metadata": {"name": "ledger", "namespace": "apps", "creationTimestamp": "2024-07-09T07:19:58Z"},
+        "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "tenant"}, "status": {"phase": "Pending"}});
+    add(&mut tree, "cluster-scoped-resources/storage.k8s.io/storageclasses/tenant.yaml", &[class]).unwrap();
+    add(&mut tree, "namespaces/apps/core/persistentvolumeclaims.yaml", &[pvc]).unwrap();
+    let diagnosis = crate::support::run(&crate::support::bundle(tree));
+    let remedy = &diagnosis.findings.iter().find(|it| it.check.code == "CSI008").unwrap().finding.remedy;
+    let step = remedy.steps.iter().find(|it| it.choice() == Some("use-rook-secrets")).unwrap();
+    let [rookdoctor_knowledge::action::Mutation::Recreate(_, patch)] = step.writes() else { panic!("{step:?}") };
+    let mut right = parameters("rook-csi-rbd-provisioner", "rook-csi-rbd-node", "rook-ceph");
+    right.as_object_mut().unwrap().retain(|key, _| key.contains("secret"));
+    assert_eq!(patch["parameters"], right);
+    assert!(step.may_be_planned() && !step.acts_now());
+}
