@@ -61,8 +61,8 @@ mod yaml_lines;
 
 use rookdoctor_engine::degraded::Degradation;
 
+use rookdoctor_knowledge::action::Replaced;
 use rookdoctor_knowledge::action::{self, Precondition};
-use rookdoctor_knowledge::hazard::Replaced;
 
 use crate::check::{Check, Finding, ObjectRef, Severity, Text};
 use crate::diagnosis::{Diagnosis, Outcome};

@@ -36,6 +36,11 @@ pub(super) fn review(
     for command in steps.iter().map(|it| &it.command).filter(|it| choice.needs_reader(it)) {
         let rule = say!("fix applies these steps only after a person has read them");
         plan.add_hazard_of(Source::NeedsReader, Accept::Unattended, rule);
+        finding
+            .and_then(|it| it.remedy.withheld.clone())
+            .filter(|_| choice.restores().is_none())
+            .into_iter()
+            .for_each(|why| plan.warn(why));
         command.hazard().into_iter().for_each(|it| plan.add_harm(it, it.text()));
     }
     if plan.steps.iter().any(|step| writes_withheld_value(&step.act)) {

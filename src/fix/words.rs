@@ -203,14 +203,8 @@ pub(crate) fn conditions(steps: &[RemedyStep], answers: &Answers) -> Vec<Text> {
     for condition in own.chain(steps.iter().flat_map(|it| it.command.conditions_for_person())) {
         all.extend((!all.contains(&condition)).then_some(condition));
     }
-    // The condition of a step that ends maintenance is that question.
-    let is_asked = |it: &RemedyStep| {
-        it.command.writes().iter().any(Mutation::ends_maintenance)
-            && !conditions(std::slice::from_ref(it), &Answers::new()).is_empty()
-    };
-    if answers.contains_key("maintenance") && !steps.iter().any(is_asked) {
-        all.push(say!("if no maintenance is in progress"));
-    }
+    let no_maintenance = answers.contains_key("maintenance").then(|| say!("if no maintenance is in progress"));
+    all.extend(no_maintenance.filter(|it| !all.contains(it)));
     all
 }
 

@@ -131,7 +131,7 @@ pub fn passed(write: Mutation) -> Command {
         fn holds(&self, _: &action::Precondition) -> Option<bool> {
             Some(true)
         }
-        fn current(&self, _: &Command, _: rookdoctor_knowledge::hazard::Replaced<'_>) -> Option<Value> {
+        fn current(&self, _: &Command, _: rookdoctor_knowledge::action::Replaced<'_>) -> Option<Value> {
             None
         }
         fn has_blank_disks(&self) -> bool {

@@ -81,7 +81,7 @@ fn fix_does_not_unblock_a_node_that_has_not_rebooted() {
     let fix = |name| {
         let entry = json!({"/blocklist": {"10.64.12.13:0/0": "2029-07-09T08:00:00.0+0000"}});
         let fixture = Fixture::serve(after(tree(name), json!([{"answer": {"to": "osd dump", "set": entry}}])));
-        fixture.run("fix CSI013 --set choice=osd-blocklist-range-rm --dry-run -o json")
+        fixture.run("fix CSI013 --set choice=osd-blocklist-rm --dry-run -o json")
     };
     let refused = fix("NODE011-out-of-service-without-reboot");
     assert!(refused.json()["kind"] != "Plan" && refused.says("power cycle"), "{refused:?}");

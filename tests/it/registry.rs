@@ -133,7 +133,8 @@ fn every_check_fires_and_has_a_near_miss() {
 }
 
 /// A summary may begin with the name of a product or of a kind.
-const NAMES: &[&str] = &["Rook", "Ceph", "Multus", "Service", "StorageClass", "ConfigMap", "NetworkPolicy"];
+const NAMES: &[&str] =
+    &["Rook", "Ceph", "Multus", "Service", "StorageClass", "ConfigMap", "NetworkPolicy", "ClientProfile"];
 
 #[test]
 fn messages_are_fragments() {

@@ -12,6 +12,7 @@ use serde_json::Value;
 
 pub use self::preconditions::holds;
 pub use self::reconcile::operator_can_start;
+use crate::action::Replaced;
 use crate::action::{self, CephShell, Movement, Mutation, Precondition, State};
 use crate::check::{FixKind, Remedy, Text};
 use crate::checks::img::toolbox_stale::toolbox;
@@ -19,7 +20,7 @@ use crate::cluster::kube::quantity;
 use crate::cluster::rook::operator::operator;
 use crate::cure::commands::{ceph_shell, data_shell};
 use crate::facts::{Facts, Gap, both};
-use crate::hazard::{Hazard, Replaced};
+use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::Deployment;
 use crate::shell::{Command, Platform};
@@ -79,7 +80,7 @@ pub fn check(facts: &Facts<'_>, remedy: &mut Remedy) {
     if let Some(harm) = harm {
         // A plan has guards of its own for the other preconditions.
         if harm == Precondition::OperatorCanStart.harm() && remedy.fix == FixKind::Auto {
-            remedy.fix = FixKind::Guided;
+            (remedy.fix, remedy.withheld) = (FixKind::Guided, Some(harm.clone()));
         }
         let harm = first.iter().find(|it| it.harm() == harm).and_then(|it| with_pods(facts, it)).unwrap_or(harm);
         let lacks_room = harm == Precondition::DataFits(Vec::new()).harm();

@@ -7,11 +7,11 @@ mod selection;
 pub use selection::selected_disks;
 use serde_json::{Value, json};
 
+use crate::action::Replaced;
 use crate::action::{Mutation, Object};
 use crate::check::Remedy;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::{Facts, Gap, kinds};
-use crate::hazard::Replaced;
 use crate::objects::rook::{CephCluster, Storage};
 use crate::operation::{CephChange, Resource};
 use crate::overview::devices;
@@ -64,7 +64,9 @@ fn field(facts: &Facts<'_>, target: &Object, path: &[String]) -> Option<Value> {
         (Some(Resource::CephBlockPool), _) => return pool_field(facts, &target.name, path.last()?),
         (Some(Resource::StorageClass), _) => {
             let class = facts.storage_classes().ok()?.iter().find(|it| it.metadata.name == target.name)?;
-            json!({"parameters": class.parameters})
+            let known = json!({"parameters": class.parameters, "provisioner": class.provisioner});
+            known.get(path.first()?)?;
+            known
         }
         _ => return None,
     };

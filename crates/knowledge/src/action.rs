@@ -31,6 +31,7 @@ use self::check::{Verdict, trusted};
 use self::command::Command;
 pub use self::command::ROLL_BACK;
 use self::hazard::of_write as hazard;
+pub use self::hazard::{Current, Replaced};
 pub use self::movement::Movement;
 pub use self::mutation::{CephTask, Mutation, Pods};
 pub use self::object::{Kind, Object};

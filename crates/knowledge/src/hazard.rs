@@ -7,7 +7,6 @@ use serde::Deserialize;
 use serde_json::Value;
 
 pub use self::safeguards::{Safeguard, of_field};
-use crate::action::Object;
 use crate::lang::Text;
 use crate::operation::CephChange;
 use crate::say;
@@ -64,19 +63,6 @@ impl Hazard {
         }
     }
 }
-
-/// A value that a command would replace.
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub enum Replaced<'o> {
-    Field(&'o Object, &'o [String]),
-    Ceph(&'o CephChange),
-    /// The pod template that a rollback restores. It is known only if that is safe.
-    Template(&'o Object),
-}
-
-/// Looks up a current value: null if it is not set, `None` if it is not known.
-pub type Current<'c> = &'c dyn Fn(Replaced<'_>) -> Option<Value>;
 
 /// Whether a Deployment is that of a Ceph daemon.
 pub fn is_daemon(name: &str) -> bool {

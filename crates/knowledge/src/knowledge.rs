@@ -80,6 +80,9 @@ pub struct Message {
     /// Whether the fault stays when what has it is started again.
     #[serde(default)]
     pub lasts: bool,
+    /// Whether it means that the data on the disk of an OSD is damaged.
+    #[serde(default)]
+    pub damaged: bool,
     /// Whether restarting the faulty component fixes it, so that a restart is a valid remedy.
     #[serde(default)]
     pub restart_cures: bool,

@@ -116,7 +116,7 @@ pub(super) async fn guide(
             dialog.row(Label::Fix, std::slice::from_ref(&placed.finding.remedy.summary));
         }
         if let Question::Choice(options) = &question {
-            manual::draw_options(&mut dialog, &procedure, options);
+            manual::draw_options(&mut dialog, &procedure, options, false);
         }
         dialog.space();
         session.screen.tell(&dialog.finish());

@@ -49,7 +49,7 @@ pub(crate) fn preview(context: &Context, runbook: &Runbook, procedure: &Procedur
                 })
             }));
         } else if is_choice {
-            forms.push(form(&|dialog| draw_options(dialog, procedure, &options)));
+            forms.push(form(&|dialog| draw_options(dialog, procedure, &options, true)));
         } else {
             if reads.len() == runbook.steps.len() && !has_editor {
                 forms.push(form(&|dialog| draw_instructions(dialog, reads.iter().copied())));
@@ -58,7 +58,7 @@ pub(crate) fn preview(context: &Context, runbook: &Runbook, procedure: &Procedur
                 dialog.space();
                 changes
                     .iter()
-                    .for_each(|it| draw_outcome(dialog, &format!("{}.", it.number), std::slice::from_ref(it)));
+                    .for_each(|it| draw_outcome(dialog, &format!("{}.", it.number), None, std::slice::from_ref(it)));
             }));
         }
     }
@@ -122,18 +122,19 @@ pub(crate) fn letter(at: usize) -> String {
 }
 
 /// Each with all the steps that choosing it adds. A remedy has its recommended way first.
-pub(crate) fn draw_options(dialog: &mut Dialog<'_>, procedure: &Procedure, options: &[RemedyStep]) {
+pub(crate) fn draw_options(dialog: &mut Dialog<'_>, procedure: &Procedure, options: &[RemedyStep], shows_names: bool) {
     let required = procedure.select(&[]);
     dialog.space();
     for (at, option) in options.iter().enumerate() {
         let mut steps = procedure.select(&[option.number]);
         steps.retain(|step| step.number >= option.number && required.iter().all(|it| it.number != step.number));
-        draw_outcome(dialog, &format!("{})", letter(at)), &steps);
+        let name = option.choice.as_deref().filter(|_| shows_names);
+        draw_outcome(dialog, &format!("{})", letter(at)), name, &steps);
     }
 }
 
 /// When to take these steps, what they do, and what any of them risks.
-fn draw_outcome(dialog: &mut Dialog<'_>, mark: &str, steps: &[RemedyStep]) {
+fn draw_outcome(dialog: &mut Dialog<'_>, mark: &str, choice: Option<&str>, steps: &[RemedyStep]) {
     const NAMED: usize = 2;
     /// A longer command does not help to choose.
     const QUOTED: usize = 153;
@@ -154,6 +155,9 @@ fn draw_outcome(dialog: &mut Dialog<'_>, mark: &str, steps: &[RemedyStep]) {
     }
     if !warnings.is_empty() {
         text = say!("{} ({})", text, clauses(warnings));
+    }
+    if let Some(name) = choice {
+        text = say!("{} {}", text, format!("[choice={name}]"));
     }
     let destroys = steps.iter().any(|it| it.command.effect == Effect::Destroys);
     dialog.item(mark, if destroys { Ink::Critical } else { Ink::Plain }, &text);

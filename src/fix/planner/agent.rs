@@ -58,7 +58,7 @@ impl Draft<'_> {
             let next = match pod.is_ready() {
                 true => [
                     say!(
-                        "if the new token is also rejected, compare the clock on {} with the control plane's (timedatectl)",
+                        "if the API server rejects its new token, compare the clock on {} with the control plane's (timedatectl)",
                         node
                     ),
                     say!(

@@ -175,6 +175,7 @@ say!("fail over to the standby mgr, which reloads its modules"),
             CephTask::CrushWeight { osd: id, .. } => osd(*id)?.map(|it| with_value(it.crush_weight)),
             CephTask::ResetWeight(id) => osd(*id)?.map(|it| with_value(it.reweight)),
             CephTask::DisableModule(name) => Some(["mgr", "module", "enable", name].map(str::to_owned).into()),
+            CephTask::Mute(code) => Some(CephTask::Unmute(code.clone()).words()),
             _ => None,
         };
         if let CephTask::DisableModule(name) = task {
@@ -184,6 +185,7 @@ say!("fail over to the standby mgr, which reloads its modules"),
             }
         }
         let irreversible = match task {
+            CephTask::Mute(_) => Some(say!("the upgrade that waits then begins, and cannot be rolled back")),
             CephTask::RepairPg(pg) => Some(say!("the repair overwrites the bad replicas of PG {}", pg)),
             CephTask::PurgeNewOsd(osd) => Some(say!("the ID and the key of osd.{} are removed for good", osd)),
             CephTask::RemoveOsdKey(osd) => Some(say!("the key of osd.{} is removed for good", osd)),
@@ -218,13 +220,13 @@ say!("fail over to the standby mgr, which reloads its modules"),
         let crash = self.facts.crashes()?.iter().find(|it| it.crash_id == id);
         let Crash { entity_name: daemon, timestamp, .. } =
             crash.ok_or_else(|| say!("{} {} does not exist", "crash", id))?;
-        let age = timestamp.parse().map(|at: Timestamp| self.facts.now().duration_since(at)).unwrap_or_default();
+        let age = timestamp.parse().ok().map(|at: Timestamp| self.facts.now().duration_since(at));
         refuse(
-            (age <= SETTLED)
+            age.is_none_or(|it| it <= SETTLED)
                 .then(|| say!("{} crashed within the last hour, or at an unknown time: it may crash again", daemon)),
         )?;
         self.guard([Condition::MgrActive]);
-        if age <= FRESH {
+        if age <= Some(FRESH) {
             let is_well = is_well(self.facts.cluster()?, daemon);
             self.guard([is_well.ok_or_else(|| {
                 say!("{} crashed within the last day, and its current state cannot be read", daemon)

@@ -350,7 +350,7 @@ fn a_limit_is_raised_only_where_the_operator_sees_it() {
 fn a_limit_that_comes_from_elsewhere_or_waits_is_a_persons_matter() {
     for (limits, says) in [
         (json!({}), "raise the limit at its source, such as a LimitRange"),
-        (json!({"memory": "2Gi"}), "the operator has not applied spec.resources.mgr.limits.memory yet"),
+        (json!({"memory": "2Gi"}), "spec.resources.mgr.limits.memory is 2Gi already"),
     ] {
         let mut tree = tree("NODE009-mgr-killed");
         edit(&mut tree, CLUSTER, "rook-ceph", |cluster| cluster["spec"]["resources"]["mgr"]["limits"] = limits.clone());

@@ -275,9 +275,7 @@ fn step_for_another_install_is_ruled_out_and_keeps_its_number() {
 #[test]
 fn rollback_of_a_setting_in_ceph_is_planned_beside_the_checks_own_steps() {
     let fixture = Fixture::serve(capture("five-alerts"));
-    let plan = fixture
-        .proposals("CEPH007/CephCluster/rook-ceph/rook-ceph#quota --set choice=set-quota-replicapool-0")
-        .remove(0);
+    let plan = fixture.proposals("CEPH007/CephCluster/rook-ceph/rook-ceph#quota --set choice=roll-back").remove(0);
     assert!(
         plan["kind"] == "Plan" && plan["steps"].to_string().contains("set-quota replicapool max_bytes 0"),
         "{plan:#}"

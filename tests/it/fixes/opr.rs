@@ -295,7 +295,7 @@ fn a_crash_of_the_last_hour_is_read_before_it_is_archived() {
     let ran = fixture.run("fix CEPH013 --yes --set accept=irreversible");
     assert!(ran.code == Some(5) && ran.says("osd.4 is not up"), "{ran:?}");
     let archived = with_ceph(tree("CEPH013-old-crash"), "crash ls", |crashes| *crashes = json!([]));
-    guided(archived, "CEPH013", "ceph crash ls lists no new report of osd.4");
+    guided(archived, "CEPH013", "all crash reports for osd.4 are archived");
 }
 
 #[test]

@@ -38,6 +38,11 @@ fn selection_of_nodes_names_the_disks_that_rook_takes() {
     assert!(["sdb on birch-w1", "sdb on birch-w2", "sdb on birch-w3"].iter().all(|it| taken.contains(it)), "{taken}");
     assert!(!taken.contains("sdc on") && !taken.contains("sdx on"), "{taken}");
 
+    let with_metadata =
+        with_cluster(no_node_selected(), &json!({"spec": {"storage": {"config": {"metadataDevice": "sdx"}}}}));
+    let plan = Fixture::serve(with_disks(with_metadata)).proposals("OSD004 --set choice=use-all-nodes").remove(0);
+    assert!(new_osds(&plan).contains("sdx on birch-w1"), "{plan:#}");
+
     let plan = Fixture::serve(with_disks(tree("OSD004-node-misspelt")))
         .proposals("OSD004 --set choice=use-birch-w3")
         .remove(0);
@@ -65,7 +70,7 @@ fn pool_of_class_nvme(stored: Option<u64>) -> Fixture {
         tree("healthy-classic-podnet"),
         json!([{"event": {"about": "CephBlockPool/rook-ceph/fast", "reason": "ReconcileFailed", "since": "40m", "count": 7, "message": message}}]),
     );
-    let df = "ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_df_--format_json-pretty";
+    let df = "ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_df_detail_--format_json-pretty";
     tree.write(df, json!({"stats": {}, "pools": pools}).to_string().into_bytes());
     let pool = json!({"apiVersion": "ceph.rook.io/v1", "kind": "CephBlockPool",
         "metadata": {"name": "fast", "namespace": "rook-ceph", "uid": "00000000-0000-4000-8000-00000000fa57", "creationTimestamp": "2024-07-09T07:00:00Z"},
@@ -109,5 +114,45 @@ fn class_with_a_missing_secret_gets_rooks_own_by_choice() {
     let mut right = parameters("rook-csi-rbd-provisioner", "rook-csi-rbd-node", "rook-ceph");
     right.as_object_mut().unwrap().retain(|key, _| key.contains("secret"));
     assert_eq!(patch["parameters"], right);
-    assert!(step.may_be_planned() && !step.acts_now());
+    assert!(step.may_be_planned() && !step.is_unattended());
+    assert_eq!(step.hazard(), Some(rookdoctor_knowledge::hazard::Hazard::LoosenSecurity));
+}
+
+#[test]
+fn upgrade_that_only_its_own_errors_block_is_let_through_with_consent() {
+    let plan = Fixture::of("IMG004-held-by-what-it-ends").proposals("IMG004").remove(0);
+    let accepts = Vec::from_iter(plan["hazards"].as_array().into_iter().flatten().map(|it| &it["accept"]));
+    assert!(
+        ["unattended", "loosen-security", "irreversible"].iter().all(|it| accepts.contains(&&json!(it))),
+        "{plan:#}"
+    );
+    assert!(plan["steps"].to_string().contains("health mute AUTH_INSECURE_SERVICE_KEY_TYPE 1w --sticky"), "{plan:#}");
+}
+
+#[test]
+fn rejected_mount_option_is_removed_from_the_class_and_the_volume() {
+    let diagnosis = crate::support::run(&crate::support::bundle(super::capture("cephfs-class-with-discard")));
+    let commands = diagnosis.findings[diagnosis.roots[0]].finding.remedy.commands().concat();
+    for patch in [r#"files-trim --type merge -p '{"mountOptions":[]}'"#, r#"'{"spec":{"mountOptions":[]}}'"#] {
+        assert!(commands.contains(patch), "{commands}");
+    }
+}
+
+#[test]
+fn culprit_is_the_field_that_cures_or_none() {
+    let culprit = |scenario: &str, code: &str| {
+        let diagnosis = crate::support::run(&crate::support::bundle(tree(scenario)));
+        let found = diagnosis.findings.into_iter().find(|it| it.check.code == code).unwrap();
+        found.finding.remedy.culprit.map(|it| it.field)
+    };
+    assert_eq!(culprit("NODE009-mgr-killed", "NODE009").unwrap(), "spec.resources.mgr.limits.memory");
+    assert_eq!(culprit("OSD004-node-misspelt", "OSD004").unwrap(), "spec.storage.nodes.2.name");
+    for (scenario, code) in [
+        ("CSI024-deployment-with-rwo-volume", "CSI024"),
+        ("OVN002-out-of-memory", "OVN002"),
+        ("CEPH007-muted", "CEPH007"),
+    ] {
+        let field = culprit(scenario, code).unwrap_or_default();
+        assert!(!field.contains("trategy") && !field.contains('<'), "{scenario}: {field}");
+    }
 }

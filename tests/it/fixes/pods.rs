@@ -326,7 +326,7 @@ const BY_HAND: &[(&str, &str, &str)] = &[
     ),
     ("NET003-out-of-memory", "NODE009", "follow the DaemonSet's updateStrategy"),
     ("NET003-out-of-memory", "NET003", "follow the DaemonSet's updateStrategy"),
-    ("NET002-disk-full", "NET002", "No space left on device"),
+    ("NET002-disk-full", "NET002", "the init container cannot write to the host"),
     ("story5b-multus-text-file-busy", "NET002", "remove /opt/cni/bin/multus-shim on yew-w2"),
     ("CSI006-nowhere-to-mount", "CSI006 --object CSINode/birch-cp1", "birch-cp1 has no CSI node plugin"),
     (

@@ -102,7 +102,7 @@ fn only_the_pods_whose_volume_is_unusable_are_recreated() {
 #[cfg_attr(not(feature = "slow"), ignore = "slow")]
 fn a_limit_below_the_minimum_is_raised_for_mgrs_but_not_for_osds() {
     let mgr = Fixture::of("NODE009-mgr-limit-below-minimum").run("fix NODE009 --dry-run -v");
-    assert!(mgr.code == Some(0) && mgr.says("patch cephclusters.ceph.rook.io/rook-ceph"), "{mgr:?}");
+    assert!(mgr.code == Some(0) && mgr.says("1. set resources.mgr.limits.memory to 512Mi in CephCluster"), "{mgr:?}");
     let osd = Fixture::of("NODE009-limit-below-minimum");
     assert_eq!((osd.run("fix NODE009 --yes").code, osd.double.writes().len()), (Some(5), 0));
 }

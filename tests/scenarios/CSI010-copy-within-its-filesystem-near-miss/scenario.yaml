@@ -13,4 +13,4 @@ add:
         status: {phase: Pending}
 expect:
   finds:
-    - {code: CSI010, severity: warning, reason: csi-volume-call-denied, says: ["cannot be provisioned: probably because Ceph rejects the key or its capabilities"]}
+    - {code: CSI010, severity: warning, reason: csi-volume-call-denied, says: ["cannot be provisioned, probably because Ceph rejects the key or its capabilities"]}

@@ -14,5 +14,5 @@ patch:
     merge: {spec: {resources: {requests: {storage: 999Gi}}}}
 expect:
   finds:
-    - {code: CSI020, id: "CSI020/PersistentVolume/pvc-2db0ad94-eb0c-4384-a63d-c190a8a5a951#deleted", severity: warning, reason: csi-rbd-image-still-being-used, says: ["cannot be deleted: probably because another node still has the image open"]}
+    - {code: CSI020, id: "CSI020/PersistentVolume/pvc-2db0ad94-eb0c-4384-a63d-c190a8a5a951#deleted", severity: warning, reason: csi-rbd-image-still-being-used, says: ["cannot be deleted, probably because another node still has the image open"]}
     - {code: CSI020, id: "CSI020/PersistentVolumeClaim/apps/media-files#resized", severity: warning, says: ["cannot be resized", "DeadlineExceeded"]}

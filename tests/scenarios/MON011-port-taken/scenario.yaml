@@ -15,7 +15,7 @@ write:
 expect:
   finds:
     - {code: MON011, reason: ceph-mon-start-bind, says: ['ss -ltnp']}
-    - {"code": "MON011", reason: ceph-mon-start-bind, says: ["mon.b cannot bind: probably because another process holds its port on the node", "(98) Address already in use"]}
+    - {"code": "MON011", reason: ceph-mon-start-bind, says: ["mon.b cannot bind, probably because another process holds its port on the node", "(98) Address already in use"]}
   below: {"MON004": "MON011"}
   silent: ["MON010", "MON005", "MON009"]
   roots: ["MON011"]

@@ -1,11 +1,12 @@
 //! Changes of Ceph that several checks advise.
 
 use super::commands::{ceph, ceph_call};
+use crate::action::CephTask;
 use crate::action::{Mutation, Object};
+use crate::cure::commands::ceph_task;
 use crate::facts::Cluster;
 use crate::hazard::Hazard;
 use crate::operation::CephChange;
-use crate::products::ceph::mute_for_upgrade;
 use crate::shell::{Command, Effect, quoted};
 
 pub(crate) fn set_pool(cluster: &Cluster, pool: &str, field: &str, value: impl ToString) -> Command {
@@ -21,9 +22,9 @@ pub(crate) fn min_size_advice(effect: Effect, cluster: &Cluster, pool: &str, to:
     ceph_call(effect, cluster, &format!("osd pool set {} min_size {}", quoted(pool), to.to_string()))
 }
 
+/// Rook checks the overall health, which omits muted codes. `skipUpgradeChecks` would also skip asking whether a daemon may stop.
 pub(crate) fn mute_until_upgraded(cluster: &Cluster, code: &str) -> Command {
-    let mute = ceph_call(Effect::Changes, cluster, &mute_for_upgrade(code));
-    if code.starts_with("AUTH_") { mute.with_hazard(Hazard::LoosenSecurity) } else { mute }
+    ceph_task(cluster, CephTask::Mute(code.to_owned()))
 }
 
 pub(crate) fn restart_gateway(ns: &str, store: &str) -> Command {

@@ -6,8 +6,10 @@ use super::Placed;
 use super::explain::Analyses;
 use crate::action::Mutation;
 use crate::check::Basis;
+use crate::check::Reason;
 use crate::check::Source;
 use crate::check::{Confidence, Finding, FixKind, Place, Severity};
+use crate::knowledge;
 use crate::lang::{Arg, listed};
 use crate::operation::Edit;
 use crate::reading::{has_cure, only_looks};
@@ -234,7 +236,8 @@ fn tell_once(findings: &mut [Placed], alike: &[usize]) {
     }
     let count = |is: fn(&Place) -> bool| it.at.iter().filter(|it| is(it)).count();
     let is_shared = count(|it| it.as_daemon("osd").is_some()) >= MANY && count(|it| it.as_node().is_some()) > 1;
-    if is_shared && it.remedy.loses_data() {
+    let is_damage = |reason: &Reason| knowledge::all().messages().any(|it| it.damaged && it.id == reason.id);
+    if is_shared && (it.remedy.loses_data() || it.explanation.reason.as_ref().is_some_and(is_damage)) {
         it.explanation.confidence = it.explanation.confidence.min(Confidence::Medium);
         it.remedy.summary = say!(
             "keep every disk as it is: disks on several nodes seldom fail together. First find what they share, such as a power failure, a kernel or an image. After that: {}",

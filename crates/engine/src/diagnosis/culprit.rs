@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 
+use crate::action::Replaced;
 use crate::action::{Mutation, Object};
 use crate::check::{Culprit, Fit, Flaw, ObjectRef, Remedy, ValueSource};
 use crate::facts::{Facts, kinds};
-use crate::hazard::Replaced;
 use crate::hazards::current;
 use crate::operation::{CephChange, Edit};
 use crate::shell::Command;
@@ -25,8 +25,17 @@ pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy) {
         let first = all.first().filter(|first| all.iter().all(|it| it.is_at(first)))?;
         Some(Culprit { fits, ..first.clone() })
     };
+    // A later step may set the field, and the first only prepare for that.
+    let only = |first: &Command| {
+        let is_later = |it: &&&Command| it.acts_now() && it.writes() != first.writes();
+        let sets_more = changes
+            .iter()
+            .filter(is_later)
+            .any(|it| it.edited().is_some() || it.writes().iter().any(|it| matches!(it, Mutation::Edit(..))));
+        Culprit::of_write(facts, first).filter(|_| !sets_more)
+    };
     if remedy.culprit.is_none() {
-        remedy.culprit = first.map_or_else(agreed, |it| Culprit::of_write(facts, it)).map(Box::new);
+        remedy.culprit = first.map_or_else(agreed, |it| only(it)).map(Box::new);
     }
     let Some(culprit) = remedy.culprit.as_ref().filter(|it| it.fits.iter().any(|it| it.step.is_some())) else { return };
     let is_its =
@@ -37,60 +46,68 @@ pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy) {
 }
 
 impl Culprit {
-    /// `None` if the step sets no field, or the value is there already.
+    /// `None` unless the step changes exactly one field, which the cluster has determined.
     fn of_write(facts: &Facts<'_>, step: &Command) -> Option<Self> {
-        let in_ceph = |kind: &str, name: &str| ObjectRef {
-            api_version: String::new(),
-            kind: kind.into(),
-            namespace: String::new(),
-            name: name.into(),
-            stable: None,
-        };
-        let of_edit = |object: &Object, edit: &Edit| {
-            let (path, right) = match edit {
-                Edit::Scale(replicas @ 1..) => (["spec", "replicas"].map(String::from).into(), (*replicas).into()),
-                _ => edit.fields().into_iter().map(|(path, value)| (path, value.clone())).next()?,
-            };
-            let value = current(facts, step, Replaced::Field(object, &path))
-                .filter(|_| !matches!(edit, Edit::Container { .. }));
-            Some((ObjectRef::new(kinds::of(object)?, &object.ns, &object.name), path.join("."), value, right))
-        };
-        let (object, field, value, right) = match step.writes().first()? {
-            Mutation::Edit(object, edit) => of_edit(object, edit)?,
-            Mutation::Recreate(object, patch) => of_edit(object, &Edit::Merge(patch.clone()))?,
-            Mutation::Ceph(change) => {
-                let (object, field, right) = match change {
-                    CephChange::Pool { pool, field, value } | CephChange::Quota { pool, field, value } => {
-                        (in_ceph("pool", pool), field.clone(), Some(value))
-                    }
-                    CephChange::Config { section, name, value } => {
-                        (in_ceph("config", section), name.clone(), value.as_ref())
-                    }
-                    CephChange::Ratio { name, value } => {
-                        (in_ceph("osdmap", "ceph"), format!("{name}_ratio"), Some(value))
-                    }
-                    _ => return None,
-                };
-                (object, field, current(facts, step, Replaced::Ceph(change)), Value::from(right.cloned()))
-            }
-            _ => return None,
-        };
+        let all = step.writes().iter().map(|write| fields(facts, step, write)).collect::<Option<Vec<_>>>()?.concat();
+        let [(object, field, value, right)] =
+            <[Set; 1]>::try_from(Vec::from_iter(all.into_iter().filter(|it| it.2.as_ref() != Some(&it.3)))).ok()?;
         let source = match step.restores() {
             Some(_) => ValueSource::Previous,
-            None if step.acts_now() => ValueSource::Computed,
+            None if step.acts_now() && !step.is_of_history() => ValueSource::Computed,
             None => ValueSource::User,
         };
+        let is_named = !object.name.contains('<') && !field.contains('<') && field.split('.').all(|key| key != "-");
         let fit = Fit {
-            value: right.clone(),
+            value: right,
             source,
             does: crate::say!("correct {} in {}", field, object),
             step: Some(step.clone()),
         };
         let fits = Vec::from_iter(step.placeholders().is_empty().then_some(fit));
-        (value.as_ref() != Some(&right)).then(|| Self {
-            value,
-            fits,
-            ..Self::new(object, field, Value::Null, Flaw::Differs)
-        })
+        is_named.then(|| Self { value, fits, ..Self::new(object, field, Value::Null, Flaw::Differs) })
     }
+}
+
+/// An object, a field, its value if that was read, and the new one.
+type Set = (ObjectRef, String, Option<Value>, Value);
+
+/// `None` if its object is not known.
+fn fields(facts: &Facts<'_>, step: &Command, write: &Mutation) -> Option<Vec<Set>> {
+    let of_edit = |object: &Object, edit: &Edit| {
+        let fields = match edit {
+            Edit::Scale(replicas @ 1..) => vec![(["spec", "replicas"].map(String::from).into(), (*replicas).into())],
+            _ => Vec::from_iter(edit.fields().into_iter().map(|(path, value)| (path, value.clone()))),
+        };
+        let named = ObjectRef::new(kinds::of(object)?, &object.ns, &object.name);
+        Some(Vec::from_iter(fields.into_iter().map(|(path, right)| {
+            let value = current(facts, step, Replaced::Field(object, &path))
+                .filter(|_| !matches!(edit, Edit::Container { .. }));
+            (named.clone(), path.join("."), value, right)
+        })))
+    };
+    let change = match write {
+        Mutation::Edit(object, edit) => return of_edit(object, edit),
+        Mutation::Recreate(object, patch) => return of_edit(object, &Edit::Merge(patch.clone())),
+        Mutation::Ceph(change) => change,
+        _ => return Some(Vec::new()),
+    };
+    let (kind, name, field, right) = match change {
+        CephChange::Pool { pool, field, value } | CephChange::Quota { pool, field, value } => {
+            ("pool", pool.as_str(), field.clone(), Some(value))
+        }
+        CephChange::Config { section, name, value } => ("config", section.as_str(), name.clone(), value.as_ref()),
+        CephChange::Ratio { name, value } => ("osdmap", "ceph", format!("{name}_ratio"), Some(value)),
+        _ => return Some(Vec::new()),
+    };
+    let object = ObjectRef {
+        api_version: String::new(),
+        kind: kind.into(),
+        namespace: String::new(),
+        name: name.into(),
+        stable: None,
+    };
+    // The arguments of `ceph` are strings.
+    let value =
+        current(facts, step, Replaced::Ceph(change)).map(|it| if it.is_number() { it.to_string().into() } else { it });
+    Some(vec![(object, field, value, Value::from(right.cloned()))])
 }

@@ -126,7 +126,8 @@ impl Candidate {
             _ => false,
         };
         if !keeps_remedy {
-            finding.remedy = self.mark_untrusted(facts, finding, remedy).followed_by(&finding.remedy);
+            let remedy = self.mark_untrusted(facts, finding, remedy).followed_by(&finding.remedy);
+            finding.remedy = Remedy { withheld: finding.remedy.withheld.take(), ..remedy };
         }
         // A generic message is no cause: it stays among the alternatives, and its remedy says what to check.
         if self.rank.specificity == Specificity::Specific && !confirms {

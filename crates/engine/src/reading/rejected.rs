@@ -1,15 +1,17 @@
 //! A word that an error rejects, looked up in the settings on the path of the failing object.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::candidate::{Candidate, Cause};
 use super::observations::Observation;
+use crate::action::{Mutation, Object};
 use crate::check::{Confidence, Evidence, Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Kind, kinds};
 use crate::lang::listed;
 use crate::needs::path;
 use crate::reads::Reads;
 use crate::say;
+use crate::shell::Command;
 use crate::subject::Subject;
 
 const KINDS: [Kind; 7] = [
@@ -77,7 +79,9 @@ fn explain(error: &Observation, word: &str, holders: &[&Holder<'_>]) -> Candidat
         ),
         false => advice,
     };
-    let remedy = Box::new(Remedy::guided(advice));
+    let removals: Option<Vec<Mutation>> = holders.iter().map(|it| it.without(word)).collect();
+    let removal = removals.map(|it| Command::of(it).when(format!("if {word} is not needed")));
+    let remedy = Box::new(Remedy::guided(advice).steps(removal));
     let cause = Cause::Rule {
         id: "setting-rejected",
         cause: say!("the value {} is rejected; it is set in {}", word, fields()).with_headline(say!(
@@ -93,6 +97,18 @@ fn explain(error: &Observation, word: &str, holders: &[&Holder<'_>]) -> Candidat
 }
 
 impl Holder<'_> {
+    /// Removes it from a list of mount options.
+    fn without(&self, word: &str) -> Option<Mutation> {
+        let options = self.value.as_array().filter(|_| self.keys.last() == Some(&"mountOptions"))?;
+        let rest =
+            Vec::from_iter(options.iter().filter(|it| it.as_str().and_then(|it| it.split('=').next()) != Some(word)));
+        let patch = self.keys.iter().rev().fold(json!(rest), |inner, key| json!({*key: inner}));
+        let object = Object::new(&self.object.kind.to_lowercase(), "", &self.object.name);
+        let is_own_entry =
+            rest.len() < options.len() && options.iter().all(|it| it.as_str().is_some_and(|it| !it.contains(',')));
+        is_own_entry.then(|| Mutation::patch(object, patch))
+    }
+
     /// As its value, one of its options, or the name of a parameter. Errors quote the names of objects for any reason.
     fn holds(&self, word: &str) -> bool {
         let is_name = |key: &&str| {

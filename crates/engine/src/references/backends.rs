@@ -10,7 +10,14 @@ use crate::say;
 pub(super) fn namespace(facts: &Facts<'_>, reference: &Reference<'_>) -> Verdict {
     let own = facts.cluster()?.ns.as_str();
     let is_missing = reference.name != own && facts.object::<Namespace>("", reference.name)?.is_none();
-    Ok(is_missing.then(|| (Flaw::Missing, reference.candidates([own]))))
+    // A class names the namespace once for each of its Secrets.
+    let mut patch = reference.setting(own.into());
+    for (key, name) in reference.object["parameters"].as_object().into_iter().flatten() {
+        if key.ends_with("-secret-namespace") && name == reference.name {
+            patch["parameters"][key] = own.into();
+        }
+    }
+    Ok(is_missing.then(|| (Flaw::Missing, vec![reference.candidate(own, patch)])))
 }
 
 /// `None` if there is no such filesystem.

@@ -31,12 +31,6 @@ pub const ENDED_BY_UPGRADE: &[&str] = &[
     "DAEMON_OLD_VERSION",
 ];
 
-/// Lets an upgrade pass codes that it will clear: Ceph omits muted ones from its overall health, which Rook checks. The
-/// mute expires. Milder than `skipUpgradeChecks`, which also skips checking whether a daemon may be stopped.
-pub fn mute_for_upgrade(code: &str) -> String {
-    format!("health mute {code} 1w --sticky")
-}
-
 /// Messages an OSD logs when BlueStore or one of its devices was slow. The resulting health codes stay for 24 hours after a
 /// single such line (`bluestore_slow_ops_warn_lifetime`, `bdev_stalled_read_warn_lifetime`; 19.2.3, 20.2.0 and later).
 pub const SLOW_DISK: &[&str] = &["slow operation observed for", "slow aio_wait", "stalled read"];

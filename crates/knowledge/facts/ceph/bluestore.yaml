@@ -511,6 +511,7 @@ messages:
   in: [rook-ceph-osd]
   releases: 'ceph <19.0.0'
   lasts: true
+  damaged: true
   means: the label in the first block of the disk is damaged, so that the OSD no longer recognizes its own disk
   cure: 'Look in the kernel log for errors of this disk, and for what else writes to its start (a partition tool, a boot loader, another cluster). Leave the disk as it is while PGs are inactive. Replace the OSD once all PGs are active+clean without it.'
   run:

@@ -26,6 +26,7 @@ messages:
 - id: ceph-bad-crc32c-osd-superblock
   says: 'bad crc32c{...}osd_superblock'
   in: [rook-ceph-osd]
+  damaged: true
   means: the superblock of this OSD is damaged on its disk, usually due to a power cut or a failing disk, so it can never start
   cure: This OSD must be rebuilt. Keep its disk untouched until all PGs are active+clean without it. Check SMART and the kernel log to see whether the disk can be used again.
   risky:
@@ -49,6 +50,7 @@ messages:
 - id: ceph-block-checksum-mismatch
   says: 'block checksum mismatch'
   in: [rook-ceph-osd]
+  damaged: true
   means: the database of the OSD is damaged on its disk
   cure: 'Replace this OSD once all PGs are active+clean without it: a damaged database does not heal. While PGs are inactive, leave the disk untouched. Check the disk and the memory of the node before you use them again.'
   run:
@@ -503,6 +505,7 @@ messages:
 - id: ceph-osd-init-unable-read-superblock
   says: 'OSD::init() : unable to read osd superblock'
   in: [rook-ceph-osd]
+  damaged: true
   means: the superblock of the OSD is damaged on its disk, so this OSD cannot start
   cure: 'Replace this OSD once all PGs are active+clean without it: remove it and have a new one created. While PGs are inactive or objects unfound, leave the disk untouched.'
   run:

@@ -57,6 +57,7 @@ messages:
   says: 'bad crc on superblock, expected'
   in: [rook-ceph-osd]
   lasts: true
+  damaged: true
   means: the first block of BlueFS on the disk is damaged or overwritten, so the OSD can no longer find its database
   cure: Look for what wrote to the disk (another program, a partition tool, a failing disk). Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
   risky:
@@ -103,6 +104,7 @@ messages:
 - id: ceph-bluefs-mount-failed-replay-log
   says: 'bluefs mount failed to replay log'
   in: [rook-ceph-osd]
+  damaged: true
   means: the database of the OSD is damaged on its disk, for example because two pods wrote to it at once
   cure: Restarts do not help. Make sure that no second OSD process uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
   risky:
@@ -145,6 +147,7 @@ messages:
   - 'Corruption: Can''t access /{file}.sst'
   in: [rook-ceph-osd]
   lasts: true
+  damaged: true
   means: 'the database of the OSD is damaged on its disk'
   cure: A damaged database does not heal. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help. Check the disk and the memory of the node before you use them again.
   risky:
@@ -209,6 +212,7 @@ messages:
   says: ': duplicate reference, ino'
   in: [rook-ceph-osd]
   lasts: true
+  damaged: true
   means: the journal of BlueFS allocates the same area of the disk to two files, so the database of the OSD is damaged
   cure: Restarts do not help. Make sure that no second OSD process uses the disk. Let Ceph recover its data onto the other OSDs. While PGs are inactive, leave the disk untouched and get help.
   risky:
@@ -271,6 +275,7 @@ messages:
   says: '.log: dropping {bytes} bytes; Corruption:'
   in: [rook-ceph-osd]
   weak: true
+  damaged: true
   means: 'the last {bytes} bytes of the journal of this OSD are damaged and were dropped, as happens when a disk loses its cache in a power loss'
   cure: If the OSD runs, start a deep scrub of it and repair what that finds. Use disks with power loss protection, or turn their write cache off.
   risky:
@@ -353,6 +358,7 @@ messages:
   says: 'verify_sharding unable to list column families'
   in: [rook-ceph-osd]
   lasts: true
+  damaged: true
   means: 'the database of this OSD is damaged or gone from its disk'
   cure: See whether the right disk is under the OSD (size and serial number in "ceph osd metadata"), and whether its metadata disk is there. While PGs are inactive, leave the disk untouched and get help.
   risky:

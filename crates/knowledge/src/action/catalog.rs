@@ -30,6 +30,7 @@ mod disable_rook_module;
 mod drain_node;
 mod fail_mgr;
 mod mark_osd_in;
+mod mute_warning;
 mod open_editor;
 mod purge_new_osd;
 mod recreate_pvc;
@@ -97,6 +98,7 @@ pub(super) const ALL: &[Action] = &[
     archive_crash::ACTION,
     fail_mgr::ACTION,
     disable_rook_module::ACTION,
+    mute_warning::ACTION,
     unmute_warning::ACTION,
     repair_pg::ACTION,
     repeer_pg::ACTION,

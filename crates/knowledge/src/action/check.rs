@@ -3,8 +3,8 @@
 use serde_json::Value;
 
 use super::command::{Command, name_choices, withdraw_unnamed};
-use super::{Mutation, Precondition, data_fits, preconditions};
-use crate::hazard::{Hazard, Replaced};
+use super::{Mutation, Precondition, Replaced, data_fits, preconditions};
+use crate::hazard::Hazard;
 use crate::lang::Text;
 
 /// The cluster, as far as it was read.

@@ -18,8 +18,9 @@ pub use self::install::Install;
 pub use self::paste::{as_pasted, lines, lines_in};
 pub use self::purpose::Purpose;
 pub(in crate::action) use self::unnamed::withdraw_unnamed;
+use super::Current;
 use crate::action::{self, CephShell, Movement, Mutation, Verdict};
-use crate::hazard::{Current, Hazard};
+use crate::hazard::Hazard;
 use crate::quoting::placeholder;
 
 /// The effect of a command, from harmless to harmful.

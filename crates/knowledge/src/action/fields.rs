@@ -75,6 +75,8 @@ pub(super) const TABLE: &[Row] = &[
     (&[Common(Namespace)], Always, Guarded, Nothing, &["metadata labels pod-security.kubernetes.io/*"]),
     (&[Common(ResourceQuota)], Always, Setting, Nothing, &["spec hard *"]),
     (&[Common(StorageClass)], Always, Setting, Nothing, &["parameters *", "provisioner", "allowVolumeExpansion"]),
+    (&[Common(StorageClass)], Asked, Setting, Nothing, &["mountOptions"]),
+    (&[Kind::PersistentVolume], Asked, Setting, Nothing, &["spec mountOptions"]),
     (&[Kind::PersistentVolume], Always, Setting, Nothing, &["spec persistentVolumeReclaimPolicy"]),
     (&[Kind::PersistentVolumeClaim], Always, Setting, Nothing, &["spec resources requests storage", "spec storageClassName", "spec accessModes", "spec volumeMode"]),
     (&[Kind::PersistentVolumeClaim], Always, Marker, Nothing, &["metadata annotations volume.beta.kubernetes.io/storage-class"]),

@@ -3,8 +3,21 @@
 use serde_json::Value;
 
 use super::{CephTask, Mutation, Object, fields};
-use crate::hazard::{Current, Hazard, Replaced, is_daemon, of_ceph};
-use crate::operation::Edit;
+use crate::hazard::{Hazard, is_daemon, of_ceph};
+use crate::operation::{CephChange, Edit};
+
+/// A value that a command would replace.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Replaced<'o> {
+    Field(&'o Object, &'o [String]),
+    Ceph(&'o CephChange),
+    /// The pod template that a rollback restores. It is known only if that is safe.
+    Template(&'o Object),
+}
+
+/// Looks up a current value: null if it is not set, `None` if it is not known.
+pub type Current<'c> = &'c dyn Fn(Replaced<'_>) -> Option<Value>;
 
 pub(crate) fn of_write(write: &Mutation, current: Current<'_>) -> Option<Hazard> {
     let of_field = |object: &Object, path: &[String], after: &Value| {
@@ -17,6 +30,7 @@ pub(crate) fn of_write(write: &Mutation, current: Current<'_>) -> Option<Hazard>
         Mutation::CephTask(CephTask::CrushWeight { weight, .. }) => {
             (!weight.parse::<f64>().is_ok_and(|it| it > 0.0)).then_some(Hazard::LowerRedundancy)
         }
+        Mutation::CephTask(CephTask::Mute(code)) => code.starts_with("AUTH_").then_some(Hazard::LoosenSecurity),
         Mutation::CephTask(CephTask::PurgeNewOsd(_) | CephTask::RemoveOsdKey(_)) => Some(Hazard::Irreversible),
         Mutation::Edit(object, Edit::Scale(replicas)) => {
             of_field(object, &["spec", "replicas"].map(str::to_owned), &(*replicas).into())

@@ -82,6 +82,8 @@ pub enum CephTask {
         count: u32,
     },
     DisableModule(String),
+    /// Mutes a health warning for a week, also if it gets worse.
+    Mute(String),
     Unmute(String),
     /// Removes the id and the key of an OSD that has never been up.
     PurgeNewOsd(i64),
@@ -249,6 +251,7 @@ impl CephTask {
                 owned(&["fs", "set", filesystem, "standby_count_wanted", &count.to_string()])
             }
             Self::DisableModule(module) => owned(&["mgr", "module", "disable", module]),
+            Self::Mute(code) => owned(&["health", "mute", code, "1w", "--sticky"]),
             Self::Unmute(code) => owned(&["health", "unmute", code]),
             Self::PurgeNewOsd(osd) => owned(&["osd", "purge-new", &format!("osd.{osd}"), "--yes-i-really-mean-it"]),
             Self::RemoveOsdKey(osd) => owned(&["auth", "rm", &format!("osd.{osd}")]),
@@ -264,7 +267,7 @@ impl CephTask {
     fn arguments(&mut self) -> Vec<&mut String> {
         match self {
             Self::RepairPg(only) | Self::DeepScrubPg(only) | Self::RepeerPg(only) => vec![only],
-            Self::DisableModule(only) | Self::Unmute(only) => vec![only],
+            Self::DisableModule(only) | Self::Mute(only) | Self::Unmute(only) => vec![only],
             Self::CrushWeight { weight: only, .. } | Self::StandbysWanted { filesystem: only, .. } => vec![only],
             Self::TagPool { pool, role, filesystem } => vec![pool, role, filesystem],
             Self::ResetWeight(_) | Self::PurgeNewOsd(_) | Self::RemoveOsdKey(_) => Vec::new(),

@@ -77,6 +77,9 @@ fn writes(line: &str) -> Option<(Body, CephShell)> {
             ["ceph", "mgr", "module", "disable", name] => {
                 writes.push(Mutation::CephTask(CephTask::DisableModule((*name).into())))
             }
+            ["ceph", "health", "mute", code, "1w", "--sticky"] => {
+                writes.push(Mutation::CephTask(CephTask::Mute((*code).into())))
+            }
             ["ceph", "health", "unmute", code] => writes.push(Mutation::CephTask(CephTask::Unmute((*code).into()))),
             ["ceph", "fs", "set", name, "standby_count_wanted", count] => {
                 let (filesystem, count) = ((*name).into(), count.parse().ok()?);

@@ -129,25 +129,6 @@ impl Condition {
 }
 
 impl Change {
-    /// The object with the change.
-    pub fn made_in(&self, before: &Value) -> Option<Value> {
-        let mut after = before.clone();
-        let (last, way) = self.path.split_last()?;
-        let mut place = &mut after;
-        for key in way {
-            if !place.get(key).is_some_and(Value::is_object) {
-                place.as_object_mut()?.insert(key.clone(), Value::Object(Map::new()));
-            }
-            place = place.get_mut(key)?;
-        }
-        let fields = place.as_object_mut()?;
-        match &self.value {
-            Some(value) => drop(fields.insert(last.clone(), self.typed(value))),
-            None => drop(fields.remove(last)),
-        }
-        (after != *before).then_some(after)
-    }
-
     /// The change as a JSON merge patch, for applying by hand.
     pub fn merge_patch(&self) -> Value {
         let value = self.value.as_ref().map_or(Value::Null, |value| self.typed(value));
@@ -289,7 +270,9 @@ mod tests {
     fn what_must_hold_can_be_made_so() {
         let made = |words: &str, before: Value| {
             let condition: Condition = words.parse().unwrap();
-            condition.change(&Words::new()).and_then(|change| change.made_in(&before))
+            let mut after = before.clone();
+            json_patch::merge(&mut after, &condition.change(&Words::new())?.merge_patch());
+            (after != before).then_some(after)
         };
         let cluster = || json!({"spec": {"mon": {"count": 2}, "annotations": {"mgr": {"a": "b"}}}});
         let count = json!({"spec": {"mon": {"count": 3}, "annotations": {"mgr": {"a": "b"}}}});

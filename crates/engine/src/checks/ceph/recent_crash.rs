@@ -96,18 +96,20 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let settled = last.is_some_and(|at| facts.now().duration_since(at) > SETTLED);
             let timed = crashes.iter().all(|crash| crash.at.is_some());
             let may = !cluster.external && timed && settled && (old || tells_if_well(daemon));
-            let ids = if may { report_ids(facts, code, daemon)? } else { Vec::new() };
-            let remedy = match &ids[..] {
-                [] if cluster.external || (timed && settled && !may) => remedy(&[]),
-                [] if may => remedy(&[])
-                    .not_auto(say!("ceph crash ls lists no new report of {}, or too many to archive unread", daemon)),
-                [] => remedy(&[]).not_auto(say!(
+            let ids = if may { report_ids(facts, code, daemon)? } else { None };
+            let remedy = match ids.as_deref() {
+                Some([]) => remedy(&[])
+                    .not_auto(say!("all crash reports for {} are archived: the warning clears on its own", daemon)),
+                Some(ids) => remedy(ids).auto(),
+                None if timed && settled => remedy(&[]),
+                None => remedy(&[]).not_auto(say!(
                     "{} crashed within the last hour, or at an unknown time: it may crash again",
                     daemon
                 )),
-                ids => remedy(ids).auto(),
             };
             let finding = Finding::new(severity, object.clone(), summary, remedy).detail(format!("{code} {daemon}"));
+            // Only the warning is left, so nothing is searched for.
+            let finding = if ids.is_some_and(|it| it.is_empty()) { finding.inferred() } else { finding };
             let error = if of_module { module_error(facts, daemon)? } else { None };
             let place = (daemon != UNIDENTIFIED).then(|| Place::Daemon(daemon.to_owned()));
             let mut times: Vec<Timestamp> = crashes.iter().filter_map(|crash| crash.at).collect();
@@ -124,8 +126,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings))
 }
 
-/// The reports of a daemon that are not archived. None if there are so many that a person should look into them.
-fn report_ids<'s>(facts: &Facts<'s>, code: &str, daemon: &str) -> Result<Vec<&'s str>, Gap> {
+/// The reports of a daemon that are not archived. `None` if they were not read, or are so many that a person should look into them.
+fn report_ids<'s>(facts: &Facts<'s>, code: &str, daemon: &str) -> Result<Option<Vec<&'s str>>, Gap> {
     const MANY: usize = 32;
     // Only a mgr answers, and without one the command waits.
     let facts = facts.fresh();
@@ -133,7 +135,7 @@ fn report_ids<'s>(facts: &Facts<'s>, code: &str, daemon: &str) -> Result<Vec<&'s
     let all = if has_mgr { optional(facts.crashes())? } else { None };
     let ids =
         Vec::from_iter(all.into_iter().flatten().filter(|it| is_of(it, code, daemon)).map(|it| it.crash_id.as_str()));
-    Ok(if ids.len() > MANY { Vec::new() } else { ids })
+    Ok((all.is_some() && ids.len() <= MANY).then_some(ids))
 }
 
 /// A report that counts for this finding and whose id is one.

@@ -305,8 +305,8 @@ fn finding(
             "create {} with the keys of a Ceph user for CSI, or recreate the StorageClass with an existing Secret",
             object
         ))
-        .steps(rooks_secrets::steps(group, (namespace, name), cluster))
         .step(Command::changes(write).when("with the Ceph user, without client., and its key"))
+        .steps(rooks_secrets::steps(group, (namespace, name), cluster))
     };
     let newest = group.iter().max_by_key(|complaint| complaint.message.at)?;
     let finding = Finding::warning(object, summary, remedy)

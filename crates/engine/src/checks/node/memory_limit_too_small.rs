@@ -102,6 +102,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             finding.detail.as_deref() == Some("mgr") && finding.remedy.steps.iter().all(|it| it.writes().len() == 1);
         if is_mgr {
             finding.remedy = finding.remedy.auto();
+        } else if finding.evidence.len() == 1 {
+            finding.remedy = finding.remedy.not_auto(say!(
+                "no container has been OOM-killed yet: decide for yourself whether the limit is too low"
+            ));
         }
         findings.push(finding.at(daemons));
     }
@@ -269,7 +273,17 @@ fn remedy(killed @ Killed { pod, container, .. }: &Killed<'_>, culprit: &Culprit
         remedy.basis = Basis::Likely;
     }
     let remedy = or_less_cache(remedy, pod, &container.name);
-    if is_auto { remedy.auto() } else { remedy }
+    match component {
+        _ if is_auto => remedy.auto(),
+        Some(it) if !it.is_safe_to_restart && matches!(it.set_in, SetIn::Cluster { .. } | SetIn::Resource { .. }) => remedy.not_auto(say!(
+            "changing {} restarts all daemons of that type, which serve data or maintain quorum: choose the time yourself",
+            culprit.field
+        )),
+        Some(it) if it.is_safe_to_restart && !culprit.is_set() => {
+            remedy.not_auto(say!("{} is not set: raise the limit at its source, such as a LimitRange in the namespace", culprit.field))
+        }
+        _ => remedy,
+    }
 }
 
 /// An MDS takes more than its cache, at times twice as much, and Rook lets the cache grow with the limit.

@@ -41,7 +41,7 @@ pub(super) fn adapt(facts: &Facts<'_>, system: Option<System>, finding: &mut Fin
             );
         }
         Some(name) => {
-            finding.remedy.summary = say!("{} (here {} does the work of kube-proxy)", summary, name);
+            finding.remedy.summary = say!("{} (here {} routes Services)", summary, name);
         }
         None => {}
     }

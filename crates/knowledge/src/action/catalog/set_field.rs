@@ -138,7 +138,9 @@ fn is_applied_to(object: &Object, path: &[String], is_rollback: bool) -> Option<
         Kind::Common(Resource::Node) => (key(0) == "metadata" || is_rollback).then_some(true),
         Kind::PersistentVolumeClaim => (key(1) == "resources").then_some(false),
         Kind::ObjectBucketClaim if key(1) == "storageClassName" => None,
-        Kind::Common(Resource::StorageClass) => (key(0) == "allowVolumeExpansion").then_some(false),
+        Kind::Common(Resource::StorageClass) => {
+            ["allowVolumeExpansion", "mountOptions"].contains(&key(0)).then_some(false)
+        }
         Kind::Common(Resource::Deployment | Resource::DaemonSet) | Kind::StatefulSet if key(0) != "metadata" => {
             let is_of_rook = object.name.starts_with("rook-");
             let is_placement = ["nodeSelector", "affinity", "tolerations"].contains(&key(3))

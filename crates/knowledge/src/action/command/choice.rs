@@ -46,7 +46,7 @@ impl Command {
     fn names(&self) -> [String; 3] {
         let condition = self.precondition.as_deref().unwrap_or_default();
         let (action, target) = match (&self.choice, self.writes().first()) {
-            _ if self.restores.is_some() => (ROLL_BACK.to_owned(), String::new()),
+            _ if self.restores.is_some() || self.is_of_history() => (ROLL_BACK.to_owned(), String::new()),
             (Some(name), write) => (name.clone(), write.map(|it| of_write(it).1).unwrap_or_default()),
             (None, Some(write)) => of_write(write),
             (None, None) => ("manual".to_owned(), Vec::from_iter(condition.split(' ').take(6)).join(" ")),

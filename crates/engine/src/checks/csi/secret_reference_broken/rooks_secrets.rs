@@ -7,6 +7,7 @@ use serde_json::json;
 use super::{Complaint, Flaw, SECRETS, is_of};
 use crate::cure::storage_class::recreate_class;
 use crate::facts::Cluster;
+use crate::hazard::Hazard;
 use crate::objects::kube::StorageClass;
 use crate::products::ceph_csi::family;
 use crate::shell::{Command, quoted};
@@ -45,7 +46,12 @@ fn replaced(class: &StorageClass, name: &str, home: &str) -> Option<Command> {
     }
     let step =
         (!parameters.is_empty()).then(|| recreate_class(&class.metadata.name, &json!({"parameters": parameters})))?;
-    Some(step.when("to use Rook's own CSI users, which may access all pools").named("use-rook-secrets"))
+    Some(
+        step.when("to use Rook's own CSI users, which may access all pools")
+            .named("use-rook-secrets")
+            .correcting_setting()
+            .with_hazard(Hazard::LoosenSecurity),
+    )
 }
 
 /// `None` unless one Secret of Rook serves every use of the name.
@@ -55,5 +61,9 @@ fn copy<'c>(classes: impl Iterator<Item = &'c StorageClass>, ns: &str, name: &'c
     let (ns, renamed) =
         (quoted(ns), quoted(&format!("{{apiVersion, kind, type, data, metadata: {}}}", json!({"name": name}))));
     let line = format!("kubectl -n {ns} get secret {source} -o json | jq {renamed} | kubectl -n {ns} create -f -");
-    Some(Command::changes(line).when("to use Rook's own CSI user, until its key is rotated"))
+    Some(
+        Command::changes(line)
+            .when("to use Rook's own CSI user, until its key is rotated")
+            .with_hazard(Hazard::LoosenSecurity),
+    )
 }
