@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use rookdoctor_engine::hazards::takes_blank_disks;
-
 use super::condition::ceph::holds_nothing;
 use super::{Act, Condition, Object, Step};
 use crate::check::Text;
@@ -292,7 +290,7 @@ pub fn reconcile_warnings(facts: &Facts<'_>) -> Result<Vec<Text>, Gap> {
 
 /// The disks that a reconcile may turn into OSDs. What is on them then cannot be brought back.
 fn disks(facts: &Facts<'_>, storage: &Storage) -> Result<Vec<Text>, Gap> {
-    if !takes_blank_disks(storage) {
+    if !storage.takes_blank_disks() {
         return Ok(Vec::new());
     }
     let (blank, gap) = match devices::blank(facts).settled()? {

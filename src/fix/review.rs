@@ -1,7 +1,6 @@
 //! The rules that every plan passes before it is shown, whichever check or fact it comes from.
 
 use rookdoctor_engine::actions::{holds, obstacle, operator_can_start, reverted};
-use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, CephTask, Mutation, Precondition};
 use rookdoctor_knowledge::hazard::Hazard as Harm;
 
@@ -129,7 +128,7 @@ pub(super) fn review(
             plan.add_harm(Harm::StopIo, effect);
         }
         reconcile_warnings(facts)?.into_iter().for_each(|it| plan.warn(it));
-        if takes_blank_disks(&facts.ceph_cluster()?.spec.storage)
+        if facts.ceph_cluster()?.spec.storage.takes_blank_disks()
             && let Some((blank, _)) = optional(devices::blank(facts))?.filter(|(blank, _)| !blank.is_empty())
         {
             plan.add_hazard(Accept::NewOsds, say!("Rook may create OSDs on {}", listed(blank)));

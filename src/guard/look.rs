@@ -1,7 +1,6 @@
 //! A second look, with nothing remembered and by all checks: whether a fault is to be fixed now, and how.
 
 use jiff::SignedDuration;
-use rookdoctor_engine::hazards::takes_blank_disks;
 
 use super::past::failed;
 use crate::check::Severity;
@@ -122,7 +121,7 @@ impl Context<'_> {
         if let Some(why) = needs_a_person(&plan) {
             return Answer::Left(format!("{}: {why}", plan.does.english()));
         }
-        if starts_reconcile(&plan) && diagnosis.object.as_ref().is_none_or(|it| takes_blank_disks(&it.spec.storage)) {
+        if starts_reconcile(&plan) && diagnosis.object.as_ref().is_none_or(|it| it.spec.storage.takes_blank_disks()) {
             return Answer::Left(format!(
                 "{}: Rook would create OSDs on any blank disk that the CephCluster selects",
                 plan.does.english()

@@ -1,7 +1,6 @@
 //! The way between two releases of Rook and Ceph: its steps, what moves, and what blocks.
 
 use rookdoctor_engine::actions::{self, operator_can_start};
-use rookdoctor_engine::hazards::takes_blank_disks;
 use rookdoctor_knowledge::action::{self, Precondition};
 
 use super::aim::Aim;
@@ -150,7 +149,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
         answer.blind.push(say!("the operator was not seen, so the Rook version is unknown"));
         return Ok(answer);
     };
-    answer.notes.extend(takes_blank_disks(&object.spec.storage).then(|| {
+    answer.notes.extend(object.spec.storage.takes_blank_disks().then(|| {
         say!("an upgrade reconciles the cluster, and a blank disk that matches useAllDevices or a filter then becomes an OSD")
     }));
     let Some(rook) = operator.image_tag().and_then(minor) else {

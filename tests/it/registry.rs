@@ -323,7 +323,12 @@ fn right_value_of_a_culprit_needs_no_editor() {
     for (name, diagnosis) in DIAGNOSES.iter() {
         for remedy in diagnosis.findings.iter().map(|it| &it.finding.remedy) {
             let Some(culprit) = remedy.culprit.as_ref().filter(|it| !it.fits.is_empty()) else { continue };
-            let edits_it = remedy.steps.iter().filter_map(|it| it.edited()).any(|it| it.name == culprit.object.name);
+            let edits_it = remedy
+                .steps
+                .iter()
+                .filter(|it| !it.follows())
+                .filter_map(|it| it.edited())
+                .any(|it| it.name == culprit.object.name);
             assert!(!edits_it, "{name}: {}", culprit.field);
         }
     }

@@ -12,7 +12,7 @@ use crate::action::{Mutation, Object};
 use crate::check::Remedy;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::{Facts, Gap, kinds};
-use crate::objects::rook::{CephCluster, Storage};
+use crate::objects::rook::CephCluster;
 use crate::operation::{CephChange, Resource};
 use crate::overview::devices;
 use crate::products::charts::split_image;
@@ -99,7 +99,7 @@ pub fn is_running(image: &str, cluster: &CephCluster) -> bool {
 
 /// A disk that could not be read may be blank.
 pub(crate) fn has_blank_disks(facts: &Facts<'_>) -> bool {
-    facts.ceph_cluster().is_ok_and(|it| takes_blank_disks(&it.spec.storage))
+    facts.ceph_cluster().is_ok_and(|it| it.spec.storage.takes_blank_disks())
         && devices::blank(facts)
             .is_ok_and(|(blank, gaps)| !blank.is_empty() || gaps.iter().any(|it| !is_unavailable(&it.why)))
 }
@@ -107,21 +107,10 @@ pub(crate) fn has_blank_disks(facts: &Facts<'_>) -> bool {
 /// Requests the reads that show blank disks, if a step of the remedy could turn them into OSDs.
 pub(crate) fn read_disks(facts: &Facts<'_>, remedy: &Remedy) -> Result<(), Gap> {
     let starts_reconcile = remedy.steps.iter().flat_map(Command::writes).any(Mutation::starts_reconcile);
-    if starts_reconcile && takes_blank_disks(&facts.ceph_cluster()?.spec.storage) {
+    if starts_reconcile && facts.ceph_cluster()?.spec.storage.takes_blank_disks() {
         // Without a quorum the OSDs' metadata would wait for its timeout.
         facts.ceph_status()?;
         devices::blank(facts)?;
     }
     Ok(())
-}
-
-/// Whether Rook takes blank disks that nobody has listed by name.
-pub fn takes_blank_disks(storage: &Storage) -> bool {
-    let by_filter =
-        |all: Option<bool>, filter: &str, paths: &str| all == Some(true) || !filter.is_empty() || !paths.is_empty();
-    by_filter(storage.use_all_devices, &storage.device_filter, &storage.device_path_filter)
-        || storage
-            .nodes
-            .iter()
-            .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter))
 }

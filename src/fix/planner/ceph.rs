@@ -220,7 +220,8 @@ say!("fail over to the standby mgr, which reloads its modules"),
         let crash = self.facts.crashes()?.iter().find(|it| it.crash_id == id);
         let Crash { entity_name: daemon, timestamp, .. } =
             crash.ok_or_else(|| say!("{} {} does not exist", "crash", id))?;
-        let age = timestamp.parse().ok().map(|at: Timestamp| self.facts.now().duration_since(at));
+        let now = self.facts.now();
+        let age = timestamp.parse().ok().map(|at: Timestamp| now.duration_since(at));
         refuse(
             age.is_none_or(|it| it <= SETTLED)
                 .then(|| say!("{} crashed within the last hour, or at an unknown time: it may crash again", daemon)),

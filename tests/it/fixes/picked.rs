@@ -4,7 +4,7 @@ use rookdoctor::facts::archive::Tree;
 use rookdoctor_scenarios::happens::edit::add;
 use serde_json::{Value, json};
 
-use super::opr::with_cluster;
+use super::opr::{with_ceph, with_cluster};
 use super::{Fixture, after, tree};
 
 const POOLS: &str = "namespaces/rook-ceph/ceph.rook.io/cephblockpools.yaml";
@@ -65,13 +65,17 @@ fn selection_of_nodes_stays_without_consent_or_sight_of_the_disks() {
 /// The cluster has only OSDs of class ssd.
 fn pool_of_class_nvme(stored: Option<u64>) -> Fixture {
     let message = r#"failed to reconcile CephBlockPool "rook-ceph/fast". failed to create replicated crush rule "fast": Error EINVAL: device class nvme does not exist: exit status 22"#;
-    let pools = Value::from_iter(stored.map(|it| json!({"name": "fast", "id": 40, "stats": {"stored": it}})));
-    let mut tree = after(
+    let tree = after(
         tree("healthy-classic-podnet"),
         json!([{"event": {"about": "CephBlockPool/rook-ceph/fast", "reason": "ReconcileFailed", "since": "40m", "count": 7, "message": message}}]),
     );
-    let df = "ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_df_detail_--format_json-pretty";
-    tree.write(df, json!({"stats": {}, "pools": pools}).to_string().into_bytes());
+    let mut tree = with_ceph(tree, "df", |df| {
+        let stats = |stored| json!({"stored": stored, "objects": 1, "bytes_used": stored, "max_avail": 0});
+        df["pools"]
+            .as_array_mut()
+            .unwrap()
+            .extend(stored.map(|it| json!({"name": "fast", "id": 40, "stats": stats(it)})));
+    });
     let pool = json!({"apiVersion": "ceph.rook.io/v1", "kind": "CephBlockPool",
         "metadata": {"name": "fast", "namespace": "rook-ceph", "uid": "00000000-0000-4000-8000-00000000fa57", "creationTimestamp": "2024-07-09T07:00:00Z"},
         "spec": {"deviceClass": "nvme", "replicated": {"size": 3}}, "status": {"phase": "Failure"}});

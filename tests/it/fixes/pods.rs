@@ -338,11 +338,7 @@ const BY_HAND: &[(&str, &str, &str)] = &[
     ("CSI006-mounts-in-the-pod", "CSI006", "exec csi-rbdplugin-rjmsv -c csi-rbdplugin -- sh -c"),
     ("CSI006-nobody-knows-it", "CSI006", "rook-ceph.rbd.csi.ceph.com is not registered on any node"),
     ("OVN003-waits-for-ovs", "OVN003", "this pod's log mentions OVS or the gateway"),
-    (
-        "story5-kubeovn-after-reboot",
-        "OVN003",
-        "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first, and this clears on its own",
-    ),
+    ("story5-kubeovn-after-reboot", "OVN003", "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first"),
     ("OVN002-out-of-memory", "OVN002", r#"-p '{"spec":{"updateStrategy":{"rollingUpdate":null,"type":"OnDelete"}}}'"#),
     ("OVN002-out-of-memory", "OVN002", "stop at the first node that is not Ready"),
     (

@@ -27,7 +27,7 @@ pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy) {
     };
     // A later step may set the field, and the first only prepare for that.
     let only = |first: &Command| {
-        let is_later = |it: &&&Command| it.acts_now() && it.writes() != first.writes();
+        let is_later = |it: &&&Command| (it.acts_now() || it.follows()) && it.writes() != first.writes();
         let sets_more = changes
             .iter()
             .filter(is_later)
@@ -42,7 +42,7 @@ pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy) {
         |it: &Object| it.name == culprit.object.name && kinds::of(it).is_some_and(|it| it.kind == culprit.object.kind);
     let followed = Vec::from_iter(remedy.steps.iter().skip(1).map(Command::follows).chain([false]));
     let mut followed = followed.into_iter();
-    remedy.steps.retain(|it| followed.next() == Some(true) || !it.edited().is_some_and(is_its));
+    remedy.steps.retain(|it| followed.next() == Some(true) || it.follows() || !it.edited().is_some_and(is_its));
 }
 
 impl Culprit {

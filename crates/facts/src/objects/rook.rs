@@ -160,6 +160,17 @@ pub struct Storage {
 }
 
 impl Storage {
+    /// Whether Rook takes blank disks that nobody has listed by name.
+    pub fn takes_blank_disks(&self) -> bool {
+        let by_filter =
+            |all: Option<bool>, filter: &str, paths: &str| all == Some(true) || !filter.is_empty() || !paths.is_empty();
+        by_filter(self.use_all_devices, &self.device_filter, &self.device_path_filter)
+            || self
+                .nodes
+                .iter()
+                .any(|node| by_filter(node.use_all_devices, &node.device_filter, &node.device_path_filter))
+    }
+
     /// Number of PVCs that the device sets request.
     pub fn claims(&self) -> usize {
         self.storage_class_device_sets.iter().fold(0, |claims, set| claims.saturating_add(set.count))

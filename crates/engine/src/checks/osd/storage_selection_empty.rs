@@ -13,7 +13,6 @@ use crate::cluster::osd::{OsdPods, by_osd, deployed};
 use crate::cure::commands::{edit_cluster, patch_spec};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Log, both};
-use crate::hazards::takes_blank_disks;
 use crate::lang::listed;
 use crate::objects::rook::Storage;
 use crate::say;
@@ -111,7 +110,7 @@ fn nothing_selected(cluster: &Cluster, storage: &Storage, is_young: bool) -> Fin
     let object = ObjectRef::cluster(cluster);
     let severity = if is_young { Severity::Warning } else { Severity::Critical };
     let summary = say!("spec.storage selects nothing: no nodes, no device sets, and useAllNodes is false");
-    let remedy = if takes_blank_disks(storage) || !storage.devices.is_empty() {
+    let remedy = if storage.takes_blank_disks() || !storage.devices.is_empty() {
         Remedy::proved(say!("set useAllNodes to true, or list the nodes in spec.storage. Rook takes every empty disk that matches, so check what else does"))
             .step(use_all_nodes(cluster, true).when("to use the matching disks of all nodes").named("use-all-nodes"))
     } else {
