@@ -50,6 +50,7 @@ pub(crate) fn preview(context: &Context, runbook: &Runbook, procedure: &Procedur
             }));
         } else if is_choice {
             forms.push(form(&|dialog| draw_options(dialog, procedure, &options, true)));
+            forms.extend(is_tight.then(|| form(&|dialog| draw_options(dialog, procedure, &options, false))));
         } else {
             if reads.len() == runbook.steps.len() && !has_editor {
                 forms.push(form(&|dialog| draw_instructions(dialog, reads.iter().copied())));

@@ -341,11 +341,7 @@ const BY_HAND: &[(&str, &str, &str)] = &[
     ("story5-kubeovn-after-reboot", "OVN003", "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first"),
     ("OVN002-out-of-memory", "OVN002", r#"-p '{"spec":{"updateStrategy":{"rollingUpdate":null,"type":"OnDelete"}}}'"#),
     ("OVN002-out-of-memory", "OVN002", "stop at the first node that is not Ready"),
-    (
-        "story5-kubeovn-after-reboot",
-        "NET002",
-        "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first, and this clears on its own",
-    ),
+    ("story5-kubeovn-after-reboot", "NET002", "OVN007/Pod/kube-system/ovs-ovn@ash-w2 causes this: fix that first"),
 ];
 
 #[test]
