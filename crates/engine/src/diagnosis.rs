@@ -363,7 +363,7 @@ fn present(facts: &Facts<'_>, findings: &mut [Placed], outcomes: &[Outcome], sco
             hosts::adapt(facts, finding);
         }
         if finding.explanation.confidence > crate::check::Confidence::Low {
-            culprit::name(facts, &mut finding.remedy);
+            culprit::name(facts, &mut finding.remedy, finding.explanation.confidence);
         }
         // From here on, nothing reads the text of a remedy.
         actions::check(facts, &mut finding.remedy);

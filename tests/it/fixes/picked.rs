@@ -160,3 +160,11 @@ fn culprit_is_the_field_that_cures_or_none() {
         assert!(!field.contains("trategy") && !field.contains('<'), "{scenario}: {field}");
     }
 }
+
+#[test]
+fn value_from_before_a_change_is_only_a_candidate() {
+    let diagnosis = crate::support::run(&crate::support::bundle(tree("CSI010-waits-after-an-upstream-change")));
+    let culprit = diagnosis.findings.iter().find_map(|it| it.finding.remedy.culprit.as_deref()).unwrap();
+    let reported = rookdoctor::report::Culprit::from(culprit);
+    assert_eq!((reported.right_value, reported.candidates), (None, vec![json!("3")]));
+}

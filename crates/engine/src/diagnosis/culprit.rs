@@ -4,14 +4,14 @@ use serde_json::Value;
 
 use crate::action::Replaced;
 use crate::action::{Mutation, Object};
-use crate::check::{Culprit, Fit, Flaw, ObjectRef, Remedy, ValueSource};
+use crate::check::{Confidence, Culprit, Fit, Flaw, ObjectRef, Remedy, ValueSource};
 use crate::facts::{Facts, kinds};
 use crate::hazards::current;
 use crate::operation::{CephChange, Edit};
 use crate::shell::Command;
 
 /// It reads nothing, so the value may stay unknown. A remedy with a culprit and a step that sets it needs no editor.
-pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy) {
+pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy, confidence: Confidence) {
     let changes =
         Vec::from_iter(remedy.steps.iter().filter(|it| !it.only_reads() && !it.is_withdrawn() && !it.is_preparation()));
     let first = changes.iter().find(|it| it.acts_now() || it.restores().is_some());
@@ -36,6 +36,9 @@ pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy) {
     };
     if remedy.culprit.is_none() {
         remedy.culprit = first.map_or_else(agreed, |it| only(it)).map(Box::new);
+        // The cure of a probable cause is only a candidate.
+        let fits = remedy.culprit.iter_mut().filter(|_| confidence < Confidence::High).flat_map(|it| &mut it.fits);
+        fits.for_each(|it| it.source = ValueSource::User);
     }
     let Some(culprit) = remedy.culprit.as_ref().filter(|it| it.fits.iter().any(|it| it.step.is_some())) else { return };
     let is_its =
@@ -51,11 +54,9 @@ impl Culprit {
         let all = step.writes().iter().map(|write| fields(facts, step, write)).collect::<Option<Vec<_>>>()?.concat();
         let [(object, field, value, right)] =
             <[Set; 1]>::try_from(Vec::from_iter(all.into_iter().filter(|it| it.2.as_ref() != Some(&it.3)))).ok()?;
-        let source = match step.restores() {
-            Some(_) => ValueSource::Previous,
-            None if step.acts_now() && !step.is_of_history() => ValueSource::Computed,
-            None => ValueSource::User,
-        };
+        // A change that came before the fault may be intended, so its old value is only a candidate.
+        let is_right = step.acts_now() && step.restores().is_none() && !step.is_of_history();
+        let source = if is_right { ValueSource::Computed } else { ValueSource::User };
         let is_named = !object.name.contains('<') && !field.contains('<') && field.split('.').all(|key| key != "-");
         let fit = Fit {
             value: right,
