@@ -311,29 +311,25 @@ impl<'s> Facts<'s> {
 
     /// Every single object of a kind that was read, for any caller.
     pub fn at_hand<T: View>(&self) -> Vec<&'s T> {
-        let known = self.store.known.iter().filter_map(|(fact, answer)| Some((fact, answer.as_ref().ok()?)));
+        let known = self.store.all::<Vec<T>>();
         let known = known.filter(|(fact, _)| matches!(fact, Fact::Object { kind, .. } if *kind == T::KIND));
-        known.filter_map(|(_, objects)| objects.downcast_ref::<Vec<T>>()?.first()).collect()
+        known.filter_map(|(_, objects)| objects.first()).collect()
     }
 
     /// Every Event that was read, for any caller.
     pub fn events_at_hand(&self) -> impl Iterator<Item = &'s Event> + use<'s> {
-        let known = self.store.known.values().filter_map(|answer| answer.as_ref().ok());
-        known.filter_map(|events| events.downcast_ref::<Vec<Event>>()).flatten()
+        self.store.all::<Vec<Event>>().flat_map(|(_, events)| events)
     }
 
     /// Every pod row that was read, for any caller.
     pub fn pods_at_hand(&self) -> Vec<&'s tables::PodRow> {
-        let known = self.store.known.values().filter_map(|answer| answer.as_ref().ok());
-        known.filter_map(|rows| rows.downcast_ref::<Vec<tables::PodRow>>()).flatten().collect()
+        self.store.all::<Vec<tables::PodRow>>().flat_map(|(_, rows)| rows).collect()
     }
 
     /// Every log that was read, for any caller, by namespace, pod and container.
     pub fn logs_at_hand(&self) -> Vec<([&'s str; 3], &'s Log)> {
-        let known = self.store.known.iter().filter_map(|(fact, answer)| match (fact, answer.as_ref().ok()?) {
-            (Fact::Log { ns, pod, container, .. }, log) => {
-                Some(([ns.as_str(), pod, container], log.downcast_ref::<Log>()?))
-            }
+        let known = self.store.all::<Log>().filter_map(|(fact, log)| match fact {
+            Fact::Log { ns, pod, container, .. } => Some(([ns.as_str(), pod, container], log)),
             _ => None,
         });
         known.collect()

@@ -22,10 +22,10 @@ pub use self::excerpt::excerpt;
 use self::harmless::{List, is_harmless, is_listed, is_plain};
 pub use self::owner::{Owner, is_system_pod, owner};
 pub use self::scrubber::Scrubber;
+use crate::objects::kube::LAST_APPLIED;
 use crate::redact::{REDACTED, suggests_secret};
 
 const CRDS: &str = "customresourcedefinitions.apiextensions.k8s.io";
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// `"name": "value"`, as go-cmp prints it.
 static ENTRY: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r#""([^"]+)":[ \t\u{a0}]+"((?:[^"\\]|\\.)+)""#).ok());

@@ -12,7 +12,13 @@ pub mod live;
 pub mod serve;
 mod stdin_command;
 
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
 use rookdoctor_facts::facts;
 
 /// The header by which `serve` reports that its `Date` does not advance.
 const FROZEN_CLOCK: &str = "rookdoctor-frozen-clock";
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

@@ -45,6 +45,7 @@ use self::discovery::Discovered;
 use self::exec::Container;
 use self::select_target::TargetSelection;
 use crate::facts::{Answer, Cluster, Cost, Fact, Reading, Source, Table, Why, file_errors, kinds};
+use crate::lock;
 
 pub use api::chain;
 pub use connect::{ConnectError, Known, Options, chosen, connect, connect_to_read, known};
@@ -96,16 +97,15 @@ impl Limits {
 }
 
 impl Live {
-    fn new(api: Api, context: String, namespaces: (String, String), limits: Limits) -> Self {
-        let (default_namespace, own_namespace) = namespaces;
+    fn new(api: Api, context: String, own_namespace: String, options: &Options) -> Self {
         Self {
             api: Arc::new(api),
             context,
-            default_namespace,
+            default_namespace: options.namespace.clone().unwrap_or_else(|| own_namespace.clone()),
             own_namespace,
             version: None,
-            limits,
-            reads_app_logs: true,
+            limits: Limits::new(options),
+            reads_app_logs: !options.no_app_logs,
             discovery: OnceCell::new(),
             warnings: OnceCell::new(),
             nodes: OnceCell::new(),
@@ -245,7 +245,7 @@ impl Source for Live {
     }
 
     fn cost(&self) -> Cost {
-        let ladders = self.ladders.lock().unwrap_or_else(PoisonError::into_inner);
+        let ladders = lock(&self.ladders);
         let target = ladders.values().find_map(|ladder| ladder.climb.get()?.rung());
         Cost {
             requests: self.api.spent.requests.load(Ordering::Relaxed),

@@ -20,7 +20,7 @@ pub mod state;
 mod tables;
 mod watch;
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 use axum::extract::{Query, Request};
 use axum::http::request::Parts;
@@ -33,6 +33,7 @@ use self::answer::Answer;
 use self::resources::{Resource, Target};
 use self::state::State;
 use crate::facts::bundle::Bundle;
+use crate::lock;
 
 /// A bundle and what is served of it.
 pub struct Server {
@@ -129,7 +130,7 @@ impl Server {
 
     /// The cluster as it is now.
     pub fn state(&self) -> Arc<State> {
-        let states = self.states.lock().unwrap_or_else(PoisonError::into_inner);
+        let states = lock(&self.states);
         // There is one from the beginning, and none is ever taken away.
         Arc::clone(&states[states.len() - 1])
     }
@@ -142,7 +143,7 @@ impl Server {
     /// Makes another state of the last one, which is what the cluster is from then on. If the change fails, nothing
     /// has happened.
     pub fn change<T, E>(&self, change: impl FnOnce(&State) -> Result<(T, Option<State>), E>) -> Result<T, E> {
-        let mut states = self.states.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut states = lock(&self.states);
         let (done, new) = change(&states[states.len() - 1])?;
         if let Some(new) = new {
             states.push(Arc::new(new));

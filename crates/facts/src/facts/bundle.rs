@@ -16,11 +16,10 @@ use std::sync::{Mutex, PoisonError};
 
 use futures::future::BoxFuture;
 use jiff::Timestamp;
-use serde_json::Value;
 
 use super::archive::BundleError;
 use super::items::{Entry, Reader};
-use super::kept::Kept;
+use super::kept::{Kept, placed};
 use super::manifest::{EACCES, MANIFEST, Manifest, SCHEMA, entry};
 use super::newest::newest;
 use super::notes::{Format, PARTIAL};
@@ -133,7 +132,7 @@ impl Bundle {
         let is_whole = self.coverage(CRD).map_or(is_own, |coverage| coverage == "ok");
         let is_cut = self.tree.cut().is_some();
         for kind in kinds::ALL {
-            let name = format!("{}/{}", kind.group, kind.plural);
+            let name = kind.served_name();
             let coverage = self.coverage(&kind.resource());
             if !kind.is_custom() || is_cut || (!is_whole && coverage != Some("not-found")) {
                 served.insert(name);
@@ -193,7 +192,9 @@ impl Bundle {
         };
         let select = select.parts();
         objects.found.retain(|_, found| found.entry.may_match(&select));
-        let chosen = objects.read(Reader::read, |ns, object| select.matches(&object).then(|| whole(kind, ns, object)));
+        let chosen = objects.read(Reader::read, |ns, object| {
+            select.matches(&object).then(|| placed(object, Some(kind), kind.namespaced.then_some(ns)))
+        });
         Ok(self.reading(Answer::Objects(chosen), objects.flaws))
     }
 
@@ -215,7 +216,8 @@ impl Bundle {
             None => self.objects(kind, Some(ns), Some(name))?,
         };
         objects.found.retain(|key, _| *key == (ns, name));
-        let found = objects.read(Reader::read, |_, object| Some(whole(kind, ns, object)));
+        let found =
+            objects.read(Reader::read, |_, object| Some(placed(object, Some(kind), kind.namespaced.then_some(ns))));
         match objects.flaws.first() {
             Some(why) if found.is_empty() => Err(why.clone()),
             _ => Ok(self.reading(Answer::Objects(found), objects.flaws)),
@@ -368,18 +370,6 @@ impl Source for Bundle {
     fn recorded(&self) -> Option<&Bundle> {
         Some(self)
     }
-}
-
-/// An object with what its place in the bundle says of it.
-fn whole(kind: Kind, ns: &str, mut object: Value) -> Value {
-    if let Value::Object(fields) = &mut object {
-        fields.entry("kind").or_insert_with(|| kind.kind.into());
-        fields.entry("apiVersion").or_insert_with(|| kind.api_version().into());
-        if let Some(Value::Object(metadata)) = fields.get_mut("metadata").filter(|_| kind.namespaced) {
-            metadata.entry("namespace").or_insert_with(|| ns.into());
-        }
-    }
-    object
 }
 
 /// `group/plural` of the CRD `plural.group`.

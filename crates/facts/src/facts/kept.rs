@@ -52,21 +52,26 @@ impl Kept {
 
     /// The object, with what its place says of it. That it can be parsed was seen when it was found.
     pub fn object(&self) -> Value {
-        let mut object = self.file.reader().and_then(|mut reader| reader.read(self.at)).unwrap_or_default();
-        if let Value::Object(fields) = &mut object {
-            if let Some(kind) = self.kind {
-                fields.entry("kind").or_insert_with(|| kind.kind.into());
-                fields.entry("apiVersion").or_insert_with(|| kind.api_version().into());
-            }
-            if let Some(Value::Object(metadata)) = fields.get_mut("metadata").filter(|_| !self.ns.is_empty()) {
-                metadata.entry("namespace").or_insert_with(|| self.ns.as_ref().into());
-            }
-        }
-        object
+        let object = self.file.reader().and_then(|mut reader| reader.read(self.at)).unwrap_or_default();
+        placed(object, self.kind, Some(self.ns()).filter(|ns| !ns.is_empty()))
     }
 
     /// Whether both are the same object of the same file.
     pub fn is(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.file, &other.file) && self.at == other.at
     }
+}
+
+/// An object with what its place in the bundle says of it.
+pub(super) fn placed(mut object: Value, kind: Option<Kind>, ns: Option<&str>) -> Value {
+    if let Value::Object(fields) = &mut object {
+        if let Some(kind) = kind {
+            fields.entry("kind").or_insert_with(|| kind.kind.into());
+            fields.entry("apiVersion").or_insert_with(|| kind.api_version().into());
+        }
+        if let (Some(Value::Object(metadata)), Some(ns)) = (fields.get_mut("metadata"), ns) {
+            metadata.entry("namespace").or_insert_with(|| ns.into());
+        }
+    }
+    object
 }

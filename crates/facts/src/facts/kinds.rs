@@ -12,7 +12,7 @@ use crate::objects::{
 };
 use rookdoctor_knowledge::action;
 
-type Parsed = Box<dyn Any + Send + Sync>;
+pub(super) type Parsed = Box<dyn Any + Send + Sync>;
 
 /// A resource of the API. Compared by group and plural.
 #[derive(Clone, Copy, Debug)]
@@ -36,6 +36,11 @@ impl Kind {
     /// `apps/v1`, or `v1` for the core group.
     pub fn api_version(&self) -> String {
         if self.group.is_empty() { self.version.to_owned() } else { format!("{}/{}", self.group, self.version) }
+    }
+
+    /// `apps/deployments`, or `/pods` for the core group: its name among the kinds that discovery finds.
+    pub fn served_name(&self) -> String {
+        format!("{}/{}", self.group, self.plural)
     }
 
     /// Whether the kind comes from a CRD and may be absent from a cluster.

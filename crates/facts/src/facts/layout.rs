@@ -164,9 +164,14 @@ impl<'t> BundleRoot<'t> {
     }
 
     /// The text of a file below the root.
-    fn text(&self, path: &str) -> Option<String> {
+    fn json(&self, path: &str) -> Option<Value> {
         let bytes = self.source.file(&format!("{}{path}", self.root))?.bytes().ok()?;
-        Some(decoded(&bytes).into_owned())
+        serde_json::from_str(&decoded(&bytes)).ok()
+    }
+
+    /// Puts a file below the root into the tree.
+    fn share(&self, path: &str, tree: &mut Tree, to: String) {
+        tree.share(self.source, &format!("{}{path}", self.root), to);
     }
 }
 
@@ -279,6 +284,15 @@ pub(super) fn list_of(items: &[serde_json::Value]) -> Vec<u8> {
 mod tests {
     use super::*;
     use proptest::prelude::*;
+
+    /// A place as the tests of the formats write it.
+    pub(super) fn shown(place: Option<Place>) -> String {
+        match place {
+            Some(Place::At(to)) => to,
+            Some(Place::Inside) => "inside".to_owned(),
+            None => String::new(),
+        }
+    }
 
     #[test]
     fn what_no_format_wants_is_not_held() {

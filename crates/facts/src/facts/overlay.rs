@@ -9,6 +9,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::{Answer, Cluster, Cost, Fact, Kind, Reading, Source, Table, Why, kinds, printed};
+use crate::objects::kube::LAST_APPLIED;
 
 /// A caching source, so it can be queried once with the manifests and once without.
 pub struct Kept<'s> {
@@ -59,7 +60,7 @@ impl Source for Nowhere {
     fn fetch<'a>(&'a self, fact: &'a Fact) -> BoxFuture<'a, Result<Reading, Why>> {
         let answer = match fact {
             Fact::Discovery => {
-                let all = kinds::ALL.iter().map(|kind| format!("{}/{}", kind.group, kind.plural));
+                let all = kinds::ALL.iter().map(Kind::served_name);
                 Ok(Answer::Kinds(all.collect()))
             }
             Fact::Rows { kind, .. } => {
@@ -96,9 +97,7 @@ impl<'s> Overlay<'s> {
 
     async fn is_served(&self, kind: Kind) -> bool {
         match self.under.fetch(&Fact::Discovery).await {
-            Ok(Reading { answer: Answer::Kinds(served), .. }) => {
-                served.contains(&format!("{}/{}", kind.group, kind.plural))
-            }
+            Ok(Reading { answer: Answer::Kinds(served), .. }) => served.contains(&kind.served_name()),
             _ => true,
         }
     }
@@ -108,7 +107,7 @@ impl<'s> Overlay<'s> {
         match fact {
             Fact::Discovery => answer.map(|reading| {
                 let Answer::Kinds(mut served) = reading.answer else { return reading };
-                served.extend(self.objects.iter().map(|(kind, _)| format!("{}/{}", kind.group, kind.plural)));
+                served.extend(self.objects.iter().map(|(kind, _)| kind.served_name()));
                 Reading { answer: Answer::Kinds(served), ..reading }
             }),
             Fact::List { kind, ns, select } => {
@@ -180,11 +179,8 @@ impl Source for Overlay<'_> {
 
 /// Namespace and name.
 fn place(object: &Value) -> (&str, &str) {
-    let text = |field: &str| object.pointer(field).and_then(Value::as_str).unwrap_or_default();
-    (text("/metadata/namespace"), text("/metadata/name"))
+    (printed::text(object, "/metadata/namespace"), printed::name(object))
 }
-
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// The object after `kubectl apply`: previously applied fields that are no longer in the file are removed, others stay.
 fn applied(there: Option<Value>, object: &Value) -> Value {

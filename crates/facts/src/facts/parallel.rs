@@ -12,14 +12,8 @@ const SHARE: usize = 256;
 pub(super) fn map<T: Sync, R: Send>(items: &[T], work: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
     let threads = available_parallelism().map_or(1, NonZero::get);
     let share = items.len().div_ceil(threads).max(SHARE);
-    if items.len() <= share {
-        return work(items);
-    }
-    let work = &work;
-    scope(|scope| {
-        let at_work: Vec<_> = items.chunks(share).map(|share| scope.spawn(move || work(share))).collect();
-        at_work.into_iter().flat_map(|one| one.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
-    })
+    let shares: Vec<&[T]> = items.chunks(share).collect();
+    each(&shares, |share| work(share)).into_iter().flatten().collect()
 }
 
 /// Runs the work on each item, preserving order. An idle worker takes the next item.

@@ -10,7 +10,7 @@ mod workloads;
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::{Kind, Table};
+use super::Kind;
 pub use fields::{age, duration, list, name, number, or, text, time};
 pub(super) use storage::storage_class;
 pub use workloads::{pairs, selector, template};
@@ -22,12 +22,6 @@ use workloads::{daemon_set, deployment, job, replica_set};
 
 /// Makes the row of an object. Ages are as of the given time.
 pub type Printer = fn(&Value, Timestamp) -> Vec<Value>;
-
-/// The server's table of these objects. Ages are as of `now`.
-pub fn table(kind: Kind, objects: &[&Value], now: Timestamp) -> Result<Table, String> {
-    let (columns, print) = printer(kind)?;
-    Ok(Table { columns, cells: objects.iter().map(|object| print(object, now)).collect() })
-}
 
 /// The columns of a kind's table and what fills them.
 pub fn printer(kind: Kind) -> Result<(Vec<String>, Printer), String> {
@@ -102,10 +96,11 @@ mod tests {
             let items = Items::find(&body).unwrap();
             let mut reader = items.reader(&body).unwrap();
             let objects: Vec<Value> = (0..items.entries.len()).map(|at| reader.row(at).unwrap()).collect();
-            let table = table(*kind, &objects.iter().collect::<Vec<_>>(), now).unwrap();
-            assert_eq!(json!(table.columns), recorded["columns"], "{}", kind.plural);
-            assert_eq!(table.cells.len(), list(&recorded, "/cells").len(), "{}", kind.plural);
-            for (derived, printed) in table.cells.iter().zip(list(&recorded, "/cells")) {
+            let (columns, print) = printer(*kind).unwrap();
+            let rows: Vec<_> = objects.iter().map(|object| print(object, now)).collect();
+            assert_eq!(json!(columns), recorded["columns"], "{}", kind.plural);
+            assert_eq!(rows.len(), list(&recorded, "/cells").len(), "{}", kind.plural);
+            for (derived, printed) in rows.iter().zip(list(&recorded, "/cells")) {
                 assert_eq!(&json!(derived), printed, "{}", kind.plural);
             }
         }
@@ -116,7 +111,7 @@ mod tests {
     fn volumes_and_cordoned_nodes_are_printed() {
         let now = "2026-01-02T00:00:00Z".parse().unwrap();
         let created = "2026-01-01T00:00:00Z";
-        let row = |kind, object: Value| table(kind, &[&object], now).unwrap().cells.remove(0);
+        let row = |kind, object: Value| printer(kind).unwrap().1(&object, now);
         let volume = json!({
             "metadata": {"name": "pvc-1", "creationTimestamp": created},
             "spec": {

@@ -2,7 +2,6 @@
 
 mod queries;
 
-use std::any::Any;
 use std::collections::BTreeSet;
 use std::fmt;
 
@@ -16,7 +15,7 @@ use serde_json::Value;
 use super::inspect::Inspection;
 use super::inspect::network::Seen;
 use super::inspect::node::NodeOutput;
-use super::kinds::{self, strip_nulls};
+use super::kinds::{self, Parsed, strip_nulls};
 use super::query;
 use super::tables::{self, FromRow};
 use super::{Answer, Fact, Facts, Gap, Kind, PodRowTable, Row, Select, View};
@@ -28,8 +27,6 @@ use crate::objects::rook::CephCluster;
 use crate::products::kubernetes::NO_LOG;
 use crate::redact;
 use crate::withhold::trim_output;
-
-type Parsed = Box<dyn Any + Send + Sync>;
 
 /// A read-only Ceph command with constant arguments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -250,7 +247,7 @@ impl Log {
 
     /// The last line that holds this text.
     pub fn last(&self, text: &str) -> Option<&LogLine> {
-        self.lines.iter().rev().find(|line| line.text.contains(text))
+        self.last_of(&[text])
     }
 
     pub fn first(&self, text: &str) -> Option<&LogLine> {
@@ -345,7 +342,7 @@ impl<'s> Facts<'s> {
     pub fn installed(&self, kind: Kind) -> Result<bool, Gap> {
         self.touch(Row::Discovery);
         let kinds: &BTreeSet<String> = self.get(Fact::Discovery)?;
-        Ok(kinds.contains(&format!("{}/{}", kind.group, kind.plural)))
+        Ok(kinds.contains(&kind.served_name()))
     }
 
     fn require(&self, kind: Kind) -> Result<(), Gap> {
@@ -362,8 +359,8 @@ impl<'s> Facts<'s> {
         self.get::<Vec<T>>(fact).map(Vec::as_slice)
     }
 
-    pub(super) fn ceph<T: 'static>(&self, fact: Fact) -> Result<&'s T, Gap> {
-        self.get(fact)
+    pub(super) fn ceph<T: 'static>(&self, command: CephCommand) -> Result<&'s T, Gap> {
+        self.get(Fact::Ceph { ns: self.cluster()?.ns.clone(), command })
     }
 
     /// Pods as rows, chosen by the server: `facts.pods_where("kube-system", "app=kube-ovn-cni")`.
@@ -413,7 +410,7 @@ impl<'s> Facts<'s> {
 
     /// Ceph's crash reports, including archived ones. Only a fix queries them.
     pub fn crashes(&self) -> Result<&'s Vec<ceph::Crash>, Gap> {
-        self.get(Fact::Ceph { ns: self.cluster()?.ns.clone(), command: CephCommand::CrashLs })
+        self.ceph(CephCommand::CrashLs)
     }
 
     /// The settings that Ceph keeps: the values of each name.
@@ -427,13 +424,12 @@ impl<'s> Facts<'s> {
     }
 
     fn config_dump(&self) -> Result<&'s ceph::Settings, Gap> {
-        self.get(Fact::Ceph { ns: self.cluster()?.ns.clone(), command: CephCommand::ConfigDump })
+        self.ceph(CephCommand::ConfigDump)
     }
 
     /// Every placement group with its state and OSDs. Only `trace` queries them.
     pub fn placement_groups(&self) -> Result<&'s [ceph::Pg], Gap> {
-        let fact = Fact::Ceph { ns: self.cluster()?.ns.clone(), command: CephCommand::PgDumpBrief };
-        self.get::<ceph::PgDump>(fact).map(|dump| dump.pg_stats.as_slice())
+        self.ceph::<ceph::PgDump>(CephCommand::PgDumpBrief).map(|dump| dump.pg_stats.as_slice())
     }
 
     /// A pod in full. One that went away between the two reads is unknown, not healthy.

@@ -55,7 +55,7 @@ macro_rules! reads {
     (@cut $read:expr, $prefix:literal) => { $read.map(|rows| PodRow::named(rows, $prefix)) };
     (@get rows $facts:ident $fact:ident) => { $facts.rows_of($fact) };
     (@get list $facts:ident $fact:ident) => { $facts.list_of($fact) };
-    (@get ceph $facts:ident $fact:ident) => { $facts.ceph($fact) };
+    (@get ceph $facts:ident $fact:ident) => { $facts.get($fact) };
 }
 
 reads! {

@@ -1,12 +1,10 @@
 //! The answers of one run.
 
-use std::any::Any;
 use std::collections::BTreeMap;
 
 use super::bundle::Bundle;
+use super::kinds::Parsed;
 use super::{Fact, Reading, Why, masked, parallel, read};
-
-type Parsed = Box<dyn Any + Send + Sync>;
 
 /// Every answer of this run, parsed once when it arrived.
 #[derive(Default)]
@@ -73,5 +71,10 @@ impl Store {
                 .ok_or_else(|| Why::Malformed("asked for as another type".into())),
             Err(why) => Err(why.clone()),
         })
+    }
+
+    /// Every answer of this type, with its fact.
+    pub(super) fn all<T: 'static>(&self) -> impl Iterator<Item = (&Fact, &T)> {
+        self.known.iter().filter_map(|(fact, answer)| Some((fact, answer.as_ref().ok()?.downcast_ref()?)))
     }
 }

@@ -4,11 +4,10 @@
 use jiff::SignedDuration;
 use serde_json::Value;
 
-use super::{Kind, Table, kinds};
+use super::{Table, kinds};
 
 /// A row that can be read from a table.
 pub trait FromRow: Sized + Send + Sync + 'static {
-    const KIND: Kind;
     fn from_row(row: &Cells<'_>) -> Result<Self, String>;
 }
 
@@ -179,7 +178,6 @@ impl PodRow {
 }
 
 impl FromRow for PodRow {
-    const KIND: Kind = kinds::POD;
     fn from_row(row: &Cells<'_>) -> Result<Self, String> {
         let restarts = row.text("Restarts")?;
         let (status, node) = (row.text("Status")?, row.name("Node")?);
@@ -227,7 +225,6 @@ impl NodeRow {
 }
 
 impl FromRow for NodeRow {
-    const KIND: Kind = kinds::NODE;
     fn from_row(row: &Cells<'_>) -> Result<Self, String> {
         Ok(Self {
             name: row.name("Name")?,
@@ -258,7 +255,6 @@ impl DeploymentRow {
 }
 
 impl FromRow for DeploymentRow {
-    const KIND: Kind = kinds::DEPLOYMENT;
     fn from_row(row: &Cells<'_>) -> Result<Self, String> {
         let list = |text: String| text.split(',').filter(|part| !part.is_empty()).map(str::to_owned).collect();
         Ok(Self {
@@ -281,7 +277,6 @@ pub struct JobRow {
 }
 
 impl FromRow for JobRow {
-    const KIND: Kind = kinds::JOB;
     fn from_row(row: &Cells<'_>) -> Result<Self, String> {
         Ok(Self {
             name: row.name("Name")?,
@@ -302,7 +297,6 @@ pub struct ClaimRow {
 }
 
 impl FromRow for ClaimRow {
-    const KIND: Kind = kinds::CLAIM;
     fn from_row(row: &Cells<'_>) -> Result<Self, String> {
         Ok(Self {
             name: row.name("Name")?,
@@ -324,7 +318,6 @@ pub struct VolumeRow {
 }
 
 impl FromRow for VolumeRow {
-    const KIND: Kind = kinds::PERSISTENT_VOLUME;
     fn from_row(row: &Cells<'_>) -> Result<Self, String> {
         Ok(Self {
             name: row.name("Name")?,
@@ -346,7 +339,6 @@ pub struct AttachmentRow {
 }
 
 impl FromRow for AttachmentRow {
-    const KIND: Kind = kinds::VOLUME_ATTACHMENT;
     fn from_row(row: &Cells<'_>) -> Result<Self, String> {
         Ok(Self {
             name: row.name("Name")?,

@@ -42,6 +42,9 @@ pub use workload::{
     Strategy, Template, UpdateStrategy,
 };
 
+/// The annotation in which `kubectl apply` keeps the object as it was applied.
+pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
 /// `metadata` of every object.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]

@@ -33,12 +33,7 @@ pub fn manifests(release: &str) -> impl Iterator<Item = &'static str> {
     COMMON.into_iter().chain(has_csi.then_some(CSI))
 }
 
-/// The commands that apply them, for the namespaces at hand.
-pub fn apply(release: &str, ns: &str, operator_ns: &str) -> Vec<String> {
-    manifests(release).map(|file| apply_file(file, release, ns, operator_ns)).collect()
-}
-
-/// The same for one file.
+/// The command that applies one of them, for the namespaces at hand.
 pub fn apply_file(file: &str, release: &str, ns: &str, operator_ns: &str) -> String {
     Upgrade::Manifest { file: file.into(), version: release.into(), ns: ns.into(), operator_ns: operator_ns.into() }
         .command()

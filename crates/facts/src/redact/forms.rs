@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 use base64::Engine;
 use base64::alphabet::{STANDARD, URL_SAFE};
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
+use memchr::memmem;
 use regex::bytes::{Captures, Regex};
 
 use super::Matches;
@@ -118,10 +119,10 @@ fn is_escaped(text: &[u8], at: usize) -> bool {
 fn block(text: &[u8], begin: Range<usize>, found: &mut Matches) -> usize {
     let is_private = contains(&text[begin.clone()], b"PRIVATE KEY");
     let near = &text[begin.end..text.len().min(begin.end + LONGEST_KEY)];
-    let next = position(near, b"-----BEGIN ").unwrap_or(near.len());
-    let end = position(&near[..next], b"-----END ").and_then(|at| {
+    let next = memmem::find(near, b"-----BEGIN ").unwrap_or(near.len());
+    let end = memmem::find(&near[..next], b"-----END ").and_then(|at| {
         let from = at + b"-----END ".len();
-        position(&near[from..next], b"-----").map(|dashes| (at, from + dashes + 5))
+        memmem::find(&near[from..next], b"-----").map(|dashes| (at, from + dashes + 5))
     });
     match end {
         Some((_, length)) if is_private => {
@@ -267,9 +268,5 @@ fn decode(run: &[u8]) -> Option<Vec<u8>> {
 }
 
 pub fn contains(text: &[u8], word: &[u8]) -> bool {
-    position(text, word).is_some()
-}
-
-fn position(text: &[u8], word: &[u8]) -> Option<usize> {
-    text.windows(word.len()).position(|window| window == word)
+    memmem::find(text, word).is_some()
 }

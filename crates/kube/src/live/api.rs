@@ -271,13 +271,10 @@ impl Api {
 
     async fn ask_once(&self, ask: &Get<'_>) -> Result<Vec<u8>, Failure> {
         let _permit = self.requests.acquire().await.map_err(|error| Failure::Lost(error.into()))?;
-        tokio::time::timeout(ask.limit, self.exchange(ask)).await.unwrap_or(Err(Failure::Timeout))
-    }
-
-    async fn exchange(&self, ask: &Get<'_>) -> Result<Vec<u8>, Failure> {
         let request = Request::get(ask.path).header(header::ACCEPT, ask.accept);
         let request = if ask.accepts_part { request.extension(AcceptsPart) } else { request }.body(Vec::new());
-        self.answer(request.map_err(|error| Failure::Lost(error.into()))?, ask.at_most, ask.tail).await
+        let answer = self.answer(request.map_err(|error| Failure::Lost(error.into()))?, ask.at_most, ask.tail);
+        tokio::time::timeout(ask.limit, answer).await.unwrap_or(Err(Failure::Timeout))
     }
 
     async fn answer(&self, request: Request<Vec<u8>>, at_most: usize, tail: Option<usize>) -> Result<Vec<u8>, Failure> {

@@ -1,6 +1,6 @@
 //! How a Ceph command is run: where the probe was answered first, and together with what is wanted at the same time.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::sync::OnceCell;
@@ -12,6 +12,7 @@ use super::inside::inspection_error;
 use super::select_target::{Selected, TargetSelection, Way};
 use super::several::{PendingOutput, QueuedCommand, TOGETHER};
 use crate::facts::{CephCommand, Cluster, Why, query, redact};
+use crate::lock;
 
 const CONNECT: u32 = 10;
 const LIMIT: u32 = 20;
@@ -43,10 +44,6 @@ pub(super) fn ahead() -> impl Iterator<Item = Vec<String>> {
     let unused = [CephCommand::Status, CephCommand::CrashLs, CephCommand::PgDumpBrief];
     let words = CephCommand::ALL.iter().filter(move |it| !unused.contains(it)).map(|it| it.words());
     words.chain([&["osd", "perf"][..]]).map(|it| ceph(it, JSON, CONNECT, LIMIT))
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Live {

@@ -144,7 +144,7 @@ impl ConnectError {
 
 /// Connects and queries the server version, which detects an unresponsive cluster.
 pub async fn connect(options: &Options) -> Result<Live, ConnectError> {
-    let (mut live, server) = unproved(options, Path::new(in_cluster::DIRECTORY)).await?;
+    let (mut live, server) = unproved(options).await?;
     live.version = server_version(&live.api, &server, live.limits.small).await?;
     Ok(live)
 }
@@ -154,7 +154,7 @@ pub async fn connect(options: &Options) -> Result<Live, ConnectError> {
 pub async fn connect_to_read(options: &Options) -> Result<Live, ConnectError> {
     /// Time allowed for the other responses, if the first was faster.
     const BESIDE: Duration = Duration::from_millis(500);
-    let (mut live, server) = unproved(options, Path::new(in_cluster::DIRECTORY)).await?;
+    let (mut live, server) = unproved(options).await?;
     let begun = Instant::now();
     let version = {
         let version = pin!(server_version(&live.api, &server, live.limits.small));
@@ -172,20 +172,18 @@ pub async fn connect_to_read(options: &Options) -> Result<Live, ConnectError> {
     Ok(live)
 }
 
-/// An untested connection and the server's address. A pod's ServiceAccount is in this directory.
-async fn unproved(options: &Options, directory: &Path) -> Result<(Live, String), ConnectError> {
+/// An untested connection and the server's address.
+async fn unproved(options: &Options) -> Result<(Live, String), ConnectError> {
     let limits = Limits::new(options);
-    let (context, config) = configure(options, directory, &limits).await?;
+    let (context, config) = configure(options, &limits).await?;
     let server = config.cluster_url.to_string();
     let own_namespace = config.default_namespace.clone();
-    let default_namespace = options.namespace.clone().unwrap_or_else(|| own_namespace.clone());
     let api = Api::new(open(config, limits.run).await?, !options.no_exec);
-    let live = Live::new(api, context, (default_namespace, own_namespace), limits);
-    Ok((Live { reads_app_logs: !options.no_app_logs, ..live }, server))
+    Ok((Live::new(api, context, own_namespace, options), server))
 }
 
 /// The context's name and configuration.
-async fn configure(options: &Options, directory: &Path, limits: &Limits) -> Result<(String, Config), ConnectError> {
+async fn configure(options: &Options, limits: &Limits) -> Result<(String, Config), ConnectError> {
     let paths = kubeconfigs(options);
     let (context, mut config) = match merged(&paths)? {
         Some(kubeconfig) => resolve(kubeconfig, options).await?,
@@ -193,7 +191,7 @@ async fn configure(options: &Options, directory: &Path, limits: &Limits) -> Resu
         // An explicit server overrides the in-cluster configuration.
         None if options.server.is_some() => resolve(Kubeconfig::default(), options).await?,
         None => {
-            let of_pod = in_cluster::kubeconfig(directory, |name| std::env::var(name).ok());
+            let of_pod = in_cluster::kubeconfig(Path::new(in_cluster::DIRECTORY), |name| std::env::var(name).ok());
             resolve(of_pod.map_err(|why| not_found(&paths, &why))?, options).await?
         }
     };

@@ -69,7 +69,7 @@ impl Discovered {
 
     /// The version to request: ours if served, else the server's preferred one.
     pub fn version(&self, kind: Kind) -> Option<&str> {
-        let served = self.versions.get(&format!("{}/{}", kind.group, kind.plural))?;
+        let served = self.versions.get(&kind.served_name())?;
         served.iter().find(|version| *version == kind.version).or(served.first()).map(String::as_str)
     }
 

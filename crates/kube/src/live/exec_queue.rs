@@ -1,7 +1,7 @@
 //! One Ceph client at a time in a daemon's container, because it counts against the daemon's memory limit.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::sync::{Mutex as Queue, OwnedMutexGuard};
@@ -9,6 +9,7 @@ use tokio::time::Instant;
 
 use super::exec::Container;
 use crate::facts::Why;
+use crate::lock;
 
 /// Queries that start no Ceph client.
 const LIGHT: [&str; 9] =
@@ -27,7 +28,7 @@ impl ExecQueues {
     /// Waits until the container is free.
     pub async fn lock(&self, at: &Container) -> OwnedMutexGuard<Timeouts> {
         let queue = {
-            let mut queues = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut queues = lock(&self.0);
             queues.retain(|_, queue| Arc::strong_count(queue) > 1);
             Arc::clone(queues.entry(at.clone()).or_default())
         };

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use futures::FutureExt;
@@ -19,8 +19,9 @@ use super::aging::Received;
 use super::api::{Failure, PLAIN, spread};
 use super::copy::{Copy, Event, Update};
 use super::lists::TABLE;
-use super::paths::query;
+use super::paths::{non_empty, query};
 use crate::facts::{Answer, Cluster, Cost, Fact, Reading, Source, Why, kinds};
+use crate::lock;
 
 /// How old an answer of Ceph may be unless someone needs it newer.
 const CEPH: Duration = Duration::from_secs(15);
@@ -72,10 +73,6 @@ struct Known {
     answer: Sender<Option<Result<Received, Why>>>,
     /// When it was last queried, if it cannot be watched.
     asked: Mutex<Option<Instant>>,
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Followed {
@@ -173,8 +170,7 @@ impl Followed {
 }
 
 fn serves_rook(kinds: &std::collections::BTreeSet<String>) -> bool {
-    let kind = kinds::CEPH_CLUSTER;
-    kinds.contains(&format!("{}/{}", kind.group, kind.plural))
+    kinds.contains(&kinds::CEPH_CLUSTER.served_name())
 }
 
 /// Rows of all namespaces do not say which is whose, and of events there are too many.
@@ -405,7 +401,7 @@ impl Follower {
 async fn list(live: &Live, fact: &Fact) -> Result<(Copy, String), Why> {
     match fact {
         Fact::Rows { kind, ns, label } => {
-            let path = live.path(*kind, Some(ns.as_str()).filter(|ns| !ns.is_empty())).await;
+            let path = live.path(*kind, non_empty(ns)).await;
             let (table, version) = live.table_and_version(*kind, ns, label).await?;
             Ok((Copy::of_table(table, version), path))
         }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::Live;
 use super::api::{Failure, Get, PLAIN};
 use super::discovery::Resource;
-use super::paths::{encode, query};
+use super::paths::{encode, non_empty, query};
 use crate::facts::archive::LOG_BYTES;
 use crate::facts::bundle::{LOG_LINES, end_of_log};
 use crate::facts::{Answer, Kind, Reading, Select, Table, Why, kinds};
@@ -117,9 +117,8 @@ impl Live {
 
     /// The same, plus the version to resume a watch from.
     pub(super) async fn table_and_version(&self, kind: Kind, ns: &str, label: &str) -> Result<(Table, String), Why> {
-        let ns = (!ns.is_empty()).then_some(ns);
         let selection = [("includeObject", "None"), ("labelSelector", label), ("limit", ROWS_PER_PAGE)];
-        let pages: Vec<TablePage> = self.pages(&self.path(kind, ns).await, TABLE, &selection).await?;
+        let pages: Vec<TablePage> = self.pages(&self.path(kind, non_empty(ns)).await, TABLE, &selection).await?;
         let (mut table, mut version) = (Table::default(), String::new());
         for page in pages {
             if table.columns.is_empty() {
@@ -148,7 +147,7 @@ impl Live {
                 answer => return answer,
             }
         }
-        self.list_all(kind, ns, select).await
+        self.list_at(&self.path(kind, ns).await, select).await
     }
 
     /// The matches in those namespaces that a served bundle has, with the flaw that the bundle itself would report.
@@ -171,10 +170,6 @@ impl Live {
         Ok(page.next().is_empty().then(|| page.items.unwrap_or_default()))
     }
 
-    async fn list_all(&self, kind: Kind, ns: Option<&str>, select: &Select) -> Result<Vec<Value>, Why> {
-        self.list_at(&self.path(kind, ns).await, select).await
-    }
-
     async fn list_at(&self, path: &str, select: &Select) -> Result<Vec<Value>, Why> {
         self.list_and_version(path, select).await.map(|(objects, _)| objects)
     }
@@ -190,8 +185,7 @@ impl Live {
 
     /// One object, or none if the server knows that there is none of this name.
     pub(super) async fn object(&self, kind: Kind, ns: &str, name: &str) -> Result<Vec<Value>, Why> {
-        let ns = (!ns.is_empty()).then_some(ns);
-        let path = format!("{}/{}", self.path(kind, ns).await, encode(name));
+        let path = self.path_of(kind, ns, name).await;
         match self.api.get(&Get::new(&path, self.limits.small)).await {
             Ok(body) => Ok(vec![serde_json::from_slice(&body).map_err(|error| Why::Malformed(error.to_string()))?]),
             // Without a reason it is the path that was not found: the kind is not served.
@@ -238,6 +232,10 @@ impl Live {
     /// Where a kind is served. Only kinds that come and go, and may be served in another version, wait for discovery.
     pub(super) async fn path(&self, kind: Kind, ns: Option<&str>) -> String {
         path_of(&self.resource(kind).await, ns)
+    }
+
+    pub(super) async fn path_of(&self, kind: Kind, ns: &str, name: &str) -> String {
+        format!("{}/{}", self.path(kind, non_empty(ns)).await, encode(name))
     }
 
     /// All pages, or the reason why one of them is missing.

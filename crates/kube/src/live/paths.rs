@@ -20,6 +20,10 @@ pub(super) fn query(pairs: &[(&str, &str)]) -> String {
     if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
 }
 
+pub(super) fn non_empty(ns: &str) -> Option<&str> {
+    (!ns.is_empty()).then_some(ns)
+}
+
 /// Whether a path leads to Secrets; a namespace or an object may be called so.
 pub(super) fn is_secret(path: &str) -> bool {
     let segments: Vec<&str> = path.split('/').filter(|segment| !segment.is_empty()).collect();

@@ -1,5 +1,6 @@
 //! Reads used only by a capture: full lists of any kind, longer log tails, any read-only Ceph command.
 
+use rookdoctor_facts::objects::kube::LAST_APPLIED;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
@@ -65,8 +66,6 @@ impl Line {
         Self { ns: text("/metadata/namespace"), name: text("/metadata/name"), json }
     }
 }
-
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Drops who wrote the fields of a pod, half of it, and the schemas of a CRD, megabytes. The items of a list do not
 /// say of which kind they are: pods are known by their containers, CRDs by their names.

@@ -3,7 +3,7 @@
 
 use rookdoctor_facts::products::rook::MON_ENDPOINTS;
 use std::collections::{BTreeSet, VecDeque};
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 use futures::future::{BoxFuture, FutureExt, join};
@@ -17,6 +17,7 @@ use super::exec_targets::{ExecTarget, ceph};
 use super::several::{PendingOutput, QueuedCommand, TOGETHER};
 use crate::facts::tables::{self, NodeRow, PodRow};
 use crate::facts::{CephCommand, Cluster, NO_WEBSOCKETS, Why, kinds};
+use crate::lock;
 
 /// Monitors that do not answer within this time have no quorum, or no network.
 const PROBE_CONNECT: u32 = 5;
@@ -51,7 +52,7 @@ pub(super) struct Selected {
 impl Selected {
     /// The pending result of a command sent with the probe.
     pub fn take(&self, line: &[String]) -> Option<PendingOutput> {
-        let mut along = self.along.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut along = lock(&self.along);
         let at = along.iter().position(|(one, _)| one == line)?;
         Some(along.swap_remove(at).1)
     }

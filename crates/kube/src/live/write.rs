@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::Live;
 use super::api::{Failure, PLAIN, Post, is_webhook};
 use super::ceph_exec::JSON;
-use super::paths::encode;
+use super::paths::non_empty;
 use crate::facts::{Kind, Why, kinds, redact};
 
 /// One change.
@@ -141,10 +141,6 @@ impl Live {
         serde_json::from_slice(&answer).map_err(|error| Written::Refused(Why::Malformed(error.to_string())))
     }
 
-    async fn path_of(&self, kind: Kind, ns: &str, name: &str) -> String {
-        format!("{}/{}", self.path(kind, non_empty(ns)).await, encode(name))
-    }
-
     /// Runs a Ceph command that changes something. What it printed is of no use to anyone.
     pub async fn change_ceph(&self, ns: &str, words: &[&str]) -> Result<(), Why> {
         self.run_ceph(ns, words, JSON, false).await?.succeeded().map(drop)
@@ -176,10 +172,6 @@ impl Live {
         let answer = self.api.send(&send).await.map_err(Failure::why)?;
         serde_json::from_slice(&answer).map_err(|error| Why::Malformed(error.to_string()))
     }
-}
-
-fn non_empty(ns: &str) -> Option<&str> {
-    (!ns.is_empty()).then_some(ns)
 }
 
 /// Only another UID, another version or a failed `test` of a patch means that the object is not what was expected.

@@ -1,5 +1,7 @@
 //! API discovery, as a single response or in the legacy form.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use super::answer::Answer;
@@ -106,7 +108,7 @@ impl Server {
     }
 
     fn aggregated(&self, core: bool, version: &str) -> Answer {
-        let groups = if core { vec![""] } else { self.groups() };
+        let groups = if core { BTreeSet::from([""]) } else { self.groups() };
         let items: Vec<Value> = groups
             .into_iter()
             .map(|group| {
@@ -130,20 +132,13 @@ impl Server {
     }
 
     /// The groups beside the core.
-    fn groups(&self) -> Vec<&str> {
-        let mut groups: Vec<&str> = self.resources.iter().map(|resource| resource.group.as_str()).collect();
-        groups.sort_unstable();
-        groups.dedup();
-        groups.retain(|group| !group.is_empty());
-        groups
+    fn groups(&self) -> BTreeSet<&str> {
+        self.resources.iter().map(|resource| resource.group.as_str()).filter(|group| !group.is_empty()).collect()
     }
 
-    fn versions(&self, group: &str) -> Vec<&str> {
+    fn versions(&self, group: &str) -> BTreeSet<&str> {
         let of = self.resources.iter().filter(|resource| resource.group == group);
-        let mut versions: Vec<&str> = of.map(|resource| resource.version.as_str()).collect();
-        versions.sort_unstable();
-        versions.dedup();
-        versions
+        of.map(|resource| resource.version.as_str()).collect()
     }
 
     fn legacy_group(&self, group: &str) -> Option<Value> {

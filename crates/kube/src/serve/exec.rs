@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use super::answer::Answer;
 use super::resources::Target;
 use super::{Asked, Server, spdy};
+pub use crate::facts::bundle::file_name;
 use crate::facts::{CephCommand, Fact, NOT_CAPTURED, Source, Why};
 use crate::live::several;
 use crate::stdin_command;
@@ -265,29 +266,6 @@ async fn stream(mut socket: WebSocket, ran: Result<Ran, String>) {
 /// client-go reads from a WebSocket before it has created its streams, discards what arrives meanwhile, and gives no sign of being ready.
 const CLIENT_GO_SETUP: Duration = Duration::from_millis(100);
 
-/// Turns the request into the streams of a command, over WebSocket or, for older clients, SPDY.
-pub async fn upgrade(
-    parts: &mut Parts,
-    asked: &Asked,
-    ran: impl Future<Output = Result<Ran, String>> + Send + 'static,
-) -> Response {
-    upgrade_reading(parts, asked, false, |_| ran).await
-}
-
-/// The same, also for a command that the program sends on stdin.
-pub async fn upgrade_command<F: Future<Output = Result<Ran, String>> + Send + 'static>(
-    parts: &mut Parts,
-    asked: &Asked,
-    command: Command,
-    run: impl FnOnce(Command) -> F + Send + 'static,
-) -> Response {
-    let is_on_stdin = stdin_command::is_reader(&command.words);
-    upgrade_reading(parts, asked, is_on_stdin, |words| {
-        run(Command { words: words.unwrap_or(command.words), ..command })
-    })
-    .await
-}
-
 async fn command_on_stdin(socket: &mut WebSocket) -> Option<Vec<String>> {
     const AT_MOST: usize = 1 << 20;
     let mut line = Vec::new();
@@ -299,11 +277,13 @@ async fn command_on_stdin(socket: &mut WebSocket) -> Option<Vec<String>> {
     stdin_command::decode(std::str::from_utf8(&line).ok()?)
 }
 
-async fn upgrade_reading<F: Future<Output = Result<Ran, String>> + Send + 'static>(
+/// Turns the request into the streams of a command, over WebSocket or, for older clients, SPDY. The program may send
+/// the command on stdin.
+pub async fn upgrade_command<F: Future<Output = Result<Ran, String>> + Send + 'static>(
     parts: &mut Parts,
     asked: &Asked,
-    is_on_stdin: bool,
-    run: impl FnOnce(Option<Vec<String>>) -> F + Send + 'static,
+    mut command: Command,
+    run: impl FnOnce(Command) -> F + Send + 'static,
 ) -> Response {
     let header =
         |name: &str| parts.headers.get_all(name).iter().filter_map(|value| value.to_str().ok()).collect::<Vec<_>>();
@@ -318,7 +298,7 @@ async fn upgrade_reading<F: Future<Output = Result<Ran, String>> + Send + 'stati
         wanted.retain(|name| asked.is(name) && !(*name == "stderr" && asked.is("tty")));
         tokio::spawn(async move {
             if let Ok(connection) = upgrading.await {
-                spdy::serve(TokioIo::new(connection), &wanted, run(None).await).await;
+                spdy::serve(TokioIo::new(connection), &wanted, run(command).await).await;
             }
         });
         let headers =
@@ -332,8 +312,12 @@ async fn upgrade_reading<F: Future<Output = Result<Ran, String>> + Send + 'stati
                 if is_client_go {
                     tokio::time::sleep(CLIENT_GO_SETUP).await;
                 }
-                let words = if is_on_stdin { command_on_stdin(&mut socket).await } else { None };
-                stream(socket, run(words).await).await;
+                if stdin_command::is_reader(&command.words)
+                    && let Some(words) = command_on_stdin(&mut socket).await
+                {
+                    command.words = words;
+                }
+                stream(socket, run(command).await).await;
             })
         }
         Err(_) => Answer::bad_request("unable to upgrade: commands are run over WebSocket or SPDY").into_response(),
@@ -372,9 +356,4 @@ pub fn container(pod: &Value, named: &str) -> Result<String, Answer> {
         (named, _) if main.contains(&named) || init.contains(&named) => Ok(named.to_owned()),
         (named, _) => Err(Answer::bad_request(&format!("container {named} is not valid for pod {name}"))),
     }
-}
-
-/// A command line as the name of its file.
-pub fn file_name(line: &str) -> String {
-    line.replace([' ', '/'], "_")
 }

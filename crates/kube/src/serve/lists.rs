@@ -112,7 +112,7 @@ impl Server {
     }
 }
 
-fn selection(asked: &Asked) -> Select {
+pub(super) fn selection(asked: &Asked) -> Select {
     Select { label: asked.get("labelSelector").to_owned(), field: asked.get("fieldSelector").to_owned() }
 }
 

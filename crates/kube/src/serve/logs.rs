@@ -9,6 +9,7 @@ use super::resources::Target;
 use super::state::State;
 use super::{Asked, Server};
 use crate::facts::archive::LOG_BYTES;
+use crate::facts::bundle::log_path;
 use crate::facts::file_errors;
 use crate::facts::{MALFORMED, NOT_CAPTURED};
 
@@ -87,7 +88,7 @@ fn recorded(state: &State, target: &Target<'_>, container: &str, previous: bool)
     let names = [names, &[file_errors::name(previous)]].concat();
     let mut log = None;
     for name in names {
-        let path = format!("namespaces/{ns}/pods/{pod}/{container}/{container}/logs/{name}");
+        let path = format!("{}/{name}", log_path(ns, pod, container));
         let Some(file) = state.bundle.tree().file(&path) else { continue };
         let bytes = file.bytes().map_err(|why| format!("{path}: {why}"))?;
         if log.is_none() || !bytes.is_empty() {

@@ -132,7 +132,7 @@ pub(super) async fn served(bundle: &Bundle) -> Vec<Resource> {
         _ => Default::default(),
     };
     let mut resources: Vec<Resource> = BUILTIN.map(Resource::builtin).into();
-    let is_served = |kind: &&Kind| names.contains(&format!("{}/{}", kind.group, kind.plural));
+    let is_served = |kind: &&Kind| names.contains(&kind.served_name());
     for kind in kinds::ALL.iter().chain(kinds::ON_DEMAND).filter(is_served) {
         match resources.iter_mut().find(|resource| resource.is(kind.group, kind.plural)) {
             Some(builtin) => builtin.known = Some(*kind),

@@ -157,9 +157,8 @@ fn pairs(mut block: &[u8]) -> Option<Vec<(String, String)>> {
         *block = rest;
         Some(String::from_utf8_lossy(text).into_owned())
     };
-    let (count, rest) = block.split_first_chunk::<4>()?;
-    block = rest;
-    (0..u32::from_be_bytes(*count)).map(|_| Some((text(&mut block)?, text(&mut block)?))).collect()
+    let count = number(&mut block)?;
+    (0..count).map(|_| Some((text(&mut block)?, text(&mut block)?))).collect()
 }
 
 /// The protocol's dictionary: length-prefixed words, then an unprefixed tail.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -12,6 +12,7 @@ use super::resources::{Resource, place};
 use crate::facts::bundle::Bundle;
 use crate::facts::kept::Kept;
 use crate::facts::{Fact, Kind, Select, Source, Why};
+use crate::lock;
 
 /// The cluster at one moment.
 pub struct State {
@@ -97,10 +98,7 @@ impl State {
     /// A list of all namespaces; or what is known of one, without its objects.
     async fn listed(self: &Arc<Self>, resource: &Resource, ns: Option<&str>) -> Listed {
         let key = (resource.name(), ns.map(str::to_owned));
-        let cell = {
-            let mut listings = self.listings.lock().unwrap_or_else(PoisonError::into_inner);
-            Arc::clone(listings.entry(key).or_default())
-        };
+        let cell = Arc::clone(lock(&self.listings).entry(key).or_default());
         let (state, known) = (Arc::clone(self), resource.known);
         let (group, plural, ns) = (resource.group.clone(), resource.plural.clone(), ns.map(str::to_owned));
         let read = || async {
@@ -162,7 +160,3 @@ impl State {
 
 /// A selector that matches nothing, to query a list's state without its objects.
 const NONE: &str = "none,!none";
-
-pub fn name(object: &Value) -> &str {
-    object.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default()
-}

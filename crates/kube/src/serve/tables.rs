@@ -8,14 +8,13 @@ use serde_json::{Value, json};
 
 use super::printers::{self, Cells};
 use super::resources::{Column, Resource};
-use super::state::name;
-use crate::facts::printed::duration;
+use crate::facts::printed::{duration, name};
 use crate::facts::{Kind, kinds, printed};
 
 /// Prints the rows of a resource.
 pub enum Printer {
     /// Rows that checks read, too.
-    Known(Kind, Vec<String>),
+    Known(Kind, Vec<String>, Cells),
     Builtin(&'static str, Cells),
     /// The columns that a CRD names after the name; a path that cannot be read stays empty.
     Custom(Vec<(Column, Option<JpQuery>)>),
@@ -47,9 +46,9 @@ const PATH: usize = 500;
 impl Printer {
     pub fn of(resource: &Resource) -> Self {
         if let Some(kind) = resource.known
-            && let Ok(table) = printed::table(kind, &[], Timestamp::UNIX_EPOCH)
+            && let Ok((columns, cells)) = printed::printer(kind)
         {
-            return Self::Known(kind, table.columns);
+            return Self::Known(kind, columns, cells);
         }
         if let Some((columns, cells)) =
             printers::printer(&resource.group, &resource.plural).filter(|_| !resource.is_custom)
@@ -71,7 +70,7 @@ impl Printer {
     pub fn definitions(&self) -> Vec<Value> {
         match self {
             // An event's own name is the one thing that a table of events shows only when it is wide.
-            Self::Known(kind, columns) => {
+            Self::Known(kind, columns, _) => {
                 let is_wide = |name: &str| WIDE.contains(&name) || (*kind == kinds::EVENT && name == "Name");
                 columns.iter().map(|name| column(name, is_wide(name))).collect()
             }
@@ -91,10 +90,7 @@ impl Printer {
     /// Ages are as of `now`.
     pub fn cells(&self, object: &Value, now: Timestamp) -> Vec<Value> {
         match self {
-            Self::Known(kind, _) => {
-                printed::table(*kind, &[object], now).ok().and_then(|mut table| table.cells.pop()).unwrap_or_default()
-            }
-            Self::Builtin(_, cells) => cells(object, now),
+            Self::Known(.., cells) | Self::Builtin(_, cells) => cells(object, now),
             Self::Custom(columns) => {
                 let cells = columns.iter().map(|(column, path)| {
                     let found = path.as_ref().and_then(|path| js_path_process(path, object).ok()).unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
@@ -12,11 +12,12 @@ use serde_json::{Value, json};
 use tokio::sync::mpsc;
 
 use super::answer::{Answer, JSON};
+use super::lists::selection;
 use super::resources::{Resource, Target};
 use super::state::{Part, State};
 use super::{Asked, Server};
-use crate::facts::Select;
 use crate::facts::kept::Kept;
+use crate::lock;
 
 /// How long a watch lasts that does not say so itself.
 const AN_HOUR: u64 = 3600;
@@ -76,10 +77,7 @@ impl Watching {
             None => None,
         };
         loop {
-            let states: Vec<Arc<State>> = {
-                let states = self.server.states.lock().unwrap_or_else(PoisonError::into_inner);
-                states.get(next..).unwrap_or_default().to_vec()
-            };
+            let states = lock(&self.server.states).get(next..).unwrap_or_default().to_vec();
             next += states.len();
             for state in states {
                 let after = self.part(&state).await;
@@ -113,7 +111,7 @@ impl Watching {
 
     /// The number of the first state that the client does not have, and the last one that it has.
     fn begin(&self) -> (usize, Option<Arc<State>>) {
-        let states = self.server.states.lock().unwrap_or_else(PoisonError::into_inner);
+        let states = lock(&self.server.states);
         match self.asked.get("resourceVersion").parse::<u64>() {
             // A recorded object may be newer than the bundle as a whole.
             Ok(version) if version > 0 && !self.asked.is("sendInitialEvents") => {
@@ -169,8 +167,7 @@ impl Watching {
 
     /// The objects that this watch sees, by namespace and name.
     fn chosen<'p>(&self, part: Option<&'p Part>) -> BTreeMap<(&'p str, &'p str), &'p Kept> {
-        let text = |key| self.asked.get(key).to_owned();
-        let select = Select { label: text("labelSelector"), field: text("fieldSelector") };
+        let select = selection(&self.asked);
         let select = select.parts();
         let objects = part.map(Part::objects).unwrap_or_default().iter();
         let chosen = objects.filter(|object| object.matches(&select));

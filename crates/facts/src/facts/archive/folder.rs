@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::names::{is_log, is_passed_over};
 use super::start::{self, Start};
-use super::{ENTRIES, Located, Opener, TOO_LARGE, put_link};
+use super::{ENTRIES, Located, Opener, TOO_LARGE, joined, put_link};
 use crate::facts::body::{Body, Disk};
 use crate::facts::layout;
 use crate::facts::tree::{FILE_BYTES, LOG_KEPT, Tree};
@@ -76,8 +76,7 @@ impl Tree {
             Err(error) => return self.cut_off(format!("{below}: {error}")),
         };
         for entry in entries {
-            let name = entry.file_name().to_string_lossy().into_owned();
-            let path = if below.is_empty() { name } else { format!("{below}/{name}") };
+            let path = joined(&below, &entry.file_name().to_string_lossy());
             if path.contains(char::is_control) {
                 self.damaged(format!("{}: a name with control characters, not read", path.escape_debug()));
                 continue;

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::Bundle;
 use crate::facts::items::{Entry, Reader};
 use crate::facts::kinds;
+use crate::facts::layout::{NO_SPEC, directory_of};
 use crate::facts::manifest::scoped;
 use crate::facts::notes::PARTIAL;
 use crate::facts::parallel;
@@ -93,7 +94,7 @@ impl Bundle {
                     let found = entries.iter().enumerate().map(|(at, entry)| StoredObject { path, file, at, entry });
                     found.for_each(|found| objects.add(kind, ns, name, found));
                 }
-                Err(_) if path.ends_with(crate::facts::layout::NO_SPEC) => objects.flaws.push(Why::NotCaptured),
+                Err(_) if path.ends_with(NO_SPEC) => objects.flaws.push(Why::NotCaptured),
                 Err(why) => objects.flaws.push(why),
             }
         }
@@ -102,24 +103,23 @@ impl Bundle {
 
     /// The files that hold objects of a kind, each with its namespace.
     pub(super) fn files_of(&self, kind: Kind, ns: Option<&str>) -> Vec<(&str, &str, &File)> {
-        let group = if kind.group.is_empty() { "core" } else { kind.group };
         let mut files = Vec::new();
-        let mut within = |ns, scope: String| {
-            let base = format!("{scope}/{group}/{}", kind.plural);
+        let mut within = |ns| {
+            let base = directory_of(kind, ns);
             let directory = format!("{base}/");
             let single = self.tree.below(&directory).filter(|(path, _)| stem(&path[directory.len()..]).is_some());
             files.extend(self.spelled(&base).chain(single).map(|(path, file)| (ns, path, file)));
             if kind == kinds::POD {
-                let directory = format!("{scope}/pods/");
+                let directory = format!("namespaces/{ns}/pods/");
                 let older = self.tree.below(&directory).filter(|(path, _)| is_pod(&path[directory.len()..]));
                 files.extend(older.map(|(path, file)| (ns, path, file)));
             }
         };
         if kind.namespaced {
             let asked = self.namespaces.iter().filter(|name| ns.is_none_or(|ns| ns == **name));
-            asked.for_each(|ns| within(ns.as_str(), format!("namespaces/{ns}")));
+            asked.for_each(|ns| within(ns.as_str()));
         } else {
-            within("", "cluster-scoped-resources".to_owned());
+            within("");
         }
         if kind == kinds::NAMESPACE {
             for ns in &self.namespaces {

@@ -31,13 +31,9 @@ fn list(kind: Kind, ns: Option<&str>) -> Fact {
     Fact::List { kind, ns: ns.map(str::to_owned), select: Select::all() }
 }
 
-fn name_of(object: &Value) -> &str {
-    object.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default()
-}
-
 fn names(reading: &Reading) -> Vec<&str> {
     let Answer::Objects(objects) = &reading.answer else { panic!("not objects: {reading:?}") };
-    objects.iter().map(name_of).collect()
+    objects.iter().map(printed::name).collect()
 }
 
 fn text(reading: Result<Reading, Why>) -> Result<String, Why> {

@@ -69,6 +69,16 @@ pub struct Space {
     pub free_inodes: u64,
 }
 
+impl Space {
+    /// From what `stat -f -c '%S %b %a %c %d'` prints.
+    pub(in crate::facts) fn parse(words: &[&str]) -> Option<Self> {
+        let numbers: Vec<u64> = words.iter().map(|word| word.parse().ok()).collect::<Option<_>>()?;
+        let [block, total, available, inodes, free_inodes] = numbers[..] else { return None };
+        let bytes = |blocks: u64| blocks.checked_mul(block);
+        Some(Self { total: bytes(total)?, available: bytes(available)?, inodes, free_inodes })
+    }
+}
+
 /// A kernel client of Ceph.
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -85,10 +95,7 @@ pub struct Listener {
 impl NodeOutput {
     /// Output without its last line is incomplete, and would pass for a node that lacks something.
     pub fn parse(bytes: &[u8]) -> Result<Self, String> {
-        let text = String::from_utf8_lossy(bytes);
-        if !super::script::is_complete(&text) {
-            return Err("the output is incomplete".to_owned());
-        }
+        let text = super::script::complete(bytes)?;
         let mut output = Self::default();
         for line in text.lines() {
             // A line that does not parse is a value that the node did not give.
@@ -121,11 +128,7 @@ impl NodeOutput {
                 };
                 self.disks.push(Disk { name: name.into(), sectors: number(sectors)?, signature });
             }
-            ["space", block, total, available, inodes, free] => {
-                let bytes = |blocks| number(blocks)?.checked_mul(number(block)?);
-                let (inodes, free_inodes) = (number(inodes)?, number(free)?);
-                self.space = Some(Space { total: bytes(total)?, available: bytes(available)?, inodes, free_inodes });
-            }
+            ["space", ref numbers @ ..] => self.space = Some(Space::parse(numbers)?),
             ["used", name] => drop(self.used.insert(name.into())),
             ["detects", "bluestore"] => self.detects_bluestore = true,
             ["dmesg"] => self.has_kernel_log = true,

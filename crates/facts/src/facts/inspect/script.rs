@@ -3,6 +3,8 @@
 //! At the time limit the whole process group gets SIGTERM, and every shell must outlive its children. Subshells do not inherit
 //! traps: one that starts a program either calls `reap` first, or starts it with `exec`.
 
+use std::borrow::Cow;
+
 /// `require` exits with 127 unless all of its arguments are installed.
 const FUNCTIONS: &str = r#"reap() { trap 'trap "" TERM; wait; exit 124' TERM; }; reap; require() { for program; do command -v $program >/dev/null || { echo "$program: not found" >&2; exit 127; }; done; }; "#;
 
@@ -16,7 +18,9 @@ pub(in crate::facts) fn command(seconds: u32, script: &str, arguments: &[&str]) 
         .collect()
 }
 
-/// Whether a script ran to its end and read everything. Partial output would pass for a node that lacks something.
-pub(in crate::facts) fn is_complete(output: &str) -> bool {
-    output.lines().any(|line| line == "end") && output.lines().all(|line| line != "unread")
+/// The output of a script that ran to its end and read everything. Partial output would pass for a node that lacks something.
+pub(in crate::facts) fn complete(output: &[u8]) -> Result<Cow<'_, str>, String> {
+    let text = String::from_utf8_lossy(output);
+    let is_complete = text.lines().any(|line| line == "end") && text.lines().all(|line| line != "unread");
+    if is_complete { Ok(text) } else { Err("the output is incomplete".to_owned()) }
 }

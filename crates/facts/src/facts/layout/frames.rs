@@ -3,6 +3,7 @@
 use std::io::{self, BufRead, Read};
 
 use super::LOG_KEPT;
+use crate::facts::places::log_path;
 
 /// One container's log, or as much of its end as is read.
 #[derive(Debug, PartialEq, Eq)]
@@ -34,7 +35,7 @@ impl Frame {
         [ns, pod, container]
             .iter()
             .all(|name| is_name(name))
-            .then(|| format!("namespaces/{ns}/pods/{pod}/{container}/{container}/logs/current.log"))
+            .then(|| format!("{}/current.log", log_path(ns, pod, container)))
     }
 }
 

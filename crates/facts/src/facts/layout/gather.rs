@@ -6,6 +6,7 @@ use serde_json::{Map, Value};
 
 use super::{BundleRoot, CRDS, Notes, Place, Tree, WHOLE, ancestors, is_object_file, list_of};
 use crate::facts::kinds;
+use crate::facts::places::log_path;
 
 /// Maps a kubectl-gather file to its path in our layout, if it is read at all.
 pub(super) fn place(path: &str) -> Option<Place> {
@@ -16,7 +17,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
         ["cluster", resource, file] => at(format!("cluster-scoped-resources/core/{resource}/{file}")),
         ["cluster", group, resource, file] => at(format!("cluster-scoped-resources/{group}/{resource}/{file}")),
         ["namespaces", ns, "pods", pod, container, log @ ("current.log" | "previous.log")] => {
-            Some(Place::At(format!("namespaces/{ns}/pods/{pod}/{container}/{container}/logs/{log}")))
+            Some(Place::At(format!("{}/{log}", log_path(ns, pod, container))))
         }
         ["namespaces", _, "events.k8s.io", "events", _] => Some(Place::Inside),
         ["namespaces", ns, resource, file] => at(format!("namespaces/{ns}/core/{resource}/{file}")),
@@ -46,9 +47,7 @@ fn events(found: &BundleRoot<'_>, tree: &mut Tree) {
         match file.objects() {
             Ok(events) => by_namespace.entry(ns).or_default().extend(events.iter().cloned().map(older)),
             // Kept as it is, for its reader to stumble over.
-            Err(_) => {
-                tree.share(found.source, &format!("{}{path}", found.root), path.replacen("events.k8s.io", "core", 1))
-            }
+            Err(_) => found.share(path, tree, path.replacen("events.k8s.io", "core", 1)),
         }
     }
     for (ns, events) in by_namespace {
@@ -87,7 +86,7 @@ fn answers(found: &BundleRoot<'_>, ns: &str, tree: &mut Tree) {
             true => format!("must_gather_commands_json_output/{command}_--format_json-pretty"),
             false => format!("must_gather_commands/{command}"),
         };
-        tree.share(found.source, &format!("{}{path}", found.root), format!("ceph/namespaces/{ns}/{to}"));
+        found.share(path, tree, format!("ceph/namespaces/{ns}/{to}"));
     }
 }
 
@@ -149,15 +148,11 @@ fn coverage(log: &str, context: &str, notes: &mut Notes) {
 mod tests {
     use super::*;
     use crate::facts::layout::Format;
+    use crate::facts::layout::tests::shown;
     use serde_json::json;
 
     #[test]
     fn files_have_their_place() {
-        let at = |path: &str| match place(path) {
-            Some(Place::At(to)) => to,
-            Some(Place::Inside) => "inside".to_owned(),
-            None => String::new(),
-        };
         for (path, expected) in [
             ("cluster/nodes/w1.yaml", "cluster-scoped-resources/core/nodes/w1.yaml"),
             ("cluster/kubeovn.io/subnets/s.yaml", "cluster-scoped-resources/kubeovn.io/subnets/s.yaml"),
@@ -168,7 +163,7 @@ mod tests {
             ("namespaces/a/secrets/s.yaml", ""),
             ("addons/rook/logs/w1/ceph-mon.a.log", ""),
         ] {
-            assert_eq!(at(path), expected, "{path}");
+            assert_eq!(shown(place(path)), expected, "{path}");
         }
     }
 

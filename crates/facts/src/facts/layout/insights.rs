@@ -3,8 +3,8 @@
 
 use serde_json::Value;
 
-use super::{BundleRoot, Notes, Place, Tree, WHOLE, put_cluster};
-use crate::facts::kinds;
+use super::dump::nodes_are_whole;
+use super::{BundleRoot, Notes, Place, Tree, put_cluster};
 
 /// A file that every such archive has.
 const MARK: &str = "insights-operator/gathers.json";
@@ -29,7 +29,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
 
 pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut Notes) {
     if found.below("config/node/").next().is_some() {
-        notes.coverage.insert(kinds::NODE.resource(), WHOLE.to_owned());
+        nodes_are_whole(notes);
     }
     for (path, file) in found.below("config/storage/") {
         let names: Vec<&str> = path.split('/').collect();
@@ -44,14 +44,10 @@ pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut N
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::facts::layout::tests::shown;
 
     #[test]
     fn files_have_their_place() {
-        let at = |path: &str| match place(path) {
-            Some(Place::At(to)) => to,
-            Some(Place::Inside) => "inside".to_owned(),
-            None => String::new(),
-        };
         for (path, expected) in [
             ("config/node/w1.json", "cluster-scoped-resources/core/nodes/w1.json"),
             ("config/pod/a/p.json", ""),
@@ -60,7 +56,7 @@ mod tests {
             ("events/a.json", ""),
             (MARK, "inside"),
         ] {
-            assert_eq!(at(path), expected, "{path}");
+            assert_eq!(shown(place(path)), expected, "{path}");
         }
     }
 }

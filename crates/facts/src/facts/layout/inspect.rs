@@ -83,14 +83,13 @@ pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut N
 
 /// A log that was read without checking the certificate, where there is no other.
 fn insecure_logs(found: &BundleRoot<'_>, tree: &mut Tree) {
-    for (path, _) in found.below("namespaces/") {
+    for (path, file) in found.below("namespaces/") {
         let Some(logs) = path.strip_suffix("/current.insecure.log") else { continue };
         let to = format!("{logs}/current.log");
-        if tree.file(&to).is_none_or(|file| file.size() == 0) {
-            let from = format!("{}{path}", found.root);
-            if let Some(Ok(log)) = found.source.file(&from).map(|file| file.bytes().map(|log| log.into_owned())) {
-                tree.write(&to, log);
-            }
+        if tree.file(&to).is_none_or(|there| there.size() == 0)
+            && let Ok(log) = file.bytes()
+        {
+            tree.write(&to, log.into_owned());
         }
     }
 }
@@ -126,7 +125,7 @@ fn failures(found: &BundleRoot<'_>, ns: &str, tree: &mut Tree) {
     logs.sort_by_key(|path| !path.ends_with("-json-debug.log"));
     for path in logs {
         let Some(answer) = path.strip_prefix("ceph/logs/").and_then(answer_of) else { continue };
-        tree.share(found.source, &format!("{}{path}", found.root), format!("rookdoctor/ceph/{ns}/{answer}.stderr"));
+        found.share(path, tree, format!("rookdoctor/ceph/{ns}/{answer}.stderr"));
     }
 }
 
@@ -148,7 +147,7 @@ fn coverage(found: &BundleRoot<'_>, tree: &Tree, notes: &mut Notes) {
     }
     if let Some(served) = ancestors(found.root).find_map(|directory| served(found.source, directory)) {
         for kind in kinds::ALL.iter().filter(|kind| kind.is_custom()) {
-            if !served.contains(&format!("{}/{}", kind.group, kind.plural)) {
+            if !served.contains(&kind.served_name()) {
                 cover(kind.resource(), "not-found");
             }
         }
@@ -186,14 +185,10 @@ fn served(source: &Tree, directory: &str) -> Option<BTreeSet<String>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::facts::layout::tests::shown;
 
     #[test]
     fn what_odf_adds_has_its_place() {
-        let at = |path: &str| match place(path) {
-            Some(Place::At(to)) => to,
-            Some(Place::Inside) => "inside".to_owned(),
-            None => String::new(),
-        };
         for (path, expected) in [
             ("namespaces/a/core/pods.yaml", "namespaces/a/core/pods.yaml"),
             ("namespaces/a/pods/p/c/c/logs/current.log", "namespaces/a/pods/p/c/c/logs/current.log"),
@@ -215,7 +210,7 @@ mod tests {
             ("ceph/logs/gather-rbd-pool-debug.log", ""),
             ("ceph_logs/ceph_daemon_log_w1/ceph-mon.a.log", ""),
         ] {
-            assert_eq!(at(path), expected, "{path}");
+            assert_eq!(shown(place(path)), expected, "{path}");
         }
     }
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::identity::clusters;
 use super::{BESIDE, Format, Place, ROOT_DEPTH, Tree, insights};
+use crate::facts::archive::joined;
 
 /// A bundle within a tree.
 pub(super) struct Recording {
@@ -148,7 +149,7 @@ pub(in super::super) fn places(path: &Path) -> Places {
                 places.folders.push((directory, below));
                 continue;
             }
-            let join = |name: &str| if below.is_empty() { name.to_owned() } else { format!("{below}/{name}") };
+            let join = |name: &str| joined(&below, name);
             let room = ENTRIES.saturating_sub(next.len());
             next.extend(entries(&directory, fs::FileType::is_dir).map(|(path, name)| (path, join(&name))).take(room));
             let room = FILES.saturating_sub(places.files.len());
@@ -193,10 +194,8 @@ fn beside(roots: &[(PathBuf, String)]) -> Vec<(PathBuf, String)> {
         .filter(|(_, below)| !below.is_empty())
         .filter_map(|(path, below)| Some((path.parent()?, below.rsplit_once('/').map_or("", |(above, _)| above))))
         .collect();
-    let files = above.into_iter().flat_map(|(directory, below)| {
-        BESIDE.iter().map(move |name| {
-            (directory.join(name), if below.is_empty() { (*name).to_owned() } else { format!("{below}/{name}") })
-        })
-    });
+    let files = above
+        .into_iter()
+        .flat_map(|(directory, below)| BESIDE.iter().map(move |name| (directory.join(name), joined(below, name))));
     files.filter(|(path, _)| fs::symlink_metadata(path).is_ok_and(|metadata| metadata.is_file())).collect()
 }

@@ -29,7 +29,7 @@ pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree) {
         if is_json {
             let name = name.strip_suffix(JSON).unwrap_or(name);
             let to = format!("ceph/namespaces/{CLUSTER}/must_gather_commands_json_output/{name}{JSON}");
-            tree.share(found.source, &format!("{}{path}", found.root), to);
+            found.share(path, tree, to);
         }
     }
     tree.hosts = Hosts { is_without_kubernetes: true, ..Hosts::default() }.into();

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::{BundleRoot, CRDS, Notes, Place, Tree, WHOLE, is_object_file};
 use crate::facts::kinds::{self, Kind};
 use crate::facts::manifest::scoped;
+use crate::facts::places::log_path;
 
 /// The directory of each namespaced kind.
 const NAMESPACED: [(&str, &str); 21] = [
@@ -81,7 +82,7 @@ pub(super) fn place(path: &str) -> Option<Place> {
                 Some(container) => (container, "previous"),
                 None => (container, "current"),
             };
-            Some(Place::At(format!("namespaces/{ns}/pods/{pod}/{container}/{container}/logs/{log}.log")))
+            Some(Place::At(format!("{}/{log}.log", log_path(ns, pod, container))))
         }
         ["cluster-resources", "custom-resources", file] => {
             if path == CUSTOM_ERRORS {
@@ -128,8 +129,7 @@ fn kept_of(file: &str, id: &str) -> bool {
 }
 
 pub(super) fn look_inside(found: &BundleRoot<'_>, tree: &mut Tree, notes: &mut Notes) {
-    let version: Option<Value> = found.text(VERSION).and_then(|text| serde_json::from_str(&text).ok());
-    notes.server_version = version.and_then(|version| Some(version.get("string")?.as_str()?.to_owned()));
+    notes.server_version = found.json(VERSION).and_then(|version| Some(version.get("string")?.as_str()?.to_owned()));
     ceph(found, tree);
     reasons(found, notes);
     whole(found, tree, notes);
@@ -149,7 +149,7 @@ fn ceph(found: &BundleRoot<'_>, tree: &mut Tree) {
         let answer = format!("{command}_--format_json-pretty");
         if name == format!("{id}.json") {
             let to = format!("ceph/namespaces/{ns}/must_gather_commands_json_output/{answer}");
-            tree.share(found.source, &format!("{}{path}", found.root), to);
+            found.share(path, tree, to);
         } else if let Ok(text) = file.bytes() {
             let said = failed.entry((ns, command)).or_default();
             said.push_str(String::from_utf8_lossy(&text).trim());
@@ -179,14 +179,13 @@ fn namespace(directories: &[&str], tree: &Tree) -> String {
 
 /// The collector's errors for lists it could not get, in one namespace or all.
 fn reasons(found: &BundleRoot<'_>, notes: &mut Notes) {
-    let read = |path: &str| -> Option<Value> { serde_json::from_str(&found.text(path)?).ok() };
     let mut cover = |what: String, said: &str| {
         let word = if said.contains("is forbidden") { "forbidden" } else { "error" };
         notes.coverage.insert(what, format!("{word}: {said}"));
     };
     for kind in kinds::ALL {
         let Some(name) = file_of(*kind) else { continue };
-        match read(&format!("cluster-resources/{name}-errors.json")) {
+        match found.json(&format!("cluster-resources/{name}-errors.json")) {
             Some(Value::Array(said)) => {
                 let said = said.iter().filter_map(Value::as_str);
                 said.take(1).for_each(|said| cover(kind.resource(), said));
@@ -200,7 +199,7 @@ fn reasons(found: &BundleRoot<'_>, notes: &mut Notes) {
             _ => {}
         }
     }
-    if let Some(Value::Object(said)) = read(CUSTOM_ERRORS) {
+    if let Some(Value::Object(said)) = found.json(CUSTOM_ERRORS) {
         for (what, said) in said.iter().filter_map(|(what, said)| Some((what, said.as_str()?))) {
             cover(what.clone(), said);
         }
@@ -241,7 +240,7 @@ fn whole(found: &BundleRoot<'_>, tree: &Tree, notes: &mut Notes) {
 
 /// Whether custom resources were collected, kind by kind. What goes wrong before is noted under other names.
 fn collected_custom(found: &BundleRoot<'_>) -> bool {
-    let errors: Option<Value> = found.text(CUSTOM_ERRORS).and_then(|text| serde_json::from_str(&text).ok());
+    let errors = found.json(CUSTOM_ERRORS);
     let mut said = errors.iter().filter_map(Value::as_object).flat_map(|said| said.keys());
     let is_early = |what: &String| what.starts_with("crd") || what.starts_with("discover ");
     found.below("cluster-resources/custom-resources/").next().is_some() && !said.any(is_early)
@@ -249,7 +248,7 @@ fn collected_custom(found: &BundleRoot<'_>) -> bool {
 
 /// The names of all namespaces, if this is the list of all and each was looked into.
 fn all_namespaces(found: &BundleRoot<'_>, tree: &Tree) -> Option<BTreeSet<String>> {
-    let list: Value = serde_json::from_str(&found.text(NAMESPACES)?).ok()?;
+    let list = found.json(NAMESPACES)?;
     let items = list.get("items").filter(|_| list.get("kind").is_some_and(|kind| kind == "NamespaceList"))?;
     let name = |item: &Value| Some(item.pointer("/metadata/name")?.as_str()?.to_owned());
     let names: BTreeSet<String> = items.as_array()?.iter().map(name).collect::<Option<_>>()?;
@@ -260,14 +259,10 @@ fn all_namespaces(found: &BundleRoot<'_>, tree: &Tree) -> Option<BTreeSet<String
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::facts::layout::tests::shown;
 
     #[test]
     fn files_have_their_place() {
-        let at = |path: &str| match place(path) {
-            Some(Place::At(to)) => to,
-            Some(Place::Inside) => "inside".to_owned(),
-            None => String::new(),
-        };
         for (path, expected) in [
             ("cluster-resources/pods/a.json", "namespaces/a/core/pods.json"),
             ("cluster-resources/pvcs/a.json", "namespaces/a/core/persistentvolumeclaims.json"),
@@ -291,7 +286,7 @@ mod tests {
             ("ceph/auth.json", ""),
             ("ceph/auth-stderr.txt", ""),
         ] {
-            assert_eq!(at(path), expected, "{path}");
+            assert_eq!(shown(place(path)), expected, "{path}");
         }
     }
 }

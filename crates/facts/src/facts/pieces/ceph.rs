@@ -15,6 +15,14 @@ pub(super) struct Answer {
     pub is_whole: bool,
 }
 
+impl Answer {
+    /// Health checks that were mentioned; there may be more.
+    pub fn some_health(status: &str, checks: &Map<String, Value>) -> Self {
+        let value = json!({"status": status, "checks": checks, "mutes": []});
+        Self { command: CephCommand::HealthDetail, value, is_whole: false }
+    }
+}
+
 type Parsed = Option<(Answer, usize)>;
 
 /// An answer that has all that is read of it.
@@ -332,9 +340,8 @@ pub(super) fn down_osds(lines: &[&str]) -> Parsed {
     };
     let details: Vec<Value> = lines.iter().map_while(osd).collect();
     let count = details.len();
-    let checks = json!({"OSD_DOWN": check("WRN", &format!("{count} osds down"), details, false)});
-    let value = json!({"status": "HEALTH_WARN", "checks": checks, "mutes": []});
-    (count > 0).then_some((Answer { command: CephCommand::HealthDetail, value, is_whole: false }, count))
+    let checks = Map::from_iter([("OSD_DOWN".to_owned(), check("WRN", &format!("{count} osds down"), details, false))]);
+    (count > 0).then(|| (Answer::some_health("HEALTH_WARN", &checks), count))
 }
 
 /// `ceph osd df`: how full each OSD is.

@@ -36,7 +36,7 @@ pub(super) fn read(lines: &[&str], kind: Option<Kind>) -> Option<(Described, usi
     let kind = kind.or_else(|| kind_of(&parts));
     let mut described = Described { kind, ns: top("Namespace"), name: name.to_owned(), ..Described::default() };
     if let Some(kind) = kind {
-        let told = parts.iter().find(|part| part.key == "Events").map(|part| told(part.below, &described, kind.kind));
+        let told = part_of(&parts, "Events").map(|part| told(part.below, &described, kind.kind));
         described.events = told.unwrap_or_default();
     }
     described.pod = (kind == Some(kinds::POD)).then(|| pod(&parts, &described));
@@ -82,13 +82,17 @@ fn parts<'t>(lines: &'t [&'t str], indent: usize) -> Vec<Part<'t>> {
     starts.iter().copied().zip(ends).filter_map(part).collect()
 }
 
+fn part_of<'p, 't>(parts: &'p [Part<'t>], key: &str) -> Option<&'p Part<'t>> {
+    parts.iter().find(|part| part.key == key)
+}
+
 fn value<'t>(parts: &[Part<'t>], key: &str) -> Option<&'t str> {
-    let found = parts.iter().find(|part| part.key == key)?;
+    let found = part_of(parts, key)?;
     Some(found.value).filter(|value| !value.is_empty() && *value != "<none>")
 }
 
 fn kind_of(parts: &[Part<'_>]) -> Option<Kind> {
-    let has = |key: &str| parts.iter().any(|part| part.key == key);
+    let has = |key: &str| part_of(parts, key).is_some();
     if let Some(word) = value(parts, "Kind") {
         return kinds::ALL.iter().find(|kind| kind.kind == word).copied();
     }
@@ -148,7 +152,7 @@ fn pod(parts: &[Part<'_>], of: &Described) -> Value {
         ("Init Containers", "initContainers", "initContainerStatuses"),
         ("Containers", "containers", "containerStatuses"),
     ] {
-        let Some(part) = parts.iter().find(|part| part.key == key) else { continue };
+        let Some(part) = part_of(parts, key) else { continue };
         let containers = self::parts(part.below, 2);
         let containers = containers.iter().filter(|part| part.value.is_empty() && kinds::is_name(part.key));
         let (specs, statuses): (Vec<Value>, Vec<Value>) = containers.map(container).unzip();
@@ -181,14 +185,14 @@ fn pod(parts: &[Part<'_>], of: &Described) -> Value {
 }
 
 fn labels(parts: &[Part<'_>]) -> Map<String, Value> {
-    let Some(part) = parts.iter().find(|part| part.key == "Labels") else { return Map::new() };
+    let Some(part) = part_of(parts, "Labels") else { return Map::new() };
     let lines = std::iter::once(part.value).chain(part.below.iter().map(|line| line.trim()));
     lines.filter_map(|line| line.split_once('=')).map(|(key, value)| (key.to_owned(), value.into())).collect()
 }
 
 /// `Ready  False` below the titles.
 fn conditions(parts: &[Part<'_>]) -> Vec<Value> {
-    let lines = parts.iter().find(|part| part.key == "Conditions").map(|part| part.below).unwrap_or_default();
+    let lines = part_of(parts, "Conditions").map(|part| part.below).unwrap_or_default();
     let condition = |line: &&str| {
         let mut words = line.split_whitespace();
         let (kind, status) = (words.next()?, words.next()?);
@@ -203,16 +207,16 @@ fn container(part: &Part<'_>) -> (Value, Value) {
     let image = value(&fields, "Image").unwrap_or_default();
     let mut spec = json!({"name": part.key, "image": image});
     for (key, field) in [("Limits", "limits"), ("Requests", "requests")] {
-        if let Some(found) = fields.iter().find(|field| field.key == key) {
+        if let Some(found) = part_of(&fields, key) {
             let sizes: Map<String, Value> =
                 parts(found.below, 6).iter().map(|size| (size.key.to_owned(), size.value.into())).collect();
             spec["resources"][field] = sizes.into();
         }
     }
-    let Some(now) = fields.iter().find(|field| field.key == "State").and_then(state) else {
+    let Some(now) = part_of(&fields, "State").and_then(state) else {
         return (spec, Value::Null);
     };
-    let last = fields.iter().find(|field| field.key == "Last State").and_then(state);
+    let last = part_of(&fields, "Last State").and_then(state);
     let restarts: u32 = value(&fields, "Restart Count").and_then(|count| count.parse().ok()).unwrap_or_default();
     let status = json!({
         "name": part.key, "image": image, "imageID": value(&fields, "Image ID").unwrap_or_default(),

@@ -120,8 +120,7 @@ pub(super) fn gather(
     }
     all.write(&mut tree, now);
     said.extend(all.events.iter().filter_map(said::by_event));
-    let pods = all.objects.iter().filter(|((kind, _), _)| *kind == kinds::POD).flat_map(|(_, pods)| pods);
-    said.extend(pods.flat_map(said::by_pod));
+    said.extend(all.pod_objects().flat_map(|(_, pod)| said::by_pod(pod)));
     let mut not_ready = said::failing_pods(all.pods());
     let unwell = not_ready.iter().map(|pod| format!("{} {} {}", pod.name, pod.status, pod.detail)).collect();
     not_ready.append(&mut all.not_ready);
@@ -233,17 +232,13 @@ impl Gathered {
 
     /// Notes that all of a kind is here, or some of it.
     fn cover(&mut self, kind: Kind, command: Option<&Command>, is_uncut: bool) {
-        let whole = command.filter(|command| command.lists(kind) && is_uncut);
         let resource = kind.resource();
-        match whole {
-            Some(command) if command.is_everywhere || !kind.namespaced => self.coverage.insert(resource, WHOLE.into()),
-            Some(_) => {
-                let ns = self.ns("", command);
-                self.coverage.insert(format!("{resource}/{ns}"), WHOLE.into())
-            }
-            None => None,
-        };
-        self.coverage.entry(kind.resource()).or_insert_with(|| PART.to_owned());
+        if let Some(whole) = command.filter(|command| command.lists(kind) && is_uncut) {
+            let is_all = whole.is_everywhere || !kind.namespaced;
+            let what = if is_all { resource.clone() } else { format!("{resource}/{}", self.ns("", command)) };
+            self.coverage.insert(what, WHOLE.into());
+        }
+        self.coverage.entry(resource).or_insert_with(|| PART.to_owned());
     }
 
     fn take_objects(&mut self, objects: &[Value], command: Option<&Command>) {
@@ -371,8 +366,7 @@ impl Gathered {
         // A pod that is known by its maker only has its full name in a table or as an object.
         let pods =
             self.rows.get(&kinds::POD).into_iter().flat_map(|rows| &rows.rows).map(|(ns, name, _)| (ns, name.as_str()));
-        let objects = self.objects.iter().filter(|((kind, _), _)| *kind == kinds::POD);
-        let objects = objects.flat_map(|((_, ns), pods)| pods.iter().map(move |pod| (ns, printed::name(pod))));
+        let objects = self.pod_objects().map(|(ns, pod)| (ns, printed::name(pod)));
         let mut known = pods.chain(objects).filter(|(of, _)| **of == ns).map(|(_, name)| name);
         let is_made = |pod: &&str| pod.strip_prefix(name).is_some_and(|rest| rest.starts_with('-'));
         let is_maker = maker || name == names::OPERATOR || name == file;
@@ -387,10 +381,7 @@ impl Gathered {
 
     /// A pod that logs is running; nothing else is known about it unless a table lists it.
     fn runs(&mut self, ns: &str, pod: &str) {
-        let is_known = self
-            .objects
-            .get(&(kinds::POD, ns.to_owned()))
-            .is_some_and(|pods| pods.iter().any(|it| printed::name(it) == pod));
+        let is_known = self.pod_objects().any(|(of, it)| of == ns && printed::name(it) == pod);
         let rows = self.rows.entry(kinds::POD).or_default();
         if is_known || rows.rows.iter().any(|(of, name, _)| of == ns && name == pod) {
             return;
@@ -413,12 +404,17 @@ impl Gathered {
         is_whole && !rows.rows.iter().any(|(ns, name, _)| *ns == self.home && names::is_of_monitor(name))
     }
 
+    /// The pods that were pasted as objects, each with its namespace.
+    fn pod_objects(&self) -> impl Iterator<Item = (&String, &Value)> {
+        let lists = self.objects.iter().filter(|((kind, _), _)| *kind == kinds::POD);
+        lists.flat_map(|((_, ns), pods)| pods.iter().map(move |pod| (ns, pod)))
+    }
+
     /// The namespaces and rows of all pods, those of whole objects first.
     fn pods(&self) -> Vec<(String, Vec<Value>)> {
         let Ok((_, print)) = printed::printer(kinds::POD) else { return Vec::new() };
-        let objects = self.objects.iter().filter(|((kind, _), _)| *kind == kinds::POD);
-        let objects = objects.flat_map(|((_, ns), pods)| pods.iter().map(move |pod| (ns, pod)));
-        let mut cells: Vec<_> = objects.map(|(ns, pod)| (ns.clone(), print(pod, Timestamp::UNIX_EPOCH))).collect();
+        let mut cells: Vec<_> =
+            self.pod_objects().map(|(ns, pod)| (ns.clone(), print(pod, Timestamp::UNIX_EPOCH))).collect();
         for (ns, name, row) in self.rows.get(&kinds::POD).into_iter().flat_map(|rows| &rows.rows) {
             if !cells.iter().any(|(_, there)| there.first().and_then(Value::as_str) == Some(name)) {
                 cells.push((ns.clone(), row.clone()));
@@ -459,16 +455,13 @@ impl Gathered {
 
     /// Derives data from one output or two combined.
     fn complete(&mut self) {
-        let status = self.answers.get(&CephCommand::Status).map(|status| status.value.clone());
-        let mut add = |command, value: Value| {
-            self.answers.entry(command).or_insert(Answer { command, value, is_whole: false });
-        };
-        let Some(names) = status.as_ref().and_then(|status| status.get("quorum_names")?.as_array()) else { return };
-        let outside = status.as_ref().and_then(|status| status.get("outside")?.as_array());
-        let all = names.iter().chain(outside.into_iter().flatten());
+        let Some(Answer { value: status, .. }) = self.answers.get(&CephCommand::Status) else { return };
+        let Some(names) = status["quorum_names"].as_array() else { return };
+        let all = names.iter().chain(printed::list(status, "/outside"));
         let mons: Vec<Value> = all.map(|name| json!({"name": name})).collect();
         let map = self.mon_map.clone().unwrap_or_else(|| json!({"mons": mons}));
-        add(CephCommand::QuorumStatus, json!({"quorum_names": names, "monmap": map}));
+        let (command, value) = (CephCommand::QuorumStatus, json!({"quorum_names": names, "monmap": map}));
+        self.answers.entry(command).or_insert(Answer { command, value, is_whole: false });
     }
 }
 

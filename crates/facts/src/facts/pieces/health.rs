@@ -4,7 +4,6 @@
 use serde_json::{Map, Value, json};
 
 use super::ceph::{Answer, check, coded};
-use crate::facts::CephCommand;
 use crate::knowledge::{health_code, health_message};
 
 /// The field that keeps the sentences for which no code is known.
@@ -46,8 +45,7 @@ pub(super) fn read(lines: &[&str]) -> Option<(Answer, usize)> {
     }
     let worst = checks.values().filter_map(|check| check["severity"].as_str()).max_by_key(|it| rank(it));
     let status = stated.map(|(status, _)| status).or(worst)?;
-    let value = json!({"status": status, "checks": checks, "mutes": []});
-    Some((Answer { command: CephCommand::HealthDetail, value, is_whole: false }, end))
+    Some((Answer::some_health(status, &checks), end))
 }
 
 /// Ceph's messages are single phrases.
@@ -68,8 +66,7 @@ pub(super) fn of_log(text: &str) -> Option<Answer> {
     });
     let checks: Map<String, Value> = checks.collect();
     let status = BY_SEVERITY[1..].iter().rev().find(|status| line.contains(*status))?;
-    let value = json!({"status": status, "checks": checks, "mutes": []});
-    Some(Answer { command: CephCommand::HealthDetail, value, is_whole: false })
+    Some(Answer::some_health(status, &checks))
 }
 
 /// Without its severity in brackets, only a known code counts: `ROOK_LOG_LEVEL: DEBUG` looks the same.
@@ -119,8 +116,7 @@ pub(super) fn of_cluster(cluster: &Value) -> Option<Answer> {
         let severity = if detail["severity"] == "HEALTH_ERR" { "ERR" } else { "WRN" };
         (code.clone(), check(severity, detail["message"].as_str().unwrap_or_default(), Vec::new(), false))
     });
-    let value = json!({"status": status, "checks": checks.collect::<Map<_, _>>(), "mutes": []});
-    Some(Answer { command: CephCommand::HealthDetail, value, is_whole: false })
+    Some(Answer::some_health(status, &checks.collect()))
 }
 
 #[cfg(test)]

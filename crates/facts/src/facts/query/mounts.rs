@@ -30,10 +30,7 @@ pub enum MountState {
 
 impl Mount {
     pub(in crate::facts) fn parse_all(output: &[u8]) -> Result<Vec<Self>, String> {
-        let text = String::from_utf8_lossy(output);
-        if !script::is_complete(&text) {
-            return Err("the output is incomplete".to_owned());
-        }
+        let text = script::complete(output)?;
         let mount = |line: &str| {
             let ["mount", pod, volume, mode, client] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
             let prefix = format!("stat {pod} {volume} ");
@@ -42,7 +39,7 @@ impl Mount {
                 None => MountState::Hangs,
                 // It was unmounted meanwhile.
                 Some(answer) if answer.ends_with("No such file or directory") => return None,
-                Some(answer) => space(answer)
+                Some(answer) => Space::parse(&Vec::from_iter(answer.split(' ')))
                     .map_or(MountState::Fails(answer.rsplit(": ").next()?.to_owned()), MountState::Responds),
             };
             let stuck = format!("stuck {client} osd");
@@ -54,13 +51,6 @@ impl Mount {
         };
         Ok(text.lines().filter_map(mount).collect())
     }
-}
-
-fn space(answer: &str) -> Option<Space> {
-    let numbers: Vec<u64> = answer.split(' ').map(|word| word.parse().ok()).collect::<Option<_>>()?;
-    let [block, total, available, inodes, free_inodes] = numbers[..] else { return None };
-    let bytes = |blocks: u64| blocks.checked_mul(block);
-    Some(Space { total: bytes(total)?, available: bytes(available)?, inodes, free_inodes })
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use serde::Deserialize;
 
-use crate::facts::{CephCommand, Fact, Facts, Gap};
+use crate::facts::{CephCommand, Facts, Gap};
 
 pub(super) const READ_OLDEST: &str =
     concat!("unset CEPH_ARGS; exec python3 -I -c '", include_str!("oldest_osdmap.py"), "'");
@@ -67,7 +67,7 @@ pub struct ClassUsage {
 
 impl<'s> Facts<'s> {
     pub fn osdmap_settings(&self) -> Result<&'s OsdMapSettings, Gap> {
-        self.get(Fact::Ceph { ns: self.cluster()?.ns.clone(), command: CephCommand::OsdDump })
+        self.ceph(CephCommand::OsdDump)
     }
 
     /// The epoch of the oldest osdmap that the mons keep.

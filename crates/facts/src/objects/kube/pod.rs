@@ -111,10 +111,7 @@ impl Pod {
 
     /// Init containers and containers, each with its status if the kubelet has reported one.
     pub fn containers(&self) -> impl Iterator<Item = (&Container, Option<&ContainerStatus>)> {
-        let status = |name: &str| {
-            let mut all = self.status.init_container_statuses.iter().chain(&self.status.container_statuses);
-            all.find(|status| status.name == name)
-        };
+        let status = |name: &str| self.statuses().find(|status| status.name == name);
         let containers = self.spec.init_containers.iter().chain(&self.spec.containers);
         containers.map(move |container| (container, status(&container.name)))
     }
