@@ -33,6 +33,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::ceph::health::{quoted_codes, worst};
 use crate::cluster::ceph::is_new;
 use crate::cluster::ceph::slow_ops::is_slow_ops_code;
+use crate::cluster::names::list;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why};
 use crate::objects::ceph::{HealthCheck, Pool, Status};
 use crate::say;
@@ -95,7 +96,7 @@ fn pg_of(detail: &str) -> Option<&str> {
 /// How many placement groups are in each state.
 fn pg_states(status: &Status) -> Evidence {
     let states = status.pgmap.pgs_by_state.iter().map(|state| format!("{} {}", state.count, state.state_name));
-    Evidence::ceph("status", states.collect::<Vec<_>>().join(", "))
+    Evidence::ceph("status", list(states))
 }
 
 /// Whether the cluster is still being created. One of unknown age does not count as new.
@@ -120,7 +121,7 @@ fn pool_names(pools: &BTreeMap<&str, u32>) -> Text {
     if pools.is_empty() {
         return say!("pools that Ceph does not name");
     }
-    say!("{}", pools.keys().copied().collect::<Vec<_>>().join(", "))
+    say!("{}", list(pools.keys()))
 }
 
 fn places(pools: &BTreeMap<&str, u32>) -> Vec<Place> {

@@ -48,6 +48,11 @@ fn of_osds(
     Finding::new(severity, first, summary, remedy).also(objects).at(osds.iter().map(|osd| Place::daemon("osd", osd)))
 }
 
+/// The OSDs among the places of a finding.
+fn osds_at(finding: &Finding) -> Vec<i64> {
+    finding.at.iter().filter_map(|place| place.as_daemon("osd")?.parse().ok()).collect()
+}
+
 /// The command that restarts these OSDs at once.
 fn restart_osds(cluster: &Cluster, osds: impl IntoIterator<Item = i64>) -> Command {
     let restart = |osd| Mutation::Restart(Object::deployment(&cluster.ns, &deployment(&cluster.ns, osd).name));

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use self::osds::id_of;
 use crate::check::ObjectRef;
+use crate::cluster::names::grouped;
 use crate::facts::kinds;
 use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::objects::kube::Pod;
@@ -37,12 +38,8 @@ impl<'r> OsdPods<'r> {
 
 /// OSD pods by OSD.
 pub fn by_osd(rows: &[PodRow]) -> BTreeMap<i64, OsdPods<'_>> {
-    let mut osds: BTreeMap<i64, OsdPods<'_>> = BTreeMap::new();
-    for row in rows {
-        let Some(id) = id_of(row) else { continue };
-        osds.entry(id).or_insert_with(|| OsdPods { id, rows: Vec::new() }).rows.push(row);
-    }
-    osds
+    let osds = grouped(rows.iter().filter_map(|row| Some((id_of(row)?, row))));
+    osds.into_iter().map(|(id, rows)| (id, OsdPods { id, rows })).collect()
 }
 
 /// Where each OSD runs, or ran.

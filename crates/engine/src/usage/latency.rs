@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::check::Text;
+use crate::cluster::names::grouped;
 use crate::cluster::rook::daemons::pods_of_daemon;
 use crate::facts::query::usage::OsdSample;
 use crate::facts::{Facts, Gap, both};
@@ -70,10 +71,8 @@ pub struct Outlier {
 /// For each OSD that is up and has a peer with a value.
 pub fn compare(tree: &OsdTree, values: impl IntoIterator<Item = (i64, f64)>) -> BTreeMap<i64, Compared> {
     let values: BTreeMap<i64, f64> = values.into_iter().collect();
-    let mut classes: BTreeMap<&str, Vec<(i64, f64)>> = BTreeMap::new();
-    for osd in tree.osds().filter(|it| !it.is_down()) {
-        classes.entry(&osd.device_class).or_default().extend(values.get(&osd.id).map(|it| (osd.id, *it)));
-    }
+    let up = tree.osds().filter(|it| !it.is_down());
+    let classes = grouped(up.filter_map(|osd| Some((&osd.device_class, (osd.id, *values.get(&osd.id)?)))));
     let mut all = BTreeMap::new();
     for mut class in classes.into_values().filter(|it| it.len() > 1) {
         class.sort_by(|one, other| one.1.total_cmp(&other.1));

@@ -4,16 +4,17 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::check::{Culprit, Flaw, Referent};
+use crate::check::{Severity, Summary};
 use crate::cluster::ceph::gateways::{BUCKET_PROVISIONER as PROVISIONER, is_of_cluster};
 use crate::cluster::names::{class_objects, name_some};
 use crate::cluster::rook::failures::innermost;
 use crate::cluster::rook::operator::{OPERATOR, OPERATOR_CONFIG, operator_log, restart};
 use crate::cure::storage_class::recreate_class;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both, kinds};
+use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, Unknown, Why, both, kinds, known};
+use crate::findings::about;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::objects::object_bucket::BucketClaim;
@@ -69,29 +70,29 @@ struct Waiting<'s> {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let mut gaps = Vec::new();
-    Ok(Answered::judged(findings(facts, &mut gaps)?).blind(gaps))
-}
-
-fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let ns = facts.cluster()?.ns.as_str();
     let claims = facts.list::<BucketClaim>(None, Select::all())?;
     let pending: Vec<&BucketClaim> =
         claims.iter().filter(|it| is_waiting(it) && !is_masked_name(&it.spec.storage_class_name)).collect();
     if pending.is_empty() {
-        return Ok(Vec::new());
+        return Ok(Answered::passed());
     }
     let home = &facts.cluster()?.operator_ns;
     let (classes, stores) = both(facts.storage_classes(), facts.list::<ObjectStore>(Some(ns), Select::all()))?;
     let config = facts.object::<ConfigMap>(home, OPERATOR_CONFIG).settled();
     let (config, log) = both(config, operator_log(facts).settled())?;
     // Without it, an OBC that no provisioner serves is found only after its deadline.
-    gaps.extend(config.clone().err());
-    let answers = config.unwrap_or_default().map(|config| answers_to(config, ns));
+    let mut gaps = Vec::new();
+    let answers = known(config, &mut gaps).flatten().map(|config| answers_to(config, ns));
     let log = log.unwrap_or_default();
     let mut groups: BTreeMap<(&str, String), (Text, Remedy, Vec<Waiting<'_>>)> = BTreeMap::new();
-    let failed =
-        status::select(facts, Phase::Failed, pending.clone(), |it| Subject::of::<BucketClaim>(&it.metadata), gaps)?;
+    let failed = status::select(
+        facts,
+        Phase::Failed,
+        pending.clone(),
+        |it| Subject::of::<BucketClaim>(&it.metadata),
+        &mut gaps,
+    )?;
     for claim in pending {
         let name = claim.spec.storage_class_name.as_str();
         let class = classes.iter().find(|class| class.metadata.name == name);
@@ -127,7 +128,7 @@ fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, 
         group.push(waiting);
     }
     let findings = groups.into_values().filter_map(|(why, cure, group)| finding(&why, cure, &group));
-    Ok(findings.collect())
+    Ok(Answered::judged(findings.collect()).blind(gaps))
 }
 
 /// If OBCs were bound under the class's provisioner, it is the operator that has changed, not the class.
@@ -216,7 +217,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
     let stores = stores.iter().take(3).map(|store| &store.metadata);
     let Some(class) = waiting.class else {
         let remedy = Remedy::proved(say!("create StorageClass {}, or recreate the OBC with one that exists", name));
-        let remedy = stores.filter(|_| answers.is_some()).fold(remedy, |remedy, store| {
+        let creations = stores.filter(|_| answers.is_some()).map(|store| {
             let class = json!({
                 "apiVersion": "storage.k8s.io/v1",
                 "kind": "StorageClass",
@@ -226,9 +227,9 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
                 "parameters": {"objectStoreName": store.name, "objectStoreNamespace": store.namespace},
             });
             let create = Mutation::Create(Object::of(Resource::StorageClass, "", name), class);
-            remedy.step(Command::from(create).when(format!("for buckets in {}", store.name)))
+            Command::from(create).when(format!("for buckets in {}", store.name))
         });
-        return (say!("there is no StorageClass {}", name), remedy);
+        return (say!("there is no StorageClass {}", name), remedy.steps(creations));
     };
 
     // A class with an endpoint needs no CephObjectStore.
@@ -239,12 +240,10 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
             store,
             name
         );
-        let remedy = stores.fold(Remedy::proved(remedy), |remedy, store| {
-            remedy.step(
-                recreate_class(name, &json!({"parameters": {"objectStoreName": store.name}}))
-                    .when(format!("for buckets in {}", store.name)),
-            )
-        });
+        let remedy = Remedy::proved(remedy).steps(stores.map(|store| {
+            recreate_class(name, &json!({"parameters": {"objectStoreName": store.name}}))
+                .when(format!("for buckets in {}", store.name))
+        }));
         return (say!("StorageClass {} references CephObjectStore {}, which does not exist", name, store), remedy);
     }
     if let Some(answers) = answers.filter(|answers| *answers != class.provisioner) {
@@ -276,7 +275,7 @@ fn judged(waiting: &Waiting<'_>, answers: Option<&str>, stores: &[ObjectStore]) 
 
 fn finding(why: &Text, remedy: Remedy, group: &[Waiting<'_>]) -> Option<Finding> {
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<BucketClaim>(&it.claim.metadata)).collect();
-    let ((first, rest), Waiting { claim, class, .. }) = objects.split_first().zip(group.first())?;
+    let (first, Waiting { claim, class, .. }) = objects.first().zip(group.first())?;
     let summary = Summary::quoting(say!("{} gets no bucket", name_some(&objects, 0)), &why);
     let phase =
         if claim.status.phase.is_empty() { "none: no controller has picked it up" } else { &claim.status.phase };
@@ -285,8 +284,7 @@ fn finding(why: &Text, remedy: Remedy, group: &[Waiting<'_>]) -> Option<Finding>
     let asks =
         class.map(|it| Evidence::field(&ObjectRef::of::<StorageClass>(&it.metadata), "provisioner", &it.provisioner));
     Some(
-        Finding::warning(first.clone(), summary, remedy)
-            .also(rest.iter().cloned())
+        about(Severity::Warning, &objects, summary, remedy)?
             .also(class_objects(group.iter().filter_map(|it| it.class)))
             .also(store)
             .since(group.iter().filter_map(|it| it.claim.metadata.creation_timestamp).min())

@@ -1,16 +1,15 @@
 mod bucket_owner;
 
-use std::collections::BTreeMap;
-
 use jiff::SignedDuration;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::cluster::names::grouped;
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::{Facts, Gap, LogLine, Select, both, kinds, optional};
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
-use crate::time::older;
+use crate::time::is_within;
 
 check! {
     /// # What it finds
@@ -53,10 +52,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The OBCs whose settings the operator cannot apply.
 fn rejected(facts: &Facts<'_>, claims: &[BucketClaim]) -> Result<Vec<Finding>, Gap> {
-    let mut by_bucket: BTreeMap<(&str, &str), Vec<&BucketClaim>> = BTreeMap::new();
-    for claim in claims.iter().filter(|claim| !claim.spec.bucket_name.is_empty()) {
-        by_bucket.entry((&claim.spec.storage_class_name, &claim.spec.bucket_name)).or_default().push(claim);
-    }
+    let named = claims.iter().filter(|claim| !claim.spec.bucket_name.is_empty());
+    let mut by_bucket = grouped(named.map(|it| ((&it.spec.storage_class_name, &it.spec.bucket_name), it)));
     by_bucket.retain(|_, claims| claims.len() > 1);
     if by_bucket.is_empty() {
         return Ok(Vec::new());
@@ -64,7 +61,7 @@ fn rejected(facts: &Facts<'_>, claims: &[BucketClaim]) -> Result<Vec<Finding>, G
     let Some((pod, log)) = operator_log(facts)? else { return Ok(Vec::new()) };
     let findings = by_bucket.into_iter().filter_map(|((_, bucket), claims)| {
         let refused = |line: &&LogLine| {
-            let is_current = line.at.is_some() && !older(facts, line.at, CURRENT);
+            let is_current = is_within(facts, line.at, CURRENT);
             is_current && line.text.contains("AccessDenied") && line.text.contains(&format!("\"{bucket}\""))
         };
         let line = log.lines.iter().rev().find(refused)?;

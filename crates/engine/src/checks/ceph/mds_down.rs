@@ -19,7 +19,7 @@ use crate::cure::commands::{ceph, ceph_task};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known};
 use crate::findings::scaled;
-use crate::objects::ceph::{FsDump, HealthCheck};
+use crate::objects::ceph::{FsDump, FsEntry, HealthCheck};
 use crate::objects::rook::Filesystem;
 use crate::operation::CephChange;
 use crate::say;
@@ -93,10 +93,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let findings = troubles.iter().map(|(fs, trouble)| {
         let found = finding(cluster, fs, trouble, dump, by_ceph, filesystems);
         let found = if trouble.pods.is_empty() { refused(cluster, fs, dump, object, found) } else { found };
-        let found = match resources.and_then(|resources| mds_unowned::entry(fs, dump, resources, pods)) {
-            Some(entry) if !cluster.external => mds_unowned::explain(facts, entry, found)?,
-            _ => found,
-        };
+        let found =
+            match entry_of(dump, fs).filter(|_| resources.is_some_and(|all| mds_unowned::is_unowned(fs, all, pods))) {
+                Some(entry) if !cluster.external => mds_unowned::explain(facts, entry, found)?,
+                _ => found,
+            };
         let only = trouble.codes.iter().all(|(code, ..)| *code == NO_STANDBY) && !trouble.codes.is_empty();
         // Ceph's default is one standby; someone has asked for more.
         let only =
@@ -116,6 +117,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     Ok(Answered::judged(findings.into_iter().chain(absent).collect()).blind(gaps))
 }
 
+fn entry_of<'d>(dump: Option<&'d FsDump>, fs: &str) -> Option<&'d FsEntry> {
+    dump?.filesystems.iter().find(|entry| entry.mdsmap.fs_name == fs)
+}
+
 /// The Deployments of its MDSs that have no pod. Rook creates up to two for each rank.
 fn without_pod(filesystem: &Filesystem, pods: &[PodRow]) -> Vec<String> {
     let letters = ('a'..='z').take(2 * filesystem.spec.metadata_server.active_count);
@@ -132,10 +137,9 @@ fn by_choice(cluster: &Cluster, finding: Finding, filesystems: &[Filesystem]) ->
     let remedy = Remedy::advice(say!(
         "if this is intended, configure Ceph to expect no standby; otherwise set activeStandby to true in the CephFilesystem. While it is false, a filesystem is unavailable for as long as its MDS takes to restart"
     ));
-    let remedy = filesystems.iter().fold(remedy, |remedy, fs| {
-        let task = CephTask::StandbysWanted { filesystem: fs.metadata.name.clone(), count: 0 };
-        remedy.step(ceph_task(cluster, task))
-    });
+    let tasks =
+        filesystems.iter().map(|fs| CephTask::StandbysWanted { filesystem: fs.metadata.name.clone(), count: 0 });
+    let remedy = remedy.steps(tasks.map(|task| ceph_task(cluster, task)));
     let chosen = filesystems.iter().map(|fs| {
         Evidence::field(&ObjectRef::of::<Filesystem>(&fs.metadata), "spec.metadataServer.activeStandby", false)
     });
@@ -171,7 +175,7 @@ fn finding(
     let list = daemons.iter().map(|id| format!("mds.{id}")).collect::<Vec<_>>().join(", ");
     let whose = if fs.is_empty() { say!("CephFS") } else { say!("filesystem {}", fs) };
     let worst = trouble.codes.first().filter(|(code, ..)| trouble.laggy.is_empty() || *code == "MDS_ALL_DOWN");
-    let map = dump.and_then(|dump| dump.filesystems.iter().map(|entry| &entry.mdsmap).find(|map| map.fs_name == fs));
+    let map = entry_of(dump, fs).map(|entry| &entry.mdsmap);
     let failed = map.is_some_and(|map| map.flags_state.get("joinable") == Some(&Value::Bool(false)));
     let summary = match worst {
         Some((_, _, message)) if failed => say!("{}: {}; a command took it down (not joinable)", whose, message),
@@ -204,9 +208,7 @@ fn finding(
             .filter_map(|laggy| crate::cluster::ceph::health::daemons(laggy).next())
             .filter(|_| !cluster.external);
         let remedy = Remedy::guided(say!("give each rank a responsive MDS, and the filesystem a standby"));
-        laggy.fold(remedy, |remedy, (_, mds)| {
-            remedy.step(restart(ns, mds).when("if it hangs, and does not replay its journal"))
-        })
+        remedy.steps(laggy.map(|(_, mds)| restart(ns, mds).when("if it hangs, and does not replay its journal")))
     };
     let ranks = map.map(|map| {
         let info: String =

@@ -7,6 +7,7 @@ use crate::action::CephTask;
 use crate::check;
 use crate::check::{Answered, Finding, Remedy, Severity};
 use crate::cluster::ceph::health::raised;
+use crate::cluster::names::list;
 use crate::cure::commands::{ceph, ceph_task};
 use crate::facts::{Cluster, Facts, Gap, both};
 use crate::objects::ceph::HealthCheck;
@@ -82,8 +83,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 fn finding(cluster: &Cluster, code: &str, check: &HealthCheck, has_standby: bool) -> Finding {
     let modules: BTreeSet<&str> = check.details().filter_map(module).collect();
-    let names = modules.iter().copied().collect::<Vec<_>>().join(", ");
-    let names = if names.is_empty() { say!("a module") } else { say!("{}", names) };
+    let names = if modules.is_empty() { say!("a module") } else { say!("{}", list(&modules)) };
     let summary = if code == FAILED {
         say!("mgr: {} failed: {}", names, check.summary.message)
     } else {

@@ -10,6 +10,7 @@ use crate::check::Basis;
 use crate::check::FixKind;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::check::{Cause, Joint, Summary};
+use crate::cluster::ceph::crush::rule_of;
 use crate::cluster::ceph::health::unless_muted;
 use crate::cluster::node::maintenance::in_maintenance;
 use crate::cluster::osd::osds::{crush_name, names};
@@ -123,10 +124,7 @@ fn at_rest<'p>(
     let (tree, rules) = both(optional(facts.osd_tree()), optional(facts.crush_rules()))?;
     let out = tree.into_iter().flat_map(OsdTree::osds).filter(|osd| osd.reweight == 0.0);
     let out: Vec<i64> = out.map(|osd| osd.id).take(8).collect();
-    let replicas = |pool: &&Pool| {
-        let rule = rules?.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
-        Some(room(rule, tree?, pool.size)?.copies)
-    };
+    let replicas = |pool: &&Pool| Some(room(rule_of(pool, rules?)?, tree?, pool.size)?.copies);
     let short = pools.iter().find_map(|pool| Some((*pool, replicas(pool).filter(|replicas| *replicas < pool.size)?)));
     let is_roomy = short.is_none() && !pools.is_empty() && pools.iter().all(|pool| replicas(pool).is_some());
     // `backfill_toofull` and `recovery_unfound` have health codes of their own.

@@ -111,17 +111,11 @@ fn finding(
                 .step(enable("<application>").when("otherwise"))
                 .not_auto(unclear()),
         ),
-        several => (
-            say!(
-                "pool {} has no application, and it is used as {}",
-                pool,
-                listed(several.iter().map(|(application, _)| application))
-            ),
-            several.iter().fold(
-                Remedy::proved(say!("decide which application the pool belongs to; a pool should serve only one"))
-                    .not_auto(unclear()),
-                |remedy, (application, _)| remedy.step(enable(application).when("one of these")),
-            ),
+        _ => (
+            say!("pool {} has no application, and it is used as {}", pool, listed(proofs.keys())),
+            Remedy::proved(say!("decide which application the pool belongs to; a pool should serve only one"))
+                .not_auto(unclear())
+                .steps(proofs.keys().map(|application| enable(application).when("one of these"))),
         ),
     };
     let proofs = all.iter().flat_map(|(application, by)| by.iter().map(move |by| format!("{by}: {application}")));

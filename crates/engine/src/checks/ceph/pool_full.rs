@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::ceph::health::{osds_of, raised, unless_muted};
+use crate::cluster::names::list;
 use crate::cluster::osd::osds::CAPACITY_CODES;
 use crate::cure::commands::{ceph, ceph_call};
 use crate::facts::{Cluster, Facts, Gap, optional};
@@ -111,7 +112,7 @@ fn quotas(all: &[Pool], name: &str) -> Vec<(&'static str, u64)> {
 fn by_quota(cluster: &Cluster, all: &[Pool], told: &[HealthDetail<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
-    let shown = names.iter().copied().collect::<Vec<_>>().join(", ");
+    let shown = list(&names);
     let summary = match told.iter().all(|(code, ..)| *code == "POOL_FULL") {
         true => say!("pool {} has reached its quota: writes to it fail or hang", shown),
         false => say!("pool {} is at or near its quota", shown),
@@ -135,7 +136,7 @@ fn by_quota(cluster: &Cluster, all: &[Pool], told: &[HealthDetail<'_>]) -> Optio
 fn no_space(cluster: &Cluster, health: &Health, told: &[HealthDetail<'_>]) -> Option<Finding> {
     told.first()?;
     let names = pools(told);
-    let shown = names.iter().take(4).copied().collect::<Vec<_>>().join(", ");
+    let shown = list(names.iter().take(4));
     let summary = match names.len() {
         0..=4 => say!("pools are running out of space on their OSDs: {}", shown),
         all => say!("pools are running out of space on their OSDs: {} and {} more", shown, all - 4),

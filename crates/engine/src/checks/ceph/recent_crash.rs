@@ -1,11 +1,10 @@
-use std::collections::BTreeMap;
-
 use jiff::{SignedDuration, Timestamp};
 
 use crate::activity::of_crashes;
 use crate::check;
 use crate::check::{Activity, Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::ceph::health::{raised, unless_muted};
+use crate::cluster::names::grouped;
 use crate::cure::commands::{ceph, ceph_call};
 use crate::facts::{Facts, Gap, Settled, optional};
 use crate::hazard::Hazard;
@@ -57,10 +56,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let codes = raised(health, &["RECENT_CRASH", MODULES]);
     let mut findings = Vec::new();
     for (code, check) in codes {
-        let mut daemons: BTreeMap<&str, Vec<Crash<'_>>> = BTreeMap::new();
-        for crash in check.details().filter_map(Crash::of) {
-            daemons.entry(crash.daemon).or_default().push(crash);
-        }
+        let daemons = grouped(check.details().filter_map(Crash::of).map(|crash| (crash.daemon, crash)));
         let remedy = |ids: &[&str]| {
             let archive = |id: &&str| ceph(cluster, CephChange::ArchiveCrash((*id).to_owned()));
             let read = ceph_call(Effect::Reads, cluster, "crash info <id>");
@@ -153,10 +149,8 @@ fn module_error(facts: &Facts<'_>, daemon: &str) -> Result<Option<Evidence>, Gap
     let row = rows.iter().find(|row| row.daemon_id("rook-ceph-mgr-") == daemon.strip_prefix("mgr."));
     let Some(row) = row else { return Ok(None) };
     let Ok(log) = facts.log(ns, &row.name, "mgr").settled()? else { return Ok(None) };
-    let error = log.last("Traceback (most recent call last)").and_then(|trace| {
-        let from = log.lines.iter().position(|line| std::ptr::eq(line, trace))?;
-        log.lines[from..].iter().skip(1).find(|line| names_error(&line.text))
-    });
+    let trace = log.lines.iter().rposition(|line| line.text.contains("Traceback (most recent call last)"));
+    let error = trace.and_then(|at| log.lines[at + 1..].iter().find(|line| names_error(&line.text)));
     Ok(error.or_else(|| log.last("Error: ")).map(|line| Evidence::log(ns, &row.name, "mgr", line)))
 }
 

@@ -62,8 +62,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let failures = known(events.1, &mut gaps).unwrap_or_default();
     let rows = known(rows, &mut gaps).unwrap_or_default();
     let log = known(log, &mut gaps).flatten();
-    let is_current =
-        |event: &&Event| event.last_seen().is_some() && !older(facts, event.last_seen(), time::RECONCILE_REPEAT);
+    let is_current = |event: &&Event| time::is_within(facts, event.last_seen(), time::RECONCILE_REPEAT);
     let mounts: Vec<&Event> = mounts.iter().filter(is_current).collect();
     let failures: Vec<&Event> = failures.iter().filter(is_current).collect();
     let mut findings = Vec::new();
@@ -120,7 +119,7 @@ fn untrusted(
     let event = failures.iter().find(|event| is_it(&event.message) || of_store(event));
     let line = log.and_then(|(pod, log)| {
         let line = log.lines.iter().rev().find(|line| is_it(&line.text))?;
-        let is_current = line.at.is_some() && !older(facts, line.at, time::RECONCILE_REPEAT);
+        let is_current = time::is_within(facts, line.at, time::RECONCILE_REPEAT);
         is_current.then(|| Evidence::log(&pod.ns, &pod.name, OPERATOR, line))
     });
     event.map(|event| Evidence::event(event)).or(line)

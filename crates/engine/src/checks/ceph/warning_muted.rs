@@ -49,12 +49,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let remedy = Remedy::advice(say!("unmute the codes that should be visible again"));
     let plain =
         |mute: &&Mute| mute.code.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_');
-    let remedy = health
-        .mutes
-        .iter()
-        .filter(plain)
-        .take(4)
-        .fold(remedy, |remedy, mute| remedy.step(ceph_task(cluster, CephTask::Unmute(mute.code.clone()))));
+    let shown = health.mutes.iter().filter(plain).take(4);
+    let remedy = remedy.steps(shown.map(|mute| ceph_task(cluster, CephTask::Unmute(mute.code.clone()))));
     let finding = Finding::info(ObjectRef::cluster(cluster), summary, remedy)
         .evidence(told.iter().map(|told| Evidence::ceph("health detail", told.english())));
     Ok(Answered::judged(vec![finding]))

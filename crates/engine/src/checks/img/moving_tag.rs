@@ -4,7 +4,7 @@ use super::{dotted, image_of, others};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::cluster::names::list;
+use crate::cluster::names::{grouped, list};
 use crate::cluster::rook::images::{running, tag};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
@@ -60,13 +60,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (mons, (mgrs, osds)) = both(facts.mon_pods(), both(facts.mgr_pods(), facts.osd_pods()))?;
     let pods = facts.each(sample(mons.iter().chain(mgrs).chain(osds)), |facts, row| facts.pod(&row.ns, &row.name))?;
     let builds = builds(pods.seen.iter().map(|(_, pod)| *pod), image);
-    let finding = match builds.len() {
-        0 | 1 if !is_moving => None,
-        0 | 1 => Some(finding(cluster, Severity::Info, &builds)),
-        // Several digests of one release may also be nodes of several architectures.
-        _ if versions <= 1 => Some(finding(cluster, Severity::Info, &builds)),
-        _ => Some(finding(cluster, Severity::Warning, &builds)),
-    };
+    // Several digests of one release may also be nodes of several architectures.
+    let severity = if builds.len() > 1 && versions > 1 { Severity::Warning } else { Severity::Info };
+    let finding = (is_moving || builds.len() > 1).then(|| finding(cluster, severity, &builds));
     Ok(Answered::judged(finding.into_iter().collect()).blind(pods.blind))
 }
 
@@ -83,11 +79,8 @@ fn moves(image: &str) -> bool {
 
 /// One running pod of each node, in the order of nodes, with as many daemons as there is room for.
 fn sample<'r>(rows: impl Iterator<Item = &'r PodRow>) -> Vec<&'r PodRow> {
-    let mut nodes: BTreeMap<&str, &PodRow> = BTreeMap::new();
-    for row in rows.filter(|row| row.is_well() && !row.node.is_empty()) {
-        nodes.entry(&row.node).or_insert(row);
-    }
-    nodes.into_values().take(SAMPLE).collect()
+    let nodes = grouped(rows.filter(|row| row.is_well() && !row.node.is_empty()).map(|row| (&row.node, row)));
+    nodes.values().map(|rows| rows[0]).take(SAMPLE).collect()
 }
 
 /// The digests that run under this image, and the pods that run them.

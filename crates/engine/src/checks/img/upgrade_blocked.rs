@@ -12,13 +12,14 @@ use crate::cluster::age::ago;
 use crate::cluster::osd::osds::names;
 use crate::cluster::rook::failures::still_failing;
 use crate::cluster::rook::operator::{OPERATOR, operator_log, operator_object};
+use crate::cluster::rook::rollout::progressing;
 use crate::cure::ceph_commands::mute_until_upgraded;
 use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Log, LogLine, Settled, both, known};
 use crate::knowledge::Step;
 use crate::lang::clauses;
 use crate::objects::ceph::Status;
-use crate::objects::kube::{Condition, Event, condition};
+use crate::objects::kube::{Event, condition};
 use crate::objects::rook::CephCluster;
 use crate::products::ceph::ENDED_BY_UPGRADE;
 use crate::reads::if_offered;
@@ -96,8 +97,8 @@ struct Failure<'s> {
 
 /// Unresolved reconcile failures, from the condition and the operator's latest messages.
 fn failures<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event]) -> Result<Vec<Failure<'s>>, Gap> {
-    let progressing = condition(&cluster.status.conditions, "Progressing");
-    let failed = progressing.filter(|it| it.status == "False").map(|it| {
+    let stage = condition(&cluster.status.conditions, "Progressing");
+    let failed = stage.filter(|it| it.status == "False").map(|it| {
         let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
         let since = it.last_transition_time;
         let evidence = Evidence::field(&object, "status.conditions[Progressing]", &it.message).at(since);
@@ -105,7 +106,7 @@ fn failures<'s>(facts: &Facts<'s>, cluster: &'s CephCluster, events: &'s [Event]
     });
     let told = still_failing(facts, events)?.into_iter().filter(|said| {
         let is_it = said.kind == "CephCluster" && said.name == cluster.metadata.name;
-        is_it && !older(facts, said.last, time::EVENT_REPEAT) && !has_passed(cluster, progressing, said.last)
+        is_it && !older(facts, said.last, time::EVENT_REPEAT) && !has_passed(cluster, said.last)
     });
     let told = told.map(|said| Failure { words: said.words, since: said.since, evidence: said.evidence });
     Ok(failed.into_iter().chain(told).collect())
@@ -169,8 +170,8 @@ fn circle(cluster: &CephCluster) -> Vec<&str> {
 }
 
 /// Whether the operator came past the gates after this failure.
-fn has_passed(cluster: &CephCluster, progressing: Option<&Condition>, failure: Option<Timestamp>) -> bool {
-    let later = progressing.filter(|it| it.status == "True" && it.last_transition_time > failure);
+fn has_passed(cluster: &CephCluster, failure: Option<Timestamp>) -> bool {
+    let later = progressing(cluster).filter(|it| it.last_transition_time > failure);
     let at_daemons =
         later.is_some_and(|it| it.message.contains("Configuring Ceph") || it.message.contains("Processing"));
     at_daemons || (cluster.status.phase == "Ready" && !is_pending(cluster))
@@ -178,8 +179,7 @@ fn has_passed(cluster: &CephCluster, progressing: Option<&Condition>, failure: O
 
 /// An update of OSDs that no OSD lets on.
 pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Finding>, Gap> {
-    let progressing = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True");
-    let Some(stage) = progressing else { return Ok(None) };
+    let Some(stage) = progressing(cluster) else { return Ok(None) };
     // The condition is recreated with each OSD that is updated.
     let since = stage.last_transition_time;
     if !stage.message.contains("OSD") || !older(facts, since, time::FIRST_RETRIES) {
@@ -210,13 +210,11 @@ pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Fi
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
     let stage = Evidence::field(&object, "status.conditions[Progressing]", &stage.message);
     let at = since.map_or_else(String::new, |at| ago(facts, at));
-    let finding = waiting(facts.cluster()?, severity, &osds, old, &at).since(since);
-    let finding = match names(osds.iter().map(|it| i64::from(*it))) {
-        _ if is_stuck => finding,
-        names => {
-            Finding { summary: say!("Rook cannot update the OSDs: Ceph does not let {} stop", names).into(), ..finding }
-        }
-    };
+    let mut finding = waiting(facts.cluster()?, severity, &osds, old, &at).since(since);
+    if !is_stuck {
+        let names = names(osds.iter().map(|it| i64::from(*it)));
+        finding.summary = say!("Rook cannot update the OSDs: Ceph does not let {} stop", names).into();
+    }
     let finding = finding.evidence([evidence, stage.at(since)]).evidence(states(status));
     let finding = unstoppable::explain(facts, &pools, finding)?;
     Ok(Some(Finding { objects: vec![operator_object(facts)?], ..finding }))
@@ -224,7 +222,7 @@ pub(crate) fn held(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<Fi
 
 /// The newest word of the operator that it waits until OSDs may be stopped, if it still does.
 pub(crate) fn refusal<'l>(facts: &Facts<'_>, log: &'l Log) -> Option<&'l LogLine> {
-    refusals(facts, log).next().filter(|line| line.at.is_some() && !older(facts, line.at, time::RECONCILE))
+    refusals(facts, log).next().filter(|line| time::is_within(facts, line.at, time::RECONCILE))
 }
 
 /// The newest first. A newer Rook names the namespace of the cluster.
@@ -249,8 +247,7 @@ fn osd_of(line: &LogLine) -> Option<u32> {
 
 /// Whether data is on its way: then the next OSD only waits for that.
 fn recovers(status: &Status) -> bool {
-    let states = status.pgmap.pgs_by_state.iter().filter(|state| state.count > 0);
-    states.flat_map(|state| state.state_name.split('+')).any(|word| word == "recovering" || word == "backfilling")
+    status.pgmap.pgs_by_state.iter().any(|state| state.count > 0 && state.has_any(&["recovering", "backfilling"]))
 }
 
 fn states(status: &Status) -> impl Iterator<Item = Evidence> + '_ {
@@ -272,11 +269,8 @@ fn waiting(cluster: &Cluster, severity: Severity, osds: &BTreeSet<u32>, old: usi
     let summary = say!("{}", clauses([summary].into_iter().chain(behind)));
     let remedy = Remedy::proved(say!(
         "check which placement groups would become inactive, and fix their OSDs; a pool whose size equals its min_size never lets one stop, and needs another replica first"
-    ));
-    let remedy = match osds.first() {
-        Some(id) => remedy.step(ceph_call(Effect::Reads, cluster, &format!("osd ok-to-stop {id}"))),
-        None => remedy,
-    };
+    ))
+    .steps(osds.first().map(|id| ceph_call(Effect::Reads, cluster, &format!("osd ok-to-stop {id}"))));
     Finding::new(severity, ObjectRef::cluster(cluster), summary, remedy).detail("ok-to-stop")
 }
 

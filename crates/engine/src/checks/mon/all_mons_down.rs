@@ -66,11 +66,8 @@ fn finding(facts: &Facts<'_>, cluster: &CephCluster, mons: &[Mon<'_>]) -> Result
         "recover in this order: nodes and clocks, pod network, monitor pods (if manually scaled to 0, scale them to 1, the operator last). Then wait for quorum; mgr, OSDs, PGs, MDS and consumers recover on their own. Nothing is lost yet: do not restore quorum manually, and do not delete any monitor, Deployment or data"
     ));
     let start = format!("kubectl -n {ns} scale deployment -l app=rook-ceph-mon --replicas=1");
-    let remedy = if mons.is_empty() {
-        remedy.step(Command::changes(start).when("if they were scaled to 0 by hand"))
-    } else {
-        remedy
-    };
+    let remedy =
+        remedy.steps(mons.is_empty().then(|| Command::changes(start).when("if they were scaled to 0 by hand")));
     let ceph = &cluster.status.ceph;
     let looked = Evidence::field(&object, "status.ceph", format!("{} as of {}", ceph.health, ceph.last_checked));
     Ok(Finding::critical(object, summary, remedy)

@@ -102,9 +102,8 @@ fn missing(cluster: &Cluster, nodes: &[NodeRow], has: usize, wanted: usize, seve
         "give the missing monitor a node that is Ready, not cordoned, allowed by spec.placement and has no monitor yet. Rook then adds it automatically while the others are in quorum"
     ));
     let cordoned = nodes.iter().filter(|node| node.is_cordoned()).take(3);
-    let remedy = cordoned.fold(remedy, |remedy, node| {
-        remedy.step(Command::from(Mutation::uncordon(&node.name)).when("when the work on this node is over"))
-    });
+    let uncordon = cordoned.map(|node| Command::from(Mutation::uncordon(&node.name)));
+    let remedy = remedy.steps(uncordon.map(|it| it.when("when the work on this node is over")));
 
     finding(cluster, "missing", summary, severity, remedy, ("spec.mon.count", wanted))
 }

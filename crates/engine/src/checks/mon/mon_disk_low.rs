@@ -6,11 +6,11 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::cluster::ceph::health::unless_muted;
 use crate::cluster::mon::{Mon, deployment, mons, own, places};
-use crate::cure::commands::{ceph, ceph_call};
+use crate::cure::ceph_commands::set_option;
+use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, known};
 use crate::findings::changed_options;
 use crate::objects::ceph::HealthCheck;
-use crate::operation::CephChange;
 use crate::say;
 use crate::shell::{Command, Effect};
 
@@ -143,14 +143,11 @@ fn runs_full(cluster: &Cluster, id: &str, mon: Option<&Mon<'_>>, severity: Sever
     let node = mon.and_then(|mon| mon.node).unwrap_or("its node");
     let grow = json!({"spec": {"resources": {"requests": {"storage": "<size>"}}}});
     let grow = Mutation::patch(Object::new("pvc", ns, &format!("rook-ceph-mon-{id}")), grow);
-    let mut remedy = remedy
+    let lower = set_option(cluster, "mon", "mon_data_avail_warn", 15).when("if there is room enough");
+    let remedy = remedy
         .step(Command::changes("crictl rmi --prune").on(node).when("if the node can pull its images again"))
-        .step(Command::from(grow).when("if the monitor has a PVC"));
-    if severity < Severity::Critical {
-        let lower =
-            CephChange::Config { section: "mon".into(), name: "mon_data_avail_warn".into(), value: Some("15".into()) };
-        remedy = remedy.step(ceph(cluster, lower).when("if there is room enough"));
-    }
+        .step(Command::from(grow).when("if the monitor has a PVC"))
+        .steps((severity < Severity::Critical).then_some(lower));
     let remedy = remedy.step(if mon.is_some_and(Mon::runs) {
         Command::reads(format!(
             "kubectl -n {ns} exec deploy/rook-ceph-mon-{id} -c mon -- df -h /var/lib/ceph/mon/ceph-{id}"

@@ -68,10 +68,9 @@ fn finding(facts: &Facts<'_>, ns: &str, failed: &Failed<'_>) -> Result<Finding, 
     let (meaning, words) = failed.reason(facts, "store").settled()?.unwrap_or_default().unzip();
     let event = complaint(facts, ns, &mon.pod.name)?;
     let state = match (&meaning, event) {
-        (Some(_), _) => say!("{}", mon.pod.status),
         (None, Some(event)) if event.reason != "BackOff" => say!("{}, {}", mon.pod.status, event.reason),
         (None, _) if mon.pod.status == "Running" => say!("its pod is not Ready"),
-        (None, _) => say!("{}", mon.pod.status),
+        _ => say!("{}", mon.pod.status),
     };
     let summary = match mon.pod.node.as_str() {
         "" => say!("mon.{} is not running: {}", mon.id, state),

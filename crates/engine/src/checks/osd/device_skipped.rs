@@ -100,8 +100,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let is_missed = |pod: &PodRow, log: &PrepareLog<'_>| {
         let are_all_asked = storage.use_all_devices == Some(true);
         let is_idle = present.values().all(|osd| osd.node() != Some(pod.node.as_str()));
-        let asked = log.devices.iter().filter(|device| log.is_asked(device));
-        asked.into_iter().any(|device| is_missed(device, are_all_asked, is_idle) || is_named(storage, pod, device))
+        log.asked().any(|device| is_missed(device, are_all_asked, is_idle) || is_named(storage, pod, device))
     };
     let notes = others.iter().filter_map(|(pod, log)| {
         let severity = if is_missed(pod, log) { Severity::Warning } else { Severity::Info };
@@ -165,7 +164,7 @@ fn belongs_to(verdict: &Verdict, fsids: &[&str]) -> bool {
 fn are_many(log: &PrepareLog<'_>) -> bool {
     const ALIKE: usize = 3;
     let mut kinds: BTreeMap<&str, usize> = BTreeMap::new();
-    for device in log.devices.iter().filter(|device| log.is_asked(device) && disk_of(&device.name).is_none()) {
+    for device in log.asked().filter(|device| disk_of(&device.name).is_none()) {
         if let Verdict::Filesystem(kind) = &device.verdict {
             *kinds.entry(kind).or_default() += 1;
         }
@@ -197,7 +196,7 @@ fn finding(
     log: &PrepareLog<'_>,
     severity: Severity,
 ) -> Option<Finding> {
-    let asked: Vec<&Device<'_>> = log.devices.iter().filter(|device| log.is_asked(device)).collect();
+    let asked: Vec<&Device<'_>> = log.asked().collect();
     if asked.is_empty() {
         return None;
     }
@@ -209,8 +208,7 @@ fn finding(
         (!ways.is_empty()).then(|| clauses(ways))
     };
     let paths: Vec<String> = asked.iter().map(|device| quoted(&format!("/dev/{}", device.name))).collect();
-    let unlisted = log.devices.iter().filter(|device| device.verdict == Verdict::NotListed);
-    let unlisted: Vec<&str> = unlisted.map(|device| device.name.as_str()).collect();
+    let unlisted = log.not_listed();
     let mut remedy = match ways(false) {
         Some(ways) => say!("check what each device holds, then: {}; then restart the operator", ways),
         None => say!(

@@ -12,16 +12,17 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::checks::ceph::pg_count::overlapping_roots;
 use crate::checks::ceph::pool_full::is_of_quota;
 use crate::cluster::ceph::health::{osds_of, quoted_codes, raised, unless_muted, worst};
+use crate::cluster::names::some_of;
 use crate::cluster::osd::osds;
 use crate::cluster::osd::osds::CAPACITY_CODES;
 use crate::cluster::rook::operator;
+use crate::cluster::rook::rollout::progressing;
 use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
 use crate::findings::{changed_options, rules};
 use crate::lang::{clauses, listed};
 use crate::movement::{self, Domain};
 use crate::objects::ceph::{Health, HealthCheck, OsdDf, OsdUsage};
-use crate::objects::kube::condition;
 use crate::say;
 use crate::shell::Effect;
 use crate::time;
@@ -159,9 +160,8 @@ fn of_distribution(facts: &Facts<'_>, usage: &OsdDf, found: Finding) -> Result<F
 /// Whether the operator is stuck on the existing OSDs, so more disks would not help.
 fn is_held(facts: &Facts<'_>) -> Result<bool, Gap> {
     let Ok(cluster) = facts.ceph_cluster().settled()? else { return Ok(false) };
-    let stage = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True");
-    let stage =
-        stage.filter(|it| it.message.contains("OSD") && older(facts, it.last_transition_time, time::MAINTENANCE));
+    let stage = progressing(cluster)
+        .filter(|it| it.message.contains("OSD") && older(facts, it.last_transition_time, time::MAINTENANCE));
     Ok(cluster.status.phase == "Progressing" && stage.is_some())
 }
 
@@ -229,16 +229,11 @@ fn named(osds: &BTreeSet<i64>, usage: Option<&OsdDf>) -> Text {
     let mut osds: Vec<(i64, Option<f64>)> =
         osds.iter().map(|osd| (*osd, usage.and_then(|usage| used(*osd, usage)))).collect();
     osds.sort_by(|(_, a), (_, b)| b.partial_cmp(a).unwrap_or(std::cmp::Ordering::Equal));
-    let names = osds.iter().take(SHOWN).map(|(osd, used)| match used {
+    let names = osds.iter().map(|(osd, used)| match used {
         Some(used) => format!("osd.{osd} ({used:.0} %)"),
         None => format!("osd.{osd}"),
     });
-    let names = names.collect::<Vec<_>>().join(", ");
-    match osds.len() {
-        0 => say!("some"),
-        more if more > SHOWN => say!("{} and {} more", names, more - SHOWN),
-        _ => say!("{}", names),
-    }
+    if osds.is_empty() { say!("some") } else { some_of(names, SHOWN) }
 }
 
 /// The pools whose writes or recovery the OSDs stop: `pool 'replicapool' is full (no space)`.

@@ -5,14 +5,13 @@ mod lost_encryption;
 mod memory_target;
 pub(crate) mod replacement;
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use self::memory_target::{Starved, starved};
 use super::{meanwhile, of_osds};
 use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, Place, Remedy, Severity};
 use crate::cluster::kube::probes;
+use crate::cluster::names::grouped;
 use crate::cluster::osd::crash_reasons::reason;
 use crate::cluster::osd::osds::{id_of, names};
 use crate::cluster::rook::operator;
@@ -70,6 +69,7 @@ pub(super) const FETCHES_KEY: &str = "encryption-kms-get-kek";
 struct Crash<'s> {
     id: i64,
     row: &'s PodRow,
+    pod: &'s Pod,
     status: &'s ContainerStatus,
     reason: Option<&'static Failure>,
     /// The message that shows it.
@@ -86,16 +86,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let down: Vec<_> = down.filter(|(.., status)| status.name != FETCHES_KEY).collect();
     let hungry: Vec<Starved<'_>> = down.iter().filter_map(|(row, pod, status)| starved(row, pod, status)).collect();
     let down = down.iter().filter(|(row, pod, status)| starved(row, pod, status).is_none());
-    // What a script reports after the kernel has killed its child, such as a missing disk, is not so.
-    let lost_child = BTreeSet::from_iter(down.clone().filter_map(|(row, pod, status)| {
-        pod.container(&status.name).filter(|it| memory::has_lost_child(pod, it, status)).map(|_| &row.name)
-    }));
-    let down = down.map(|(row, _, status)| (*row, *status));
-    let is_killed = |row: &PodRow| lost_child.contains(&row.name);
-    let logs = facts
-        .each(down, |facts, (row, status)| if is_killed(row) { Ok(None) } else { last_words(facts, row, status) })?;
+    let logs = facts.each(down.copied(), |facts, (row, pod, status)| last_words(facts, row, pod, status))?;
     let mut crashes = Vec::new();
-    for ((row, status), log) in logs.seen {
+    for ((row, pod, status), log) in logs.seen {
         let Some(id) = id_of(row) else { continue };
         let killed = status.terminated().and_then(|end| Step::OsdStart.failure(&end.reason));
         let (reason, told) = match (killed, log.and_then(reason)) {
@@ -104,7 +97,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             (None, None) => probe(facts, row, status)?.unzip(),
         };
         let coding = log.filter(|_| reason.is_none()).and_then(changed_chunks::in_coding);
-        crashes.push(Crash { id, row, status, reason, told, coding });
+        crashes.push(Crash { id, row, pod, status, reason, told, coding });
     }
     let crashing = together(crashes);
     let tree = if crashing.is_empty() { None } else { facts.osd_tree().settled()?.ok() };
@@ -114,13 +107,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for crashes in &crashing {
         let Some(finding) = finding(cluster, crashes) else { continue };
         let destroyed = crashes.iter().map(|crash| crash.id).find(|id| is_destroyed(*id));
-        let pod = |crash: &Crash<'_>| pods.seen.iter().find(|(row, _)| *row == crash.row).map(|(_, pod)| *pod);
         findings.push(match (destroyed, crashes.as_slice()) {
             (Some(id), _) => half_replaced(cluster, id, purge_in_ceph(facts, id)?, finding),
             (None, [Crash { coding: Some(line), row, status, .. }]) => {
                 changed_chunks::explain(facts, Evidence::log(&row.ns, &row.name, &status.name, line), finding)?
             }
-            (None, [crash]) if let Some(pod) = pod(crash) => lost_encryption::explain(facts, crash.id, pod, finding)?,
+            (None, [crash]) => lost_encryption::explain(facts, crash.id, crash.pod, finding)?,
             _ => finding,
         });
     }
@@ -153,15 +145,21 @@ pub(crate) fn failure_of<'s>(
     row: &PodRow,
     pod: &Pod,
 ) -> Result<Option<(&'static Failure, &'s LogLine)>, Gap> {
-    let is_killed = |status: &&ContainerStatus| {
-        pod.container(&status.name).is_some_and(|it| memory::has_lost_child(pod, it, status))
-    };
-    let Some(status) = failed(facts, pod).filter(|it| !is_killed(it)) else { return Ok(None) };
-    Ok(last_words(facts, row, status)?.and_then(reason))
+    let Some(status) = failed(facts, pod) else { return Ok(None) };
+    Ok(last_words(facts, row, pod, status)?.and_then(reason))
 }
 
 /// Log of the failed run. It gives the reason; the crash itself is known without it.
-fn last_words<'s>(facts: &Facts<'s>, row: &PodRow, status: &ContainerStatus) -> Result<Option<&'s Log>, Gap> {
+fn last_words<'s>(
+    facts: &Facts<'s>,
+    row: &PodRow,
+    pod: &Pod,
+    status: &ContainerStatus,
+) -> Result<Option<&'s Log>, Gap> {
+    // What a script reports after the kernel has killed its child, such as a missing disk, is not so.
+    if pod.container(&status.name).is_some_and(|it| memory::has_lost_child(pod, it, status)) {
+        return Ok(None);
+    }
     let over = status.state.terminated.is_some();
     let (ns, pod) = (&row.ns, &row.name);
     let log = if over { facts.log(ns, pod, &status.name) } else { facts.previous_log(ns, pod, &status.name) };
@@ -170,12 +168,11 @@ fn last_words<'s>(facts: &Facts<'s>, row: &PodRow, status: &ContainerStatus) -> 
 
 /// OSDs that crash for one reason share a finding, unless the reason is their own disk or unknown.
 fn together(crashes: Vec<Crash<'_>>) -> Vec<Vec<Crash<'_>>> {
-    let mut groups: BTreeMap<(String, i64), Vec<Crash<'_>>> = BTreeMap::new();
-    for crash in crashes {
+    let groups = grouped(crashes.into_iter().map(|crash| {
         let why = crash.reason.map(|reason| reason.why().english()).unwrap_or_default();
-        let key = (why, if crash.reason.is_none_or(|reason| reason.alone) { crash.id } else { 0 });
-        groups.entry(key).or_default().push(crash);
-    }
+        let osd = if crash.reason.is_none_or(|reason| reason.alone) { crash.id } else { 0 };
+        ((why, osd), crash)
+    }));
     groups.into_values().collect()
 }
 

@@ -3,7 +3,7 @@ mod lost_findings;
 mod unanswered;
 mod wrong_address;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use self::lost::{Lost, Sight, look};
 use self::lost_findings::{evidence, on_lost_node, remedy, scaled_down, summary, while_cordoned};
@@ -11,6 +11,7 @@ use super::networks;
 use crate::check;
 use crate::check::{Answered, Finding, ObjectRef, Place, Severity};
 use crate::cluster::ceph::health::is_muted;
+use crate::cluster::names::grouped;
 use crate::cluster::node::maintenance::in_maintenance;
 use crate::cluster::osd::deployment;
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
@@ -83,12 +84,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The OSDs of a node that are all down alike share one finding; others have one each.
 fn together<'r, 's>(sight: &'r Sight<'s>) -> Vec<Vec<&'r Lost<'s>>> {
-    let mut by_host: BTreeMap<&str, Vec<&Lost<'s>>> = BTreeMap::new();
-    for osd in &sight.lost {
-        by_host.entry(&osd.host).or_default().push(osd);
-    }
     let mut groups = Vec::new();
-    for (host, osds) in by_host {
+    for (host, osds) in grouped(sight.lost.iter().map(|osd| (osd.host.as_str(), osd))) {
         let alike = osds.windows(2).all(|pair| pair[0].is_unheard() == pair[1].is_unheard());
         if !host.is_empty() && alike && osds.len() >= sight.count_on(host) {
             groups.push(osds);
@@ -101,7 +98,7 @@ fn together<'r, 's>(sight: &'r Sight<'s>) -> Vec<Vec<&'r Lost<'s>>> {
 
 /// Redundancy covers one failure domain; more than one is an outage or next to it.
 fn severity(sight: &Sight<'_>) -> Severity {
-    let lost = sight.lost.iter().filter(|osd| !osd.is_starting());
+    let lost = sight.lost.iter().filter(|osd| !osd.is_starting);
     let hosts: BTreeSet<&str> = lost.map(|osd| osd.host.as_str()).collect();
     let none_up = sight.status.is_some_and(|status| status.osdmap.num_up_osds == 0);
     if hosts.len() > 1 || none_up { Severity::Critical } else { Severity::Warning }
@@ -115,7 +112,7 @@ fn finding(
     severity: Severity,
 ) -> Finding {
     let muted = sight.status.is_some_and(|status| is_muted(&status.health, "OSD_DOWN"));
-    let context = muted || osds.iter().all(|osd| osd.is_starting());
+    let context = muted || osds.iter().all(|osd| osd.is_starting);
     let severity = if context { Severity::Info } else { severity };
     let host = osds.first().map_or("", |osd| osd.host.as_str());
     let deployments = osds.iter().map(|osd| deployment(&cluster.ns, osd.id));

@@ -105,12 +105,6 @@ fn kept_down(facts: &Facts<'_>) -> Result<Vec<Place>, Gap> {
     Ok(tree.osds().filter(|osd| osd.is_down()).map(|osd| Place::daemon("osd", osd.id)).collect())
 }
 
-/// The flags of one OSD.
-fn of_osd(dump: &OsdDump, osd: i64) -> Vec<&str> {
-    let states = dump.osds.iter().filter(|it| it.osd == osd).flat_map(|it| &it.state);
-    states.map(String::as_str).filter(|state| HOLD.contains(state)).collect()
-}
-
 /// The flags that the code names: `noout,norebalance flag(s) set`.
 fn raised(health: &Health) -> Vec<&str> {
     let message = health.checks.get("OSDMAP_FLAGS").map_or("", |code| code.summary.message.as_str());
@@ -232,7 +226,7 @@ fn on_classes_and_osds(cluster: &Cluster, dump: &OsdDump) -> Vec<Finding> {
         add(class.clone(), flags.join(", "), None);
     }
     for osd in &dump.osds {
-        let flags = of_osd(dump, osd.osd);
+        let flags: Vec<&str> = osd.state.iter().map(String::as_str).filter(|state| HOLD.contains(state)).collect();
         if !flags.is_empty() {
             let place = (flags.contains(&NOUP) && osd.up == 0).then(|| Place::daemon("osd", osd.osd));
             add(format!("osd.{}", osd.osd), flags.join(", "), place);

@@ -12,6 +12,7 @@ use crate::cluster::kube::quantity::{bytes, text};
 use crate::cluster::osd::osds::{CAPACITY_CODES, names};
 use crate::cluster::rook::failures::innermost;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, optional};
+use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::ceph::{OsdDf, OsdTree, OsdUsage, Status};
 use crate::objects::kube::{Claim, Event, Pod};
@@ -104,13 +105,9 @@ fn refused(facts: &Facts<'_>, claims: &[Claim]) -> Result<Option<Finding>, Gap> 
     let remedy = Remedy::open(say!(
         "fix what the end of the message reports; the resizer retries automatically. Then restart these OSDs one at a time, so that they pick up the new size. Restart each only when all PGs are active+clean"
     ));
-    Ok(Some(
-        Finding::warning(objects[0].clone(), summary, remedy)
-            .also(objects.iter().skip(1).cloned())
-            .detail("refused")
-            .since(told.iter().filter_map(|(_, event)| event.first_seen()).min())
-            .evidence(told.iter().take(3).map(|(_, event)| Evidence::event(event))),
-    ))
+    let since = told.iter().filter_map(|(_, event)| event.first_seen()).min();
+    let events = told.iter().take(3).map(|(_, event)| Evidence::event(event));
+    Ok(about(Severity::Warning, &objects, summary, remedy).map(|it| it.detail("refused").since(since).evidence(events)))
 }
 
 /// The reason OSDs are full although their disks were expanded. The caller reports weight problems.

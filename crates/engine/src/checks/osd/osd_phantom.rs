@@ -239,9 +239,8 @@ fn in_crush_alone(cluster: &Cluster, check: &HealthCheck, osds: &BTreeSet<i64>) 
         "remove that OSD from the CRUSH map (ceph osd crush rm), unless its Deployment is coming back"
     ));
     let removals = osds.iter().map(|osd| ceph_call(Effect::Disrupts, cluster, &format!("osd crush rm osd.{osd}")));
-    let remedy = removals.fold(remedy, |remedy, remove| {
-        remedy.step(remove.with_hazard(Hazard::LowerRedundancy).when("unless its Deployment is to come back"))
-    });
+    let removals = removals.map(|it| it.with_hazard(Hazard::LowerRedundancy));
+    let remedy = remedy.steps(removals.map(|it| it.when("unless its Deployment is to come back")));
     of_osds(cluster, unless_muted(check, Severity::Warning), osds.iter().copied(), summary, remedy)
         .detail("OSD_ORPHAN")
         .evidence(quoted_codes(&[("OSD_ORPHAN", check)]))

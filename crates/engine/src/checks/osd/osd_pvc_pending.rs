@@ -7,6 +7,7 @@ use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::names::some_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, both, known};
 use crate::objects::address::is_masked_name;
@@ -148,17 +149,12 @@ fn finding(
     let objects: Vec<ObjectRef> = group.iter().map(|waiting| ObjectRef::of::<Claim>(&waiting.claim.metadata)).collect();
     let (object, rest) = objects.split_first()?;
     let (why, remedy) = reason(name, class, first);
-    let pvcs = match rest.len() {
-        0 => say!("{}", object.name),
-        more => say!("{} and {} more", object.name, more),
-    };
+    let pvcs = some_of(objects.iter().map(|it| &it.name), 1);
     let summary = Summary::quoting(say!("PVCs of device set {} are Pending ({})", set, pvcs), &why);
     // A missing class needs no further evidence.
     let remedy = Remedy::guided(remedy).tested_if(class.is_none());
-    let remedy = match other_class(cluster, set, name).filter(|_| class.is_none()) {
-        Some(patch) => remedy.step(patch.when("to use a class that exists")),
-        None => remedy,
-    };
+    let patch = other_class(cluster, set, name).filter(|_| class.is_none());
+    let remedy = remedy.steps(patch.map(|it| it.when("to use a class that exists")));
     let volumes = objects.iter().map(|object| Place::Volume(format!("{}/{}", object.namespace, object.name)));
     let lines = group.iter().take(4).flat_map(|waiting| {
         let object = ObjectRef::of::<Claim>(&waiting.claim.metadata);

@@ -1,12 +1,11 @@
 mod template_diff;
 
-use std::collections::BTreeMap;
-
 use jiff::{SignedDuration, Timestamp};
 
 use self::template_diff::{Change, changes};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::cluster::names::grouped;
 use crate::cluster::osd::{by_osd, deployment};
 use crate::facts::{Cluster, Facts, Gap, Select, Settled};
 use crate::objects::kube::ReplicaSet;
@@ -76,11 +75,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     })?;
     let rollouts: Vec<_> = sets.seen.iter().filter_map(|(id, sets)| rollout(*id, sets, is_young)).collect();
     let gaps = pods.blind.into_iter().chain(sets.blind);
-    let mut alike: BTreeMap<String, Vec<&Rollout<'_>>> = BTreeMap::new();
-    for rollout in &rollouts {
-        let what = rollout.changes.iter().map(Change::to_string).collect::<Vec<_>>().join("; ");
-        alike.entry(what).or_default().push(rollout);
-    }
+    let what = |rollout: &Rollout<'_>| rollout.changes.iter().map(Change::to_string).collect::<Vec<_>>().join("; ");
+    let alike = grouped(rollouts.iter().map(|rollout| (what(rollout), rollout)));
     let mut findings = Vec::new();
     for (what, rollouts) in &alike {
         let trigger = operator_change(facts, rollouts)?;

@@ -89,7 +89,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     ));
     let hosts: BTreeSet<&str> =
         osds.iter().filter_map(|osd| nodes.get(osd).copied()).filter(|_| node.is_none()).chain(node).collect();
-    let remedy = hosts.iter().take(4).fold(remedy, |remedy, host| remedy.step(Command::reads("ip -s link").on(*host)));
+    let remedy = remedy.steps(hosts.iter().take(4).map(|host| Command::reads("ip -s link").on(*host)));
     let remedy = if roles.contains(&"cluster") { without_cluster_network(facts, remedy)? } else { remedy };
     let finding = Finding::new(severity, ObjectRef::cluster(facts.cluster()?), summary, remedy)
         .at(osds.iter().map(|id| Place::daemon("osd", id)))

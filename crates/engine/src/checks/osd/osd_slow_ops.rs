@@ -158,10 +158,8 @@ fn is_over(facts: &Facts<'_>, osds: &BTreeSet<i64>, rows: &[PodRow]) -> Result<b
         return Ok(false);
     }
     let logs = facts.each(pods, |facts, row| facts.log(&row.ns, &row.name, "osd"))?;
-    let is_slow = |line: &LogLine| {
-        let lately = line.at.is_none() || !older(facts, line.at, LATELY);
-        lately && SLOW_DISK.iter().any(|words| line.text.contains(words))
-    };
+    let is_slow =
+        |line: &LogLine| !older(facts, line.at, LATELY) && SLOW_DISK.iter().any(|words| line.text.contains(words));
     Ok(logs.blind.is_empty() && !logs.seen.iter().any(|(_, log)| log.lines.iter().any(is_slow)))
 }
 

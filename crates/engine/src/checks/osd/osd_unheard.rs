@@ -1,10 +1,11 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::restart_osds;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::cluster::ceph::health::acting;
-use crate::cluster::osd::heartbeats::{Silence, silences};
+use crate::cluster::names::grouped;
+use crate::cluster::osd::heartbeats::silences;
 use crate::cluster::osd::osds::names;
 use crate::cluster::osd::{OsdPods, by_osd};
 use crate::facts::{Cluster, Facts, Gap, Settled, both};
@@ -53,12 +54,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let osds = by_osd(facts.osd_pods()?);
     let rows = stuck.iter().filter_map(|id| osds.get(id)?.rows.first()).take(READ);
     let logs = facts.each(rows, |facts, row| facts.log(&row.ns, &row.name, "osd"))?;
-    let mut silent: BTreeMap<i64, Vec<(Silence<'_>, Evidence)>> = BTreeMap::new();
     let all = logs.seen.iter().flat_map(|(row, log)| silences(row, log));
     // An OSD repeats it every second.
-    for said in all.filter(|(_, it)| !time::older(facts, it.at, time::RECOVERY)) {
-        silent.entry(said.0.osd).or_default().push(said);
-    }
+    let recent = all.filter(|(_, it)| !time::older(facts, it.at, time::RECOVERY));
+    let silent = grouped(recent.map(|said| (said.0.osd, said)));
     if silent.is_empty() {
         return Ok(Answered::passed().blind(logs.blind));
     }
@@ -93,15 +92,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The OSDs of groups that are stuck on their way to be active, those that most share first.
 fn sharers(code: &HealthCheck) -> Vec<i64> {
-    let mut counts: BTreeMap<i64, usize> = BTreeMap::new();
     let on_the_way = |text: &&str| text.contains("stuck") && (text.contains("peering") || text.contains("activating"));
-    for text in code.details().filter(on_the_way) {
-        for osd in acting(text) {
-            *counts.entry(osd).or_default() += 1;
-        }
-    }
-    let mut osds: Vec<i64> = counts.keys().copied().collect();
-    osds.sort_by_key(|osd| std::cmp::Reverse(counts[osd]));
+    let groups = grouped(code.details().filter(on_the_way).flat_map(|text| acting(text).map(move |osd| (osd, text))));
+    let mut osds: Vec<i64> = groups.keys().copied().collect();
+    osds.sort_by_key(|osd| std::cmp::Reverse(groups[osd].len()));
     osds
 }
 
@@ -135,10 +129,11 @@ fn remedy(cluster: &Cluster, osds: &[i64], nodes: &BTreeSet<&str>, odd: Option<&
             here,
             elsewhere
         ))),
-        None if nodes.len() > 1 => nodes.iter().fold(Remedy::proved(say!(
+        None if nodes.len() > 1 => Remedy::proved(say!(
             "fix the network between {}: check the interface, cable, switch port, routes, MTU and firewall on each; do not restart any OSD or mark any as lost. The placement groups become active on their own",
             names
-        )), |remedy, node| remedy.step(Command::reads("ip -s link").on(*node).note("state, MTU, errors and drops"))),
+        ))
+        .steps(nodes.iter().map(|node| Command::reads("ip -s link").on(*node).note("state, MTU, errors and drops"))),
         None => restart(Remedy::proved(say!(
             "fix the network on {}: check its interface, cable, switch port, routes, MTU and firewall; if they are fine, restart the OSD once",
             names

@@ -93,9 +93,8 @@ fn of_other_class(cluster: &Cluster, osds: &[&OsdUsage], classes: &BTreeSet<&str
         "set its class to {} if its disk is as fast as the others; Ceph then moves data to it automatically. Set the same class in spec.storage of the CephCluster, so that it survives the next disk replacement",
         *wanted
     ));
-    let remedy = osds.iter().fold(remedy, |remedy, osd| {
-        remedy.step(set_class(cluster, osd.id, wanted).when(format!("if the disk of osd.{} is as fast", osd.id)))
-    });
+    let set = |id| set_class(cluster, id, wanted).when(format!("if the disk of osd.{id} is as fast"));
+    let remedy = remedy.steps(osds.iter().map(|osd| set(osd.id)));
     // Several disks of a new class were put in together, and their pool may come next.
     let severity = if osds.len() < SEVERAL { Severity::Warning } else { Severity::Info };
     Some(Finding { severity, ..finding(cluster, osds, summary, remedy) })

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use super::osd_prepare_failed::prepare_jobs::{is_wanted, short};
+use super::osd_prepare_failed::prepare_jobs::{is_of, is_wanted, short};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::ceph::is_new;
+use crate::cluster::names::list;
 use crate::cluster::osd::prepare_log::{PrepareLog, Verdict, parse, quote};
 use crate::cluster::osd::{OsdPods, by_osd, deployed};
 use crate::cure::commands::{edit_cluster, patch_spec};
@@ -81,7 +82,7 @@ fn ignored_nodes(cluster: &Cluster, storage: &Storage, present: &BTreeMap<i64, O
         return None;
     }
     let severity = if is_ignored(storage) { Severity::Warning } else { Severity::Info };
-    let names = storage.nodes.iter().map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ");
+    let names = list(storage.nodes.iter().map(|node| &node.name));
     let object = ObjectRef::cluster(cluster);
     let summary = say!("spec.storage.nodes is ignored, as useAllNodes is true: {}", names);
     let remedy = Remedy::proved(say!(
@@ -130,11 +131,10 @@ fn on_node(
 ) -> Option<Finding> {
     let log = parse(log);
     let wanted = is_wanted(storage, pod, present);
-    let unlisted: Vec<&str> =
-        log.devices.iter().filter(|it| it.verdict == Verdict::NotListed).map(|it| it.name.as_str()).collect();
+    let unlisted = log.not_listed();
     let others = if unlisted.is_empty() { say!("none") } else { say!("{}", unlisted.join(", ")) };
     let (summary, line) = if !log.absent.is_empty() {
-        let absent = log.absent.iter().cloned().collect::<Vec<_>>().join(", ");
+        let absent = list(&log.absent);
         (say!("no device on {} exactly matches a name in spec.storage: {} (found: {})", pod.node, absent, others), None)
     } else if wanted && is_nothing(&log) {
         (say!("no device on {} matches {} (other devices: {})", pod.node, selection(storage, pod), others), log.nothing)
@@ -180,26 +180,19 @@ fn as_path(name: &str) -> Option<String> {
 
 /// Nothing matched, and no requested device was skipped; OSD003 covers those.
 fn is_nothing(log: &PrepareLog<'_>) -> bool {
-    log.nothing.is_some()
-        && !log
-            .devices
-            .iter()
-            .any(|device| log.is_asked(device) || matches!(device.verdict, Verdict::Ours { .. } | Verdict::Free))
+    let is_used = log.devices.iter().any(|device| matches!(device.verdict, Verdict::Ours { .. } | Verdict::Free));
+    log.nothing.is_some() && !is_used && log.asked().next().is_none()
 }
 
 /// A node's device selection: its own, or else the cluster-wide one.
 fn selection(storage: &Storage, pod: &PodRow) -> Text {
-    let own = storage
-        .nodes
-        .iter()
-        .find(|node| super::osd_prepare_failed::prepare_jobs::is_of(pod, &node.name) && node.selects());
+    let own = storage.nodes.iter().find(|node| is_of(pod, &node.name) && node.selects());
     let (filter, path, devices) = match own {
         Some(node) => (&node.device_filter, &node.device_path_filter, &node.devices),
         None => (&storage.device_filter, &storage.device_path_filter, &storage.devices),
     };
     if !devices.is_empty() {
-        let names: Vec<&str> = devices.iter().map(|device| device.name.as_str()).collect();
-        say!("devices {}", names.join(", "))
+        say!("devices {}", list(devices.iter().map(|device| &device.name)))
     } else if !filter.is_empty() {
         say!("{}", format!("deviceFilter {filter}"))
     } else if !path.is_empty() {

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::objects::ceph::{CrushRule, OsdTree, Step, TreeNode};
+use crate::cluster::names::grouped;
+use crate::objects::ceph::{CrushRule, OsdTree, Pool, Step, TreeNode};
 
 /// The number of replicas a rule can place, and the number and type of buckets.
 #[derive(Debug, PartialEq, Eq)]
@@ -12,6 +13,10 @@ pub struct Room<'r> {
     pub(crate) domain: &'r str,
     /// Those that may hold a copy.
     pub osds: Vec<i64>,
+}
+
+pub(crate) fn rule_of<'r>(pool: &Pool, rules: &'r [CrushRule]) -> Option<&'r CrushRule> {
+    rules.iter().find(|rule| rule.rule_id == pool.crush_rule)
 }
 
 /// The room on the OSDs that count. None for a rule of another shape than take, choose (once or twice), emit.
@@ -35,24 +40,19 @@ pub(crate) fn room_on<'r>(
         if kind == "osd" { Some(osd.to_string()) } else { tree.bucket_of(osd, kind).map(str::to_owned) }
     };
     let emits = rule.steps.iter().filter(|step| step.op == "emit").count();
-    match chooses.as_slice() {
-        [only] if emits == 1 => {
-            let buckets: BTreeSet<String> = osds.iter().filter_map(|osd| bucket(*osd, &only.kind)).collect();
-            let replicas = buckets.len().min(wanted(only));
-            Some(Room { copies: replicas, buckets: buckets.len(), domain: &only.kind, osds })
-        }
-        [outer, inner] if emits == 1 => {
-            let outers: BTreeSet<String> = osds.iter().filter_map(|osd| bucket(*osd, &outer.kind)).collect();
-            let within = |name: &String| {
-                let here = osds.iter().filter(|osd| bucket(**osd, &outer.kind).as_ref() == Some(name));
-                let inners: BTreeSet<String> = here.filter_map(|osd| bucket(*osd, &inner.kind)).collect();
-                inners.len().min(wanted(inner))
-            };
-            let mut rooms: Vec<usize> = outers.iter().map(within).collect();
-            rooms.sort_unstable_by(|a, b| b.cmp(a));
-            let replicas = rooms.into_iter().take(wanted(outer)).sum();
-            Some(Room { copies: replicas, buckets: outers.len(), domain: &outer.kind, osds })
-        }
-        _ => None,
-    }
+    let (outer, inner) = match chooses[..] {
+        [only] if emits == 1 => (only, None),
+        [outer, inner] if emits == 1 => (outer, Some(inner)),
+        _ => return None,
+    };
+    let outers = grouped(osds.iter().filter_map(|osd| Some((bucket(*osd, &outer.kind)?, *osd))));
+    let within = |here: &Vec<i64>| {
+        let Some(inner) = inner else { return 1 };
+        let inners: BTreeSet<String> = here.iter().filter_map(|osd| bucket(*osd, &inner.kind)).collect();
+        inners.len().min(wanted(inner))
+    };
+    let mut rooms: Vec<usize> = outers.values().map(within).collect();
+    rooms.sort_unstable_by(|a, b| b.cmp(a));
+    let copies = rooms.into_iter().take(wanted(outer)).sum();
+    Some(Room { copies, buckets: outers.len(), domain: &outer.kind, osds })
 }

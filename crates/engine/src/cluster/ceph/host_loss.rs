@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::crush::room_on;
+use super::crush::{room_on, rule_of};
 use crate::objects::ceph::{CrushRule, OsdDf, OsdTree, Pool};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -18,7 +18,7 @@ pub enum HostLoss<'t> {
 
 /// For the worst host. `None` for a rule that is not understood.
 pub fn host_loss<'t>(pool: &Pool, rules: &[CrushRule], tree: &'t OsdTree, df: &OsdDf) -> Option<HostLoss<'t>> {
-    let rule = rules.iter().find(|it| it.rule_id == pool.crush_rule)?;
+    let rule = rule_of(pool, rules)?;
     let room = room_on(rule, tree, pool.size, |it| !it.is_down() && it.reweight > 0.0 && it.crush_weight > 0.0)?;
     let osds: BTreeSet<i64> = room.osds.iter().copied().collect();
     // Without a spare failure domain, the data stays within its own.

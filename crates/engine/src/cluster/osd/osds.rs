@@ -13,6 +13,11 @@ pub(crate) fn fullest(usage: &OsdDf) -> Option<f64> {
     serving.map(|osd| osd.utilization / 100.0).reduce(f64::max)
 }
 
+/// A ratio of the OSD map as it was set: Ceph stores floats of 32 bits.
+pub(crate) fn as_set(ratio: f64) -> f64 {
+    (ratio * 1e4).round() / 1e4
+}
+
 /// The OSD that a pod runs.
 pub(crate) fn id_of(row: &PodRow) -> Option<i64> {
     row.daemon_id("rook-ceph-osd-")?.parse().ok()

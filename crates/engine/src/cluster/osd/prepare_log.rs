@@ -142,6 +142,16 @@ impl<'l> PrepareLog<'l> {
         }
     }
 
+    /// The devices that the CephCluster requests, and that were not used.
+    pub(crate) fn asked(&self) -> impl Iterator<Item = &Device<'l>> {
+        self.devices.iter().filter(|device| self.is_asked(device))
+    }
+
+    /// The names of the devices that the CephCluster does not request.
+    pub(crate) fn not_listed(&self) -> Vec<&str> {
+        self.devices.iter().filter(|it| it.verdict == Verdict::NotListed).map(|it| it.name.as_str()).collect()
+    }
+
     /// Usable whole disks that the CephCluster does not list.
     pub fn unnamed(&self) -> impl Iterator<Item = &Device<'_>> {
         let is_disk = |name: &str| !is_partition(name) && !is_no_disk(name) && !name.contains('/');

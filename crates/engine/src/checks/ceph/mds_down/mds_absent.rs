@@ -1,5 +1,6 @@
 //! Requested filesystems that the operator never created.
 
+use super::entry_of;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::ceph::is_being_made;
 use crate::cluster::rook::operator::operator_object;
@@ -30,7 +31,7 @@ pub(crate) fn findings(
     }
     // If Ceph has it, it was created and lost its MDS.
     let Some(dump) = known(facts.fs_dump().settled()?, gaps) else { return Ok(Vec::new()) };
-    let is_known = |fs: &Filesystem| dump.filesystems.iter().any(|entry| entry.mdsmap.fs_name == fs.metadata.name);
+    let is_known = |fs: &Filesystem| entry_of(Some(dump), &fs.metadata.name).is_some();
     let operator = operator_object(facts)?;
     Ok(absent.into_iter().filter(|fs| !is_known(fs)).map(|fs| finding(fs, operator.clone())).collect())
 }

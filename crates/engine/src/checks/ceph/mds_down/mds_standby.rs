@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use super::entry_of;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, Remedy, Text};
+use crate::cluster::names::list;
 use crate::cluster::rook::images::{running, tag};
 use crate::cure::commands::{ceph_call, patch_spec};
 use crate::facts::Cluster;
@@ -24,8 +26,7 @@ pub(crate) fn refused(
     object: Option<&CephCluster>,
     finding: Finding,
 ) -> Finding {
-    let entry = dump.and_then(|dump| dump.filesystems.iter().find(|entry| entry.mdsmap.fs_name == fs));
-    let Some((FsDump { standbys, .. }, entry)) = dump.zip(entry) else { return finding };
+    let Some((FsDump { standbys, .. }, entry)) = dump.zip(entry_of(dump, fs)) else { return finding };
     let map = &entry.mdsmap;
     let is_joinable = map.flags_state.get("joinable") != Some(&Value::Bool(false));
     if standbys.is_empty() || !map.up.is_empty() || !map.damaged.is_empty() || !is_joinable {
@@ -38,7 +39,7 @@ pub(crate) fn refused(
         finding.summary,
         say!("{} are on standby, but Ceph promotes none of them to active: {}", names, why)
     );
-    let told = standbys.iter().map(|mds| format!("{} {}", mds.name, mds.state)).collect::<Vec<_>>().join(", ");
+    let told = list(standbys.iter().map(|mds| format!("{} {}", mds.name, mds.state)));
     finding.explained(summary, remedy).evidence([Evidence::ceph("fs dump", format!("standbys: {told}"))])
 }
 

@@ -7,23 +7,16 @@ use crate::cure::commands::ceph;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, kinds};
 use crate::lang::listed;
-use crate::objects::ceph::{FsDump, FsEntry};
+use crate::objects::ceph::FsEntry;
 use crate::objects::rook::Filesystem;
 use crate::operation::CephChange;
 use crate::say;
 use crate::shell::{Command, quoted};
 
-/// The filesystem with this name, if nothing requests its MDS from Rook.
-pub(crate) fn entry<'d>(
-    name: &str,
-    dump: Option<&'d FsDump>,
-    resources: &[Filesystem],
-    pods: &[PodRow],
-) -> Option<&'d FsEntry> {
+/// Whether nothing requests an MDS from Rook for the filesystem with this name.
+pub(crate) fn is_unowned(name: &str, resources: &[Filesystem], pods: &[PodRow]) -> bool {
     let prefix = format!("rook-ceph-mds-{name}-");
-    let has_owner = resources.iter().any(|fs| fs.metadata.name == name);
-    let has_pod = pods.iter().any(|row| row.name.starts_with(&prefix));
-    dump?.filesystems.iter().find(|entry| entry.mdsmap.fs_name == name && !has_owner && !has_pod)
+    resources.iter().all(|fs| fs.metadata.name != name) && pods.iter().all(|row| !row.name.starts_with(&prefix))
 }
 
 pub(crate) fn explain(facts: &Facts<'_>, entry: &FsEntry, finding: Finding) -> Result<Finding, Gap> {

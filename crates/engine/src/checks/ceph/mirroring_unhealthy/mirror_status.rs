@@ -1,6 +1,7 @@
 //! Interprets the mirroring status that the operator last saw for a pool or filesystem.
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::cluster::names::list;
 use crate::objects::rook::{BlockPool, Filesystem, MirrorPeer};
 use crate::say;
 
@@ -10,8 +11,7 @@ pub(crate) fn behind(pool: &BlockPool) -> Option<Finding> {
     let summary = &status.summary;
     let object = ObjectRef::of::<BlockPool>(&pool.metadata);
     let name = &object.name;
-    let states = summary.states.iter().map(|(state, images)| format!("{images} {state}"));
-    let states = states.collect::<Vec<_>>().join(", ");
+    let states = list(summary.states.iter().map(|(state, images)| format!("{images} {state}")));
     let (severity, told) = match (summary.health.as_str(), summary.daemon_health.as_str()) {
         _ if !status.details.is_empty() => (
             Severity::Warning,

@@ -1,10 +1,9 @@
 //! Uploads that a version of Ceph rejects although their key is valid, as they leave a header unsigned.
 
-use std::collections::BTreeMap;
-
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::ceph::gateways::{Logged, requests};
+use crate::cluster::names::grouped;
 use crate::cluster::rook::images::running;
 use crate::facts::{Fact, Facts, Gap, LogLine, Select, Unknown, Why, kinds};
 use crate::objects::kube::Pod;
@@ -27,10 +26,8 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
     let Some(versions) = running(cluster).into_iter().find_map(|it| Some((it, fix_for_unsigned_headers(it)?))) else {
         return Ok(Vec::new());
     };
-    let mut by_address = BTreeMap::<_, Vec<_>>::new();
-    for logged in requests(facts)?.into_iter().filter(|it| time::is_within(facts, it.at, time::RECOVERY)) {
-        by_address.entry(logged.request.address).or_default().push(logged);
-    }
+    let recent = requests(facts)?.into_iter().filter(|it| time::is_within(facts, it.at, time::RECOVERY));
+    let by_address = grouped(recent.map(|it| (it.request.address, it)));
     let clients = by_address.iter().filter(|(address, _)| address.parse::<std::net::IpAddr>().is_ok());
     let refused = clients.filter_map(|(_, all)| Some((refused_upload(all)?, all))).take(SAMPLE);
     let read = facts.fresh().each(refused, |facts, (upload, all)| {

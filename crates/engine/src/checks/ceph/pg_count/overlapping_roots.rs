@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::ceph::crush::rule_of;
 use crate::cure::ceph_commands::set_pool;
 use crate::cure::commands::ceph_call;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, known};
@@ -67,7 +68,7 @@ impl Overlap<'_> {
 
 fn overlap<'s>(pools: &'s [Pool], rules: &'s [CrushRule]) -> Option<Overlap<'s>> {
     let taken = pools.iter().filter_map(|pool| {
-        let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
+        let rule = rule_of(pool, rules)?;
         let take = rule.steps.iter().find(|step| step.op == "take")?;
         Some((pool, rule, take.item_name.as_str()))
     });

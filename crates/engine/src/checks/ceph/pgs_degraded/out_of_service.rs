@@ -2,7 +2,7 @@
 
 use crate::action::Mutation;
 use crate::check::{Remedy, Text};
-use crate::cluster::ceph::crush::room_on;
+use crate::cluster::ceph::crush::{room_on, rule_of};
 use crate::cluster::osd::osds::{id_of, names};
 use crate::cluster::rook::operator::restart;
 use crate::cure::commands::ceph;
@@ -28,21 +28,21 @@ pub(crate) fn cause(facts: &Facts<'_>, pools: &[&Pool]) -> Result<Option<(Text, 
         return Ok(None);
     };
     let short = pools.iter().find_map(|pool| {
-        let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule)?;
-        Some((pool, room_on(rule, tree, pool.size, |osd| osd.reweight > 0.0)?.copies))
-            .filter(|(_, replicas)| *replicas < pool.size)
+        let room = room_on(rule_of(pool, rules)?, tree, pool.size, |osd| osd.reweight > 0.0)?;
+        (room.copies < pool.size).then_some((pool, room.copies))
     });
     let Some((pool, replicas)) = short else { return Ok(None) };
+    let who = names(down.iter().map(|osd| osd.id));
     let cause = say!(
         "{} is out of service, and the other OSDs can hold only {} of the {} replicas of pool {}",
-        names(down.iter().map(|osd| osd.id)),
+        who,
         replicas,
         pool.size,
         pool.pool_name
     )
     .with_headline(say!(
         "{} is down and out, and the other OSDs can hold only {} of the {} replicas of pool {}",
-        names(down.iter().map(|osd| osd.id)),
+        who,
         replicas,
         pool.size,
         pool.pool_name

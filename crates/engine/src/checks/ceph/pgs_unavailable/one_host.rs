@@ -39,8 +39,7 @@ pub(crate) fn explain(
         return Ok(homeless.into_iter().fold(finding, |finding, pool| too_few(pool, count, finding)));
     }
     let [Some(host)] = Vec::from_iter(&away)[..] else { return Ok(finding) };
-    let careless = affected.filter(is_careless);
-    let careless: Vec<&str> = careless.map(|pool| pool.pool_name.as_str()).collect();
+    let careless: Vec<&str> = affected.filter(is_careless).map(|pool| pool.pool_name.as_str()).collect();
     let Some(first) = careless.first() else { return Ok(finding) };
     let summary = say!(
         "{}. Only {} is down, but the failure domain of {} is osd, not host, so several replicas of the same data are on that host",

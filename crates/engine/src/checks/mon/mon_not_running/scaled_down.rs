@@ -58,8 +58,7 @@ fn failover(facts: &Facts<'_>, id: &str, all: &[Deployment]) -> Result<Option<Ev
     }
     let Some((pod, log)) = optional(operator_log(facts))?.flatten() else { return Ok(None) };
     let begins = format!("Failing over monitor \"{id}\"");
-    let is_it =
-        |line: &&LogLine| line.text.contains(&begins) && line.at.is_some() && !older(facts, line.at, time::STAGE);
+    let is_it = |line: &&LogLine| line.text.contains(&begins) && time::is_within(facts, line.at, time::STAGE);
     Ok(log.lines.iter().rfind(is_it).map(|line| Evidence::log(&pod.ns, &pod.name, OPERATOR, line)))
 }
 
@@ -67,7 +66,7 @@ fn failover(facts: &Facts<'_>, id: &str, all: &[Deployment]) -> Result<Option<Ev
 fn crash<'s>(facts: &Facts<'s>, deployment: &str) -> Result<Option<&'s Event>, Gap> {
     let prefix = format!("{deployment}-");
     let is_it = |event: &&Event| {
-        let is_recent = event.last_seen().is_some() && !older(facts, event.last_seen(), time::MON_FAILOVER);
+        let is_recent = time::is_within(facts, event.last_seen(), time::MON_FAILOVER);
         event.reason == "BackOff" && event.involved_object.name.starts_with(&prefix) && is_recent
     };
     Ok(optional(facts.cluster_events())?.unwrap_or_default().iter().find(is_it))

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::names::list;
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, kinds, known};
 use crate::objects::kube::{Claim, Event, Pod};
@@ -53,10 +54,8 @@ fn finding(cluster: &Cluster, events: &[&Event], rows: &[VolumeRow]) -> Option<F
     let pvcs: BTreeSet<String> = events.iter().filter_map(|event| claim_of(event, rows)).collect();
     let about = &first.involved_object;
     let kind = if about.kind == "Pod" { kinds::POD } else { kinds::CLAIM };
-    let summary = say!(
-        "the key management service returns no key for encrypted volumes: {}",
-        pvcs.iter().take(4).cloned().collect::<Vec<_>>().join(", ")
-    );
+    let summary =
+        say!("the key management service returns no key for encrypted volumes: {}", list(pvcs.iter().take(4)));
     let remedy = Remedy::guided(say!("restore the service, or correct its entry (encryptionKMSID of the StorageClass, ConfigMap rook-ceph-csi-kms-config); CSI retries automatically"))
         .step(
             Command::from(Mutation::OpenEditor(Object::new("configmap", &cluster.operator_ns, "rook-ceph-csi-kms-config")))

@@ -1,10 +1,9 @@
 //! A pool with so few placement groups that its data is on only some OSDs.
 
 use crate::check::{Evidence, Finding, Place, Remedy};
-use crate::cure::commands::ceph;
+use crate::cure::ceph_commands::set_pool;
 use crate::facts::Cluster;
 use crate::objects::ceph::Pool;
-use crate::operation::CephChange;
 use crate::say;
 
 /// Copies of placement groups that each OSD should have of a pool with much data, at the very least.
@@ -30,10 +29,7 @@ pub(crate) fn blamed(cluster: &Cluster, pool: &Pool, finding: Finding) -> Findin
         groups
     );
     const MOVES_DATA: &str = "when the cluster can take hours of data movement";
-    let set = |field: &str, value: &str| {
-        ceph(cluster, CephChange::Pool { pool: name.clone(), field: field.into(), value: value.into() })
-            .when(MOVES_DATA)
-    };
+    let set = |field: &str, value: &str| set_pool(cluster, name, field, value).when(MOVES_DATA);
     let remedy = Remedy::proved(say!(
         "let the autoscaler raise pg_num for pool {}: the data then spreads across all OSDs automatically, which takes hours and needs no new disk. If the pool is a CephBlockPool whose parameters set pg_num or pg_autoscale_mode, change them there as well",
         name

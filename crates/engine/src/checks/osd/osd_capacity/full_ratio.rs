@@ -1,6 +1,7 @@
 //! The remedy for full OSDs, with a full ratio that lets them accept deletions.
 
 use crate::check::Remedy;
+use crate::cluster::osd::osds::as_set;
 use crate::cure::commands::{ceph, ceph_call};
 use crate::facts::Cluster;
 use crate::operation::CephChange;
@@ -15,8 +16,7 @@ const MARGIN: f64 = 0.002;
 
 /// `ratio` is the present full ratio, and `used` the use of the fullest OSD, where they are known.
 pub(crate) fn remedy(cluster: &Cluster, ratio: Option<f64>, used: Option<f64>) -> Remedy {
-    // Ceph stores floats of 32 bits.
-    let ratio = ratio.map_or(DEFAULT, |it| (it * 1e4).round() / 1e4);
+    let ratio = ratio.map_or(DEFAULT, as_set);
     let set = |value: f64| ceph(cluster, CephChange::Ratio { name: "full".into(), value: value.to_string() });
     let (stopgap, raise) = match raised(used.map_or(ratio, |it| it.max(ratio))) {
         Some(raised) => (

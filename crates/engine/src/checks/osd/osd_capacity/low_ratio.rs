@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::check::{Evidence, Finding, Remedy};
-use crate::cluster::osd::osds::fullest;
+use crate::cluster::osd::osds::{as_set, fullest};
 use crate::cure::commands::{ceph, patch_spec};
 use crate::facts::{Facts, Gap, optional};
 use crate::operation::CephChange;
@@ -69,8 +69,7 @@ pub(crate) fn explain(facts: &Facts<'_>, code: &str, finding: &Finding) -> Resul
 
 /// The ratios from the highest down, with their defaults for the implausible ones, as far as the others leave room.
 fn in_order(ratios: [(Option<f64>, f64); 3]) -> [f64; 3] {
-    // Ceph stores floats of 32 bits.
-    let kept = ratios.map(|(value, _)| value.filter(|it| *it >= IMPLAUSIBLE).map(|it| (it * 1e4).round() / 1e4));
+    let kept = ratios.map(|(value, _)| value.filter(|it| *it >= IMPLAUSIBLE).map(as_set));
     let mut higher = 1.0_f64;
     std::array::from_fn(|at| {
         let below = ((higher * 100.0).round() - 1.0) / 100.0;

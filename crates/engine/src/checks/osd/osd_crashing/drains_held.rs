@@ -1,6 +1,7 @@
 //! Drains that a dead OSD holds up: as long as one is down Rook lets no other node be emptied, also when no copy is missing.
 
 use crate::check::{Evidence, Finding, FixKind, ObjectRef, Remedy};
+use crate::checks::osd::osds_at;
 use crate::cluster::node::budgets::tight;
 use crate::cure::commands::ceph_call;
 use crate::cure::osd_removal::purge_in_ceph;
@@ -22,7 +23,7 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     if !facts.ceph_status().settled()?.is_ok_and(is_whole) {
         return Ok(finding);
     }
-    let osd = finding.at.iter().find_map(|place| place.as_daemon("osd")?.parse::<i64>().ok());
+    let osd = osds_at(&finding).first().copied();
     let (budgets, _) = tight(facts)?;
     let closed = |it: &&&DisruptionBudget| {
         it.metadata.name.starts_with("rook-ceph-osd-") && older(facts, it.metadata.creation_timestamp, time::ROLLOUT)

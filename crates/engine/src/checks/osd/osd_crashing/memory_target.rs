@@ -78,19 +78,7 @@ mod tests {
             let pod: Pod = serde_json::from_value(json!({"spec": {"containers": [container]}})).unwrap();
             let ended = json!({"name": "osd", "lastState": {"terminated": {"exitCode": code}}});
             let status: ContainerStatus = serde_json::from_value(ended).unwrap();
-            let row = PodRow {
-                ns: "r".into(),
-                name: "rook-ceph-osd-0-a-b".into(),
-                ready: (0, 1),
-                status: "CrashLoopBackOff".into(),
-                restarts: 3,
-                restarted: String::new(),
-                age: "1d".into(),
-                ip: String::new(),
-                node: "w1".into(),
-                placed: true,
-            };
-            assert_eq!(starved(&row, &pod, &status).is_some(), expected, "{limit} {code}");
+            assert_eq!(starved(&PodRow::default(), &pod, &status).is_some(), expected, "{limit} {code}");
         }
     }
 }

@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::lost_encryption::{OPENS, last_encrypted};
 use crate::action::Mutation;
 use crate::check::Finding;
+use crate::checks::osd::osds_at;
 use crate::cluster::ceph::health::FAILING_DISK;
 use crate::cluster::osd::{by_osd, deployment, env_of};
 use crate::cluster::rook::operator;
@@ -37,8 +38,7 @@ pub(crate) fn steps(facts: &Facts<'_>, id: i64, disk: Disk<'_>) -> Result<Vec<Co
 
 /// For a finding about a health code that names the disk of one OSD.
 pub(crate) fn of_failing_disk(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Command>, Gap> {
-    let osds = Vec::from_iter(finding.at.iter().filter_map(|it| it.as_daemon("osd")?.parse().ok()));
-    match (&osds[..], finding.detail.as_deref()) {
+    match (&osds_at(finding)[..], finding.detail.as_deref()) {
         ([id], Some(code)) if FAILING_DISK.contains(&code) => steps(facts, *id, Disk::Failing),
         _ => Ok(Vec::new()),
     }

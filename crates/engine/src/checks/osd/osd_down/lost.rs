@@ -18,17 +18,13 @@ pub(crate) struct Lost<'s> {
     pub pods: Option<OsdPods<'s>>,
     /// Its node; the CRUSH host of an OSD that lives elsewhere; empty if unknown.
     pub host: String,
-    is_in_progress: bool,
+    pub is_starting: bool,
 }
 
 impl Lost<'_> {
-    pub fn is_starting(&self) -> bool {
-        self.is_in_progress
-    }
-
     /// The process runs, and Ceph does not hear it.
     pub fn is_unheard(&self) -> bool {
-        self.ceph.is_some() && !self.is_starting() && self.pods.as_ref().is_some_and(OsdPods::is_well)
+        self.ceph.is_some() && !self.is_starting && self.pods.as_ref().is_some_and(OsdPods::is_well)
     }
 
     /// The states of its pods: `Pending, Terminating`.
@@ -65,7 +61,7 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
     }
     sight.find_hosts(facts)?;
     let starting = facts.each(&mut sight.lost, |facts, osd| is_osd_starting(facts, osd.id))?;
-    starting.seen.into_iter().for_each(|(osd, is_starting)| osd.is_in_progress = is_starting);
+    starting.seen.into_iter().for_each(|(osd, is_starting)| osd.is_starting = is_starting);
     Ok(sight)
 }
 
@@ -78,7 +74,7 @@ impl<'s> Sight<'s> {
         let lost = walk(&self.pods, deployed, self.tree).into_iter().filter(is_lost).map(
             |Osd { id, in_map, pods, .. }| {
                 let host = pods.as_ref().and_then(OsdPods::node).or_else(|| self.tree?.host_of(id)).unwrap_or_default();
-                Lost { id, ceph: in_map.filter(|it| it.is_down()), pods, host: host.to_owned(), is_in_progress: false }
+                Lost { id, ceph: in_map.filter(|it| it.is_down()), pods, host: host.to_owned(), is_starting: false }
             },
         );
         self.lost = lost.collect();

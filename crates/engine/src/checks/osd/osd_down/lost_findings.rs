@@ -6,6 +6,7 @@ use super::lost::{Lost, Sight};
 use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
 use crate::checks::osd::{meanwhile, restart_osds};
+use crate::cluster::names::list;
 use crate::cluster::osd::osds::names;
 use crate::facts::{Cluster, Facts, Gap};
 use crate::findings::scaled::ScaledToZero;
@@ -42,9 +43,9 @@ pub(crate) fn summary(sight: &Sight<'_>, osds: &[&Lost<'_>], host: &str) -> Text
     let host = if host.is_empty() { say!("an unknown host") } else { say!("{}", host) };
     let names = names(osds.iter().map(|osd| osd.id));
     let states: BTreeSet<&str> = osds.iter().flat_map(|osd| osd.states()).collect();
-    let states = states.into_iter().collect::<Vec<_>>().join(", ");
+    let states = list(states);
     let down = osds.iter().any(|osd| osd.ceph.is_some());
-    if osds.iter().all(|osd| osd.is_starting()) {
+    if osds.iter().all(|osd| osd.is_starting) {
         say!("{} starting on {} (pod {})", names, host, states)
     } else if osds.iter().any(|osd| osd.is_unheard()) {
         say!("Ceph has marked {} down, although the pod on {} is running", names, host)
@@ -77,7 +78,7 @@ pub(crate) fn evidence(cluster: &Cluster, sight: &Sight<'_>, osd: &Lost<'_>) -> 
 }
 
 pub(crate) fn remedy(cluster: &Cluster, osds: &[&Lost<'_>]) -> Remedy {
-    let Some(first) = osds.iter().find(|osd| !osd.is_starting()) else {
+    let Some(first) = osds.iter().find(|osd| !osd.is_starting) else {
         return Remedy::advice(say!("wait a few minutes; do not take down any other OSD in the meantime"));
     };
     if first.pods.is_none() && cluster.external {

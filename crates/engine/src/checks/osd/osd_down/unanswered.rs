@@ -109,22 +109,17 @@ fn unreached(
         let remedy = Remedy::proved(say!(
             "allow the network underlying {} to carry frames with the pods' own MAC addresses. For a virtual machine, allow promiscuous mode and forged transmits (vSphere) or MAC spoofing (Hyper-V), or disable port security (OpenStack); on a switch, check the port's VLAN and MAC address limit. Where that is not allowed, use ipvlan. If small packets get through, compare the MTU. Then restart these OSDs",
             nodes()
-        ));
-        let remedy = here
-            .iter()
-            .fold(remedy, |remedy, node| remedy.step(Command::reads(format!("ip -s link show{master}")).on(*node)));
-        let remedy = remedy.step(restart.when("when the frames pass"));
+        ))
+        .steps(here.iter().map(|node| Command::reads(format!("ip -s link show{master}")).on(*node)))
+        .step(restart.when("when the frames pass"));
         return Ok(finding.explained(summary, remedy).inferred().evidence(evidence));
     }
     let remedy = Remedy::proved(say!(
         "open ports 6800 to 7568 in the firewall on {} to allow OSD traffic (firewalld: the ceph service). If they are open, large packets are being dropped along the path: set the pod network's MTU to a size that every link supports. \"kubectl rookdoctor probe\" shows which of the two it is. Then restart these OSDs",
         nodes()
     ));
-    let remedy = here.iter().fold(remedy, |remedy, node| {
-        let open = Command::changes("firewall-cmd --add-service=ceph && firewall-cmd --permanent --add-service=ceph")
-            .on(*node);
-        remedy.step(open.when("if the node runs firewalld"))
-    });
+    let open = Command::changes("firewall-cmd --add-service=ceph && firewall-cmd --permanent --add-service=ceph");
+    let remedy = remedy.steps(here.iter().map(|node| open.clone().on(*node).when("if the node runs firewalld")));
     let remedy = remedy.step(restart.when("when the storage network works"));
     Ok(finding.explained(summary, remedy).inferred().evidence(evidence))
 }

@@ -1,6 +1,7 @@
 //! A full ratio that was raised to delete data, and not set back.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::cluster::osd::osds::as_set;
 use crate::cure::commands::ceph;
 use crate::facts::{Facts, Gap};
 use crate::operation::CephChange;
@@ -15,8 +16,7 @@ pub(crate) fn find(facts: &Facts<'_>) -> Result<Option<Finding>, Gap> {
     if cluster.external {
         return Ok(None);
     }
-    // Ceph stores floats of 32 bits.
-    let ratio = facts.osd_dump()?.full_ratio.map_or(DEFAULT, |it| (it * 1e4).round() / 1e4);
+    let ratio = facts.osd_dump()?.full_ratio.map_or(DEFAULT, as_set);
     if ratio <= DEFAULT {
         return Ok(None);
     }

@@ -3,6 +3,7 @@
 use crate::action::CephTask;
 use crate::check::{Evidence, Finding, Remedy};
 use crate::checks::osd::osd_prepare_failed::prepare_jobs::is_of;
+use crate::checks::osd::osds_at;
 use crate::cluster::osd::osds::names;
 use crate::cluster::osd::prepare_log::{CONTAINER, parse};
 use crate::cure::commands::ceph_task;
@@ -13,7 +14,7 @@ use crate::status::{Phase, reconcile};
 
 /// The finding about OSDs without a Deployment, with their purge if all are such ids.
 pub(crate) fn explain(facts: &Facts<'_>, mut finding: Finding) -> Result<Finding, Gap> {
-    let ids = Vec::from_iter(finding.at.iter().filter_map(|it| it.as_daemon("osd")?.parse::<i64>().ok()));
+    let ids = osds_at(&finding);
     if optional(are_unused(&facts.fresh(), &ids))? != Some(true) {
         return Ok(finding);
     }
@@ -51,8 +52,7 @@ fn are_unused(facts: &Facts<'_>, ids: &[i64]) -> Result<bool, Gap> {
 }
 
 fn has_no_trace(log: &Log, osds: &[&Osd]) -> bool {
-    let read = parse(log);
     log.first("discovering hardware").is_some()
         && osds.iter().all(|it| !it.uuid.is_empty() && log.last(&it.uuid).is_none())
-        && !read.devices.iter().any(|it| read.is_asked(it))
+        && parse(log).asked().next().is_none()
 }

@@ -1,12 +1,11 @@
 //! Prepare jobs that run and do nothing: a command that they wait for does not return.
 
-use std::collections::BTreeMap;
-
 use jiff::SignedDuration;
 
 use super::prepare_jobs::{job_of, once_more};
 use crate::check::{Finding, Place, Remedy};
 use crate::cluster::age::ago;
+use crate::cluster::names::grouped;
 use crate::cluster::osd::prepare_log::quote;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, LogLine, Unknown};
@@ -25,14 +24,10 @@ pub(crate) fn hanging(facts: &Facts<'_>, pods: &[PodRow], gaps: &mut Vec<Unknown
     let running = pods.iter().filter(|pod| pod.status == "Running" && !pod.has_started_within(PATIENCE));
     let logs = facts.each(running, |facts, pod| facts.log(&cluster.ns, &pod.name, "provision"))?;
     gaps.extend(logs.blind);
-    let stands = logs.seen.iter().filter_map(|(pod, log)| {
+    let groups = grouped(logs.seen.iter().filter_map(|(pod, log)| {
         let last = log.lines.last().filter(|line| older(facts, line.at, PATIENCE))?;
-        Some((*pod, last, last.text.split_once(STARTS)?.1.trim()))
-    });
-    let mut groups: BTreeMap<&str, Vec<(&PodRow, &LogLine)>> = BTreeMap::new();
-    for (pod, line, command) in stands {
-        groups.entry(command).or_default().push((pod, line));
-    }
+        Some((last.text.split_once(STARTS)?.1.trim(), (*pod, last)))
+    }));
     Ok(groups.iter().filter_map(|(command, group)| finding(facts, cluster, command, group)).collect())
 }
 

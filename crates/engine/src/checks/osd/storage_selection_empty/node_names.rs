@@ -4,18 +4,17 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use crate::action::Mutation;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::osd::osd_prepare_failed::prepare_jobs::is_of;
+use crate::cluster::names::list;
 use crate::cluster::osd::OsdPods;
 use crate::cluster::rook::operator::OPERATOR_CONFIG;
-use crate::cure::commands::{cluster_object, edit_cluster};
+use crate::cure::commands::{edit_cluster, json_patch_cluster};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Cluster, Fact, Facts, Gap, Select, Settled, Unknown, kinds};
 use crate::lang::listed;
 use crate::objects::kube::{ConfigMap, Node};
 use crate::objects::rook::Storage;
-use crate::operation::Edit;
 use crate::say;
 use crate::shell::Command;
 
@@ -91,8 +90,7 @@ pub(crate) fn finding(
     let severity = if no_osds && unknown.len() == storage.nodes.len() { Severity::Critical } else { Severity::Warning };
     let summary =
         say!("spec.storage.nodes lists hostnames that match no node: {}", listed(unknown.iter().map(|node| node.name)));
-    let meant = unknown.iter().filter_map(|node| Some(format!("{} -> {}", node.name, node.meant.as_ref()?)));
-    let meant = meant.collect::<Vec<_>>().join(", ");
+    let meant = list(unknown.iter().filter_map(|node| Some(format!("{} -> {}", node.name, node.meant.as_ref()?))));
     let label = if meant.is_empty() { HOSTNAME.to_owned() } else { format!("{HOSTNAME} ({meant})") };
     let remedy = say!("use the name from the node's {} label, or remove the nodes that are gone", label);
     let step = renamed(cluster, storage, unknown).unwrap_or_else(|| edit_cluster(cluster));
@@ -114,7 +112,7 @@ fn renamed(cluster: &Cluster, storage: &Storage, unknown: &[UnknownNode<'_>]) ->
         ]);
         names.push(meant);
     }
-    let step = Command::from(Mutation::Edit(cluster_object(cluster), Edit::JsonPatch(patch.into())));
+    let step = json_patch_cluster(cluster, patch.into());
     Some(step.when(format!("to use {}", names.join(", "))).named(format!("use-{}", names.join("-"))))
 }
 
