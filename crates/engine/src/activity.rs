@@ -13,8 +13,6 @@ mod repaired;
 mod retries;
 mod starting;
 
-use std::collections::BTreeSet;
-
 pub(crate) use daemons::of_crashes;
 pub(crate) use events::{is_mount_error_over, is_reconciled_since, last_edit_or_success, of_event};
 pub(crate) use onset::predates;
@@ -24,6 +22,7 @@ pub(crate) use retries::still_retried;
 use crate::check::{Activity, Answered, Check, Evidence, Finding, FixKind, Remedy, Severity, Source};
 pub(crate) use crate::cluster::rook::rollout::{Replaced, is_rolling, progressing};
 use crate::facts::{Facts, Gap, optional};
+use crate::reads::Reads;
 use crate::say;
 use crate::status::message;
 
@@ -36,15 +35,13 @@ pub fn run(check: &Check, facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     // The check does not own these reads, so they never count as missing data.
     let facts = facts.fresh();
-    let (mut judged, mut wanted) = (Vec::new(), BTreeSet::new());
-    for finding in findings {
-        match of_finding(&facts, check, &finding) {
-            Ok(activity) => judged.push(marked(finding, activity)),
-            Err(Gap::Wanted(more)) => wanted.extend(more),
-            Err(_) => judged.push(finding),
-        }
-    }
-    if wanted.is_empty() { Ok(Answered::Judged { findings: judged, blind: gaps }) } else { Err(Gap::Wanted(wanted)) }
+    let mut reads = Reads::default();
+    let judged = findings.into_iter().map(|finding| {
+        let activity = reads.take(of_finding(&facts, check, &finding)).unwrap_or(Activity::Current);
+        marked(finding, activity)
+    });
+    let findings = judged.collect();
+    reads.finish(Answered::Judged { findings, blind: gaps })
 }
 
 /// A finding is as current as its most current evidence.

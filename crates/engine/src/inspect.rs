@@ -31,19 +31,14 @@ pub fn node(facts: &Facts<'_>, node: &str, name: &str) -> Result<Vec<Value>, Gap
 
 /// `None` if this container cannot run it.
 fn inspection(name: &str, data_directory: &str, access: Access<'_>) -> Option<Inspection> {
-    let has_sys = access.is_privileged() && access.mount(|path| path == "/sys").is_some();
     match name {
         "disks" => Some(Inspection::Disks),
         "space" => Some(Inspection::Space(access.mount_within(data_directory)?.to_owned())),
         "links" => access.is_on_host_network().then_some(Inspection::Links),
         "listeners" => access.is_on_host_network().then_some(Inspection::Listeners),
-        "cni" => {
-            let (_, configuration) = access.mount(|path| path.ends_with("cni/net.d"))?;
-            let (_, binaries) = access.mount(|path| path.ends_with("/bin")).unwrap_or(("", "/opt/cni/bin"));
-            Some(Inspection::Cni { configuration: configuration.into(), binaries: binaries.into() })
-        }
-        "modules" => has_sys.then_some(Inspection::Modules),
-        "clients" => has_sys.then_some(Inspection::Clients),
+        "cni" => access.cni(),
+        "modules" => access.has_sys().then_some(Inspection::Modules),
+        "clients" => access.has_sys().then_some(Inspection::Clients),
         "kernel" => access.is_privileged().then_some(Inspection::Kernel),
         "clock" => Some(Inspection::Clock),
         _ => None,

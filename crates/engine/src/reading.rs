@@ -157,7 +157,7 @@ impl Analysis {
 
 /// Facts the search still needs. `ends` tracks the depth to which each finding was fully searched.
 pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) -> BTreeSet<Fact> {
-    let mut wants = BTreeSet::new();
+    let mut reads = Reads::default();
     for (at, depth) in open(findings).into_iter().filter(|(at, depth)| ends[*at] != Some(*depth)).collect::<Vec<_>>() {
         let (_, finding) = &findings[at];
         let read = search::search(facts, &findings[at], depth).and_then(|found| {
@@ -169,33 +169,27 @@ pub fn wants(facts: &Facts<'_>, findings: &[Found], ends: &mut [Option<Depth>]) 
             both(found.best().looked(facts, finding), actions::read(facts, &explained()))
         });
         match read {
-            Err(Gap::Wanted(wanted)) => wants.extend(wanted),
+            Err(Gap::Wanted(wanted)) => reads.wanted.extend(wanted),
             _ => ends[at] = Some(depth),
         }
     }
     if findings.iter().any(|(check, finding)| finding.severity > Severity::Info && !check.about_sight) {
-        let (changes, reads) = crate::changes::read(facts);
-        wants.extend(reads.wanted);
+        let (changes, of_changes) = crate::changes::read(facts);
+        reads.wanted.extend(of_changes.wanted);
         // A rollback is added to a remedy after the last read, and may start a reconcile.
-        if !changes.is_empty()
-            && let Err(Gap::Wanted(wanted)) = actions::operator_can_start(facts)
-        {
-            wants.extend(wanted);
+        if !changes.is_empty() {
+            reads.take(actions::operator_can_start(facts));
         }
     }
-    let mut reads = Reads::default();
     findings.iter().for_each(|(_, it)| _ = reads.take(errors::of_awaited(facts, it)));
     let counted = findings.iter().filter(|(check, it)| it.severity > Severity::Info && !check.about_sight);
     for (check, finding) in counted.take(AT_MOST) {
         needs::path(facts, &subjects(state(check, finding), finding), &mut reads);
     }
-    wants.extend(reads.wanted);
     for (_, finding) in findings.iter().filter(|(_, it)| it.severity > Severity::Info) {
-        if let Err(Gap::Wanted(wanted)) = actions::read(facts, &finding.remedy) {
-            wants.extend(wanted);
-        }
+        reads.take(actions::read(facts, &finding.remedy));
     }
-    wants
+    reads.wanted
 }
 
 /// The candidates of each finding, in the same order.

@@ -18,6 +18,7 @@ pub(crate) use buckets::refused_clients;
 pub(crate) use ceph::repeated_starts;
 pub(crate) use error::is_driver_error;
 use jiff::{SignedDuration, Timestamp};
+pub(crate) use pods::started_at;
 pub(crate) use resources::{READY, only_fails_over, reconcile};
 pub(crate) use volumes::{is_expanding, pvc_events};
 pub(crate) use waits::{Obstacle, PVC_PROTECTION};

@@ -20,6 +20,7 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
     let restarts = |_: &Subject, it: &Status| it.is_starting(facts, time::FIRST_RETRIES);
     let has_just_stopped =
         |_: &Subject, it: &Status| it.phase == Phase::InProgress && it.has_just_started(facts, time::POD_START);
+    let is_election = || Ok(has_ready_majority(facts)? && any(facts, &all(&["mon"]), &has_just_stopped)?);
     match (state, finding.detail.as_deref()) {
         // Ceph counts "stuck peering" from a PG's last report, so a new OSD makes idle PGs look stuck.
         (Data, _) => any(facts, &[Subject::Pgs], &in_progress),
@@ -32,9 +33,7 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
         _ if finding.remedy.basis == Basis::Tested => Ok(false),
         (Replicas, _) => any(facts, &[Subject::Pgs], &in_progress),
         // An election, while the others are Ready.
-        (Quorum | CephAnswers | MonHeard, _) if facts.ceph_status().is_err() => {
-            Ok(has_ready_majority(facts)? && any(facts, &all(&["mon"]), &has_just_stopped)?)
-        }
+        (Quorum | CephAnswers | MonHeard, _) if facts.ceph_status().is_err() => is_election(),
         (MonRuns, _) if !has_ready_majority(facts)? => Ok(false),
         (MonRuns | MonHeard | InQuorum | OsdRuns | Mgr, _) | (MonSpare, Some("missing")) => {
             any(facts, &own(is_daemon), &restarts)
@@ -47,7 +46,7 @@ pub(super) fn explains(facts: &Facts<'_>, state: State, finding: &Finding) -> Re
         // The I/O of mounted volumes pauses while a daemon is replaced.
         (Mounted, _) if finding.objects.first().is_some_and(|it| it.kind == kinds::NODE.kind) => {
             if facts.ceph_status().is_err() {
-                return Ok(has_ready_majority(facts)? && any(facts, &all(&["mon"]), &has_just_stopped)?);
+                return is_election();
             }
             any(facts, &[all(&["mon", "osd"]), own(|it| it.is(kinds::FILESYSTEM))].concat(), &has_just_stopped)
         }

@@ -1,7 +1,7 @@
 //! The findings by the state that they deny and by the things that they are about.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::parts::Thing;
 use super::{Lead, because};
@@ -10,6 +10,7 @@ use crate::check::outcome::{Outcome, Placed, Status};
 use crate::check::{Confidence, Evidence, ObjectRef, Severity, Source, named};
 use crate::checks::node::{daemon_unresponsive, pasted_error};
 use crate::cluster::kube::refusal::refusal;
+use crate::cluster::names::{grouped, has_name};
 use crate::facts::Facts;
 use crate::facts::kinds;
 use crate::lang::Text;
@@ -23,9 +24,9 @@ pub(super) struct Ground<'g> {
     facts: &'g Facts<'g>,
     pub findings: &'g [Placed],
     leads: &'g [Lead],
-    outcomes: HashMap<State, Vec<&'g Outcome>>,
-    by_state: HashMap<State, Vec<usize>>,
-    by_thing: HashMap<Thing, Vec<usize>>,
+    outcomes: BTreeMap<State, Vec<&'g Outcome>>,
+    by_state: BTreeMap<State, Vec<usize>>,
+    by_thing: BTreeMap<Thing, Vec<usize>>,
     /// What each finding needs; `None` if some of that is unknown.
     paths: Vec<OnceCell<Option<Vec<Subject>>>>,
     /// The accounts that lack a permission, by what each finding quotes.
@@ -34,26 +35,19 @@ pub(super) struct Ground<'g> {
 
 impl<'g> Ground<'g> {
     pub fn new(facts: &'g Facts<'g>, findings: &'g [Placed], outcomes: &'g [Outcome], leads: &'g [Lead]) -> Self {
+        let placed = || findings.iter().enumerate();
+        let things = placed().flat_map(|(at, it)| Thing::all_of(&it.finding).map(move |thing| (thing, at)));
         let mut ground = Self {
             facts,
             findings,
             leads,
             paths: findings.iter().map(|_| OnceCell::new()).collect(),
-            outcomes: HashMap::new(),
-            by_state: HashMap::new(),
-            by_thing: HashMap::new(),
+            outcomes: grouped(outcomes.iter().map(|it| (it.check.state, it))),
+            by_state: grouped(placed().map(|(at, it)| (it.state(), at))),
+            by_thing: grouped(things),
             accounts: Vec::new(),
         };
         ground.accounts = (0..findings.len()).map(|at| accounts(ground.evidence(at))).collect();
-        for outcome in outcomes {
-            ground.outcomes.entry(outcome.check.state).or_default().push(outcome);
-        }
-        for (at, placed) in findings.iter().enumerate() {
-            ground.by_state.entry(placed.state()).or_default().push(at);
-            for thing in Thing::all_of(&placed.finding) {
-                ground.by_thing.entry(thing).or_default().push(at);
-            }
-        }
         ground
     }
 
@@ -115,7 +109,7 @@ impl<'g> Ground<'g> {
         });
         let is_its = |subject: &Subject| match subject {
             Subject::Object { name, .. } | Subject::Pool(name) if first.kind == kinds::DEPLOYMENT.kind => {
-                *name != first.namespace && cause.finding.evidence.iter().any(|it| names(&it.excerpt, name))
+                *name != first.namespace && cause.finding.evidence.iter().any(|it| has_name(&it.excerpt, name, "-"))
             }
             _ => subject.to_object().is_some_and(|it| it.kind == first.kind && cause.finding.objects.contains(&it)),
         };
@@ -144,7 +138,9 @@ impl<'g> Ground<'g> {
         let ns = finding.objects.first().map_or("", |object| object.namespace.as_str());
         let missing = self.evidence(effect).flat_map(|evidence| named::objects(&evidence.excerpt, ns));
         let is_mentioned = |object: &&ObjectRef| match object.kind.as_str() {
-            "Deployment" | "DaemonSet" | "Job" => self.evidence(effect).any(|it| names(&it.excerpt, &object.name)),
+            "Deployment" | "DaemonSet" | "Job" => {
+                self.evidence(effect).any(|it| has_name(&it.excerpt, &object.name, "-"))
+            }
             "Pod" => {
                 let pod = Source::Object { kind: "Pod", ns: &object.namespace, name: &object.name };
                 self.leads
@@ -189,13 +185,6 @@ impl<'g> Ground<'g> {
 /// Accounts that the API server denied, according to a finding's evidence.
 fn accounts<'e>(evidence: impl Iterator<Item = &'e Evidence>) -> BTreeSet<(&'e str, &'e str)> {
     evidence.filter_map(|evidence| Some(refusal(&evidence.excerpt)?.who())).collect()
-}
-
-/// Whether a text has this name as a word of its own.
-fn names(text: &str, name: &str) -> bool {
-    let is_end = |c: Option<char>| c.is_none_or(|c| !c.is_ascii_alphanumeric() && c != '-');
-    let mut found = text.match_indices(name);
-    found.any(|(at, _)| is_end(text[..at].chars().next_back()) && is_end(text[at + name.len()..].chars().next()))
 }
 
 /// Where the findings meet a part of one.

@@ -68,19 +68,12 @@ fn change(cluster: &Cluster, it: &SettingChange, all: &[SettingChange]) -> Chang
         Rollback::Steps(_) if it.kind != SettingKind::User && field.old != old => Rollback::Manual,
         rollback => rollback,
     };
+    let values = it.old.as_deref().or(default(it)).zip(it.new.as_deref());
+    let subject = Subject::Setting(it.kind, clean(&it.name, VALUE_LENGTH));
     Change {
-        at: it.at,
-        by: Some(clean(&it.by, VALUE_LENGTH)),
-        record: Record::Ceph,
-        is_drastic: it
-            .old
-            .as_deref()
-            .or(default(it))
-            .zip(it.new.as_deref())
-            .is_some_and(|(old, new)| is_drastic(old, new)),
-        subject: Subject::Setting(it.kind, clean(&it.name, VALUE_LENGTH)),
-        fields: vec![field],
+        is_drastic: values.is_some_and(|(old, new)| is_drastic(old, new)),
         whole_rollback: Some(rollback),
+        ..Change::new(it.at, Some(&it.by), subject, Record::Ceph, vec![field])
     }
 }
 

@@ -10,6 +10,7 @@ use crate::action::{Mutation, Object};
 use crate::check::ObjectRef;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::cluster::rook::revisions::{Revision, last_update, reversible_update};
+use crate::cure::workloads::image::NOT_PULLED;
 use crate::facts::{Facts, Gap, Kind, kinds};
 use crate::hazard::{Hazard, is_daemon};
 use crate::objects::kube::{Meta, Pod};
@@ -83,15 +84,11 @@ fn is_versioned(workload: &str) -> bool {
 
 /// Only an image that every container which has it fails to pull is known not to have run.
 fn is_image_that_has_run(facts: &Facts<'_>, field: &Field) -> bool {
-    const NOT_PULLED: [&str; 4] = ["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"];
     if !field.path.ends_with(".image") {
         return false;
     }
     let pods = facts.at_hand::<Pod>();
-    let statuses =
-        pods.iter().flat_map(|it| it.status.init_container_statuses.iter().chain(&it.status.container_statuses));
-    let own: Vec<_> = statuses.filter(|it| field.values.new == it.image).collect();
-    let fails_to_pull =
-        own.iter().filter_map(|it| it.state.waiting.as_ref()).any(|it| NOT_PULLED.contains(&&*it.reason));
+    let own: Vec<_> = pods.iter().flat_map(|it| it.statuses()).filter(|it| field.values.new == it.image).collect();
+    let fails_to_pull = own.iter().any(|it| NOT_PULLED.contains(&it.waiting_reason()));
     !fails_to_pull || own.iter().any(|it| !it.image_id.is_empty())
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{ObjectRef, Place};
+use crate::cluster::names::grouped;
 use crate::facts::tables::PodRow;
 use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, MonPod, Settled, Unknown, Why, kinds};
 use crate::objects::ceph::{Mon as MapMon, MonStatus};
@@ -42,12 +43,8 @@ impl Mon<'_> {
 /// The monitors by id. Canaries (`a-canary`) are Rook's probes for a place and maintenance pods
 /// (`a-maintenance`) only sleep: neither is a monitor.
 pub fn mons<'s>(facts: &Facts<'s>) -> Result<Vec<Mon<'s>>, Gap> {
-    let mut pods: BTreeMap<&str, Vec<&PodRow>> = BTreeMap::new();
-    for row in facts.mon_pods()? {
-        if let Some(id) = row.daemon_id(PREFIX).filter(|id| !id.contains('-')) {
-            pods.entry(id).or_default().push(row);
-        }
-    }
+    let rows = facts.mon_pods()?.iter();
+    let pods = grouped(rows.filter_map(|row| Some((row.daemon_id(PREFIX).filter(|id| !id.contains('-'))?, row))));
     let mon = |(id, mut pods): (&'s str, Vec<&'s PodRow>)| {
         pods.sort_by_key(|pod| pod.is_replaced());
         let node = pods.iter().map(|pod| pod.node.as_str()).find(|node| !node.is_empty());
@@ -71,8 +68,8 @@ pub(crate) fn deployment(ns: &str, id: &str) -> ObjectRef {
 
 /// Rook's Deployments of monitors by id, without canaries and maintenance.
 pub(crate) fn by_id(deployments: &[Deployment]) -> BTreeMap<&str, &Deployment> {
-    let id = |it: &'_ Deployment| it.metadata.name.strip_prefix(PREFIX).is_some_and(|id| !id.contains('-'));
-    deployments.iter().filter(|it| id(it)).map(|it| (&it.metadata.name[PREFIX.len()..], it)).collect()
+    let named = deployments.iter().filter_map(|it| Some((it.metadata.name.strip_prefix(PREFIX)?, it)));
+    named.filter(|(id, _)| !id.contains('-')).collect()
 }
 
 /// The word of a monitor's command line behind this flag.

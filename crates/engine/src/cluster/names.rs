@@ -49,3 +49,10 @@ pub(crate) fn class_objects<'c>(classes: impl IntoIterator<Item = &'c StorageCla
     let names: BTreeSet<&str> = classes.into_iter().map(|class| class.metadata.name.as_str()).collect();
     names.into_iter().map(|name| ObjectRef::new(kinds::STORAGE_CLASS, "", name)).collect()
 }
+
+/// Whether a text has this name as a word of its own. Words consist of ASCII letters, digits and these `signs`.
+pub(crate) fn has_name(text: &str, name: &str, signs: &str) -> bool {
+    let is_part = |c: char| c.is_ascii_alphanumeric() || signs.contains(c);
+    text.match_indices(name)
+        .any(|(at, _)| !text[..at].ends_with(is_part) && !text[at + name.len()..].starts_with(is_part))
+}

@@ -7,7 +7,7 @@ use super::sandbox::{Failure, is_settled};
 use crate::action::{Mutation, Object};
 use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::cluster::kube::pods::{crashing, last_words, meant_for, status_evidence, unschedulable};
+use crate::cluster::kube::pods::{crashing, last_words, meant_for, scheduler_evidence, status_evidence, unschedulable};
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, Unknown};
 use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated};
@@ -69,11 +69,10 @@ fn unscheduled(severity: Severity, pod: &Pod, condition: &Condition) -> Finding 
         None => say!("pod {} cannot be scheduled", name),
     };
     let remedy = Remedy::open(say!("give the pod a node that meets the requirements in the quoted scheduler message"));
-    let evidence = Evidence::field(&object, "status.conditions[PodScheduled]", &condition.message);
     Finding::new(severity, object, summary, remedy)
         .at(node.map(Place::node))
         .since(condition.last_transition_time)
-        .evidence([evidence])
+        .evidence([scheduler_evidence(pod, condition)])
 }
 
 /// How a pod that is down fails.

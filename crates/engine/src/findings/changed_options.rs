@@ -1,12 +1,13 @@
 //! Changed options that cause Ceph's complaints. They are listed in `knowledge/ceph/options.yaml`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde_json::Value;
 
 use crate::action::{Mutation, Object};
 use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Proof, Remedy, Text};
+use crate::cluster::names::grouped;
 use crate::cluster::osd::osds::id_of;
 use crate::cure::commands::{ceph, json_patch_cluster};
 use crate::facts::tables::PodRow;
@@ -119,8 +120,7 @@ fn harmful<'s>(
     let daemon = daemon(&choice.option);
     // A setting for `osd.3` alone does not explain other daemons.
     let is_elsewhere = |set: &Setting| {
-        let is_osd = |place: &Place| matches!(place, Place::Daemon(name) if name.starts_with("osd."));
-        set.section.starts_with("osd.") && at.iter().any(is_osd) && !at.contains(&Place::Daemon(set.section.clone()))
+        set.section.starts_with("osd.") && names_osds(at) && !at.contains(&Place::Daemon(set.section.clone()))
     };
     let own: Vec<&Setting> = all.iter().filter(|set| set.name == choice.option && !is_elsewhere(set)).collect();
     let value_of = |daemon: &str| {
@@ -139,25 +139,28 @@ fn harmful<'s>(
         let of = set.section.split('.').next().unwrap_or_default();
         of == "global" || of == daemon || daemon != "osd"
     };
-    let mut harming = own.iter().copied().filter(|set| is_read(set) && !is_shadowed(set));
-    let mut harming = harming.by_ref().filter(|set| choice.harms(&set.value, limit));
+    let mut harming =
+        own.iter().copied().filter(|set| is_read(set) && !is_shadowed(set) && choice.harms(&set.value, limit));
     Some((harming.next()?, harming.collect(), None))
 }
 
 /// Whether an OSD that has the setting and the complaint is known to run without a memory request. A limit implies one.
 fn lacks_memory_request(facts: &Facts<'_>, set: &Setting, at: &BTreeSet<Place>) -> Result<bool, Gap> {
     let Ok(rows) = facts.osd_pods().settled()? else { return Ok(false) };
-    let names_osds = at.iter().any(|place| matches!(place, Place::Daemon(name) if name.starts_with("osd.")));
     let is_affected = |row: &&PodRow| {
         id_of(row).is_some_and(|id| {
             let has_setting = !set.section.starts_with("osd.") || set.section == format!("osd.{id}");
-            has_setting && (!names_osds || at.contains(&Place::daemon("osd", id)))
+            has_setting && (!names_osds(at) || at.contains(&Place::daemon("osd", id)))
         })
     };
     let pods = facts.each(rows.iter().filter(is_affected).take(SHOWN), |facts, row| facts.pod(&row.ns, &row.name))?;
     let mut containers = pods.seen.iter().filter_map(|(_, pod)| pod.container("osd"));
     Ok(containers
         .any(|osd| !osd.resources.requests.contains_key("memory") && !osd.resources.limits.contains_key("memory")))
+}
+
+fn names_osds(at: &BTreeSet<Place>) -> bool {
+    at.iter().any(|place| place.as_daemon("osd").is_some())
 }
 
 /// The main reader of an option.
@@ -244,10 +247,7 @@ fn who(set: &Setting) -> String {
 fn told(facts: &Facts<'_>, broken: impl Into<Summary>, found: &[Blamed<'_>], finding: Finding) -> Result<Finding, Gap> {
     let cluster = facts.cluster()?;
     let ns = &cluster.ns;
-    let mut by: BTreeMap<(bool, By), Vec<&Blamed<'_>>> = BTreeMap::new();
-    for one in found {
-        by.entry((one.other.is_some(), one.by)).or_default().push(one);
-    }
+    let by = grouped(found.iter().map(|one| ((one.other.is_some(), one.by), one)));
     let ways = by.iter().map(|((unlike, by), those)| {
         let options = listed(those.iter().map(|one| &one.choice.option));
         match (unlike, by) {
@@ -283,14 +283,12 @@ fn told(facts: &Facts<'_>, broken: impl Into<Summary>, found: &[Blamed<'_>], fin
     }
     let evidence = found.iter().flat_map(|one| one.all().take(SHOWN).map(|set| (one.by, set))).map(|(by, set)| {
         let line = format!("{} {} = {}", who(set), set.name, plain(&set.value));
-        let object = match by {
-            By::Ceph => return Evidence::ceph("config dump", line),
-            By::Cluster => return Evidence::field(&ObjectRef::cluster(cluster), "spec.cephConfig", line),
-            By::File => ObjectRef::new(kinds::CONFIG_MAP, ns, OVERRIDE),
-        };
-        Evidence::field(&object, "data.config", line)
+        match by {
+            By::Ceph => Evidence::ceph("config dump", line),
+            By::Cluster => Evidence::field(&ObjectRef::cluster(cluster), "spec.cephConfig", line),
+            By::File => Evidence::field(&ObjectRef::new(kinds::CONFIG_MAP, ns, OVERRIDE), "data.config", line),
+        }
     });
-    let evidence: Vec<Evidence> = evidence.collect();
     let beside = found
         .iter()
         .skip(1)

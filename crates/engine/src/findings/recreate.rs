@@ -1,10 +1,10 @@
 //! The commands by which a person recreates the pods that have a network.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Text};
+use crate::cluster::names::grouped;
 use crate::cluster::rook::daemons::daemon_of;
 use crate::cluster::rook::operator::restart;
 use crate::cure::commands::ceph_shell;
@@ -79,11 +79,10 @@ pub fn by_hand(cluster: &Cluster, rows: &[&PodRow], being_made: bool) -> Vec<Com
             commands.push(restart(&cluster.operator_ns));
         }
     }
-    let mut nodes: BTreeMap<&str, Vec<(i64, &str)>> = BTreeMap::new();
-    for row in rows {
-        let Some(id) = row.daemon_id("rook-ceph-osd-").and_then(|id| id.parse().ok()) else { continue };
-        nodes.entry(&row.node).or_default().push((id, &row.name));
-    }
+    let nodes = grouped(rows.iter().filter_map(|row| {
+        let id: i64 = row.daemon_id("rook-ceph-osd-")?.parse().ok()?;
+        Some((&row.node, (id, row.name.as_str())))
+    }));
     let more = nodes.len() > NODES_BY_HAND;
     for (node, mut osds) in nodes.into_iter().take(NODES_BY_HAND) {
         osds.sort_unstable();

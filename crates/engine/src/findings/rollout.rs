@@ -7,8 +7,9 @@ use serde_json::json;
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::cluster::kube::pods::readable_logs;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Log, Settled, both};
+use crate::facts::{Facts, Gap, Settled};
 use crate::lang::listed;
 use crate::objects::kube::{DaemonSet, Pod};
 use crate::operation::{Edit, Resource};
@@ -109,10 +110,7 @@ impl Rollout {
 
 /// Whether a container left not one line in its logs; not where they cannot be read.
 pub(crate) fn is_silent(facts: &Facts<'_>, pod: &Pod, container: &str) -> Result<bool, Gap> {
-    let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
-    let now = facts.log(ns, name, container).settled();
-    let (now, before) = both(now, facts.previous_log(ns, name, container).settled())?;
-    let logs: Vec<&Log> = [now, before].into_iter().filter_map(Result::ok).collect();
+    let logs = readable_logs(facts, pod, container)?;
     Ok(!logs.is_empty() && logs.iter().all(|log| log.lines.is_empty()))
 }
 

@@ -178,7 +178,7 @@ pub(crate) fn is_settled(daemon: &Pod, now: Timestamp) -> bool {
 /// Sandbox failures of the last minutes, by node and innermost error. An event is old news once the pod has
 /// its sandbox, so a few pods of each group are opened.
 pub(crate) fn failures<'s>(facts: &Facts<'s>) -> Result<Failures<'s>, Gap> {
-    let groups = group(facts.sandbox_events()?, facts.now());
+    let mut groups = group(facts.sandbox_events()?, facts.now());
     // The first pod of every group comes before the second of any, as only so many are opened.
     let suspects: Vec<(usize, &Event)> = (0..3)
         .flat_map(|nth| groups.iter().enumerate().filter_map(move |(at, group)| Some((at, *group.events.get(nth)?))))
@@ -191,13 +191,11 @@ pub(crate) fn failures<'s>(facts: &Facts<'s>) -> Result<Failures<'s>, Gap> {
         };
         Ok((!status::is_in_progress(facts, &Subject::of::<Pod>(&pod.metadata))?).then_some(pod))
     })?;
-    let stuck = |at: usize| -> Vec<&Pod> {
-        let of_it = opened.seen.iter().filter(|((of, _), _)| *of == at);
-        of_it.filter_map(|(_, pod)| *pod).collect()
-    };
-    let stuck: Vec<Vec<&Pod>> = (0..groups.len()).map(stuck).collect();
-    let groups = groups.into_iter().zip(stuck).map(|(group, pods)| Failure { pods, ..group });
-    Ok(Failures { groups: groups.filter(|group| !group.pods.is_empty()).collect(), blind: opened.blind })
+    for ((at, _), pod) in opened.seen {
+        groups[at].pods.extend(pod);
+    }
+    groups.retain(|group| !group.pods.is_empty());
+    Ok(Failures { groups, blind: opened.blind })
 }
 
 /// A newer pod with the same name (from a StatefulSet) is a different pod. A failure that a retry fixes does not count.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::action::Mutation;
 use crate::check::Basis;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::cluster::kube::pods::{crashing, daemon_place, status_evidence};
+use crate::cluster::kube::pods::{crashing, daemon_place, is_lost, status_evidence};
 use crate::cluster::rook::daemons::daemon_of;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Unknown, kinds, optional};
@@ -35,15 +35,13 @@ pub(crate) fn serving<'s>(
     service: impl Fn(&'s PodRow) -> Option<&'s str>,
 ) -> Result<Services<'s>, Gap> {
     let nodes = facts.nodes()?;
-    // The row of a pod on a lost node still says Running.
-    let is_lost = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && !node.is_ready());
     let mut services: BTreeMap<&str, Serving<'s>> = BTreeMap::new();
     let mut suspects = Vec::new();
     for row in rows.iter().filter(|row| !row.is_done() && !row.is_replaced()) {
         let Some(name) = service(row) else { continue };
         let of_it = services.entry(name).or_default();
         of_it.pods += 1;
-        if row.is_well() && !is_lost(row) {
+        if row.is_well() && !is_lost(nodes, &row.node) {
             of_it.well += 1;
         } else {
             suspects.push((name, row));
@@ -121,18 +119,7 @@ mod tests {
             ("rook-ceph-fs-mirror-z694sd9zxt-fsmcg", "rook-ceph-fs-mirror-", None),
             ("rook-ceph-tools-bv2bwq8bdh-sm42n", "rook-ceph-rgw-", None),
         ] {
-            let row = PodRow {
-                ns: "rook-ceph".into(),
-                name: pod.into(),
-                ready: (1, 1),
-                status: "Running".into(),
-                restarts: 0,
-                restarted: String::new(),
-                age: "2d".into(),
-                ip: String::new(),
-                node: "w1".into(),
-                placed: true,
-            };
+            let row = PodRow { name: pod.into(), ..PodRow::default() };
             assert_eq!(lettered(&row, prefix), service, "{pod}");
         }
     }

@@ -205,19 +205,14 @@ mod tests {
         let osd: OsdMetadata =
             serde_json::from_value(json!({"id": 3, "hostname": "w1.example.org", "bluestore_bdev_devices": "sdb"}))
                 .unwrap();
-        let pod = PodRow {
-            ns: String::new(),
+        let pods = [PodRow {
             name: "rook-ceph-osd-3-5d8f7c9b4-x2x7k".into(),
             ready: (2, 2),
             status: "Running".into(),
-            restarts: 0,
-            restarted: String::new(),
-            age: "2d".into(),
-            ip: "10.42.0.7".into(),
             node: "w1".into(),
             placed: true,
-        };
-        let pods = [pod];
+            ..PodRow::default()
+        }];
         let map: ConfigMap = serde_json::from_value(json!({
             "metadata": {"labels": {"rook.io/node": "w1"}},
             "data": {"devices": r#"[{"name":"sdb","empty":false,"filesystem":"ceph_bluestore"}]"#}

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use super::{Listing, Overview};
 use crate::checks::opr::reconcile_stalled;
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
+use crate::cluster::mon::wanted_count;
 use crate::cluster::osd::osd_of_deployment;
 use crate::cluster::rook::operator::{operator, rook_version};
 use crate::facts::tables::{DeploymentRow, PodRow};
@@ -77,21 +78,13 @@ type Known<T> = Result<T, Unknown>;
 
 impl Item {
     fn new(what: Text, expected: Known<Option<usize>>, present: Known<usize>) -> Self {
-        match (expected, present) {
-            (Ok(expected), Ok(present)) => {
-                let state = match expected {
-                    Some(expected) if present < expected => State::Missing,
-                    Some(expected) if present > expected => State::Surplus,
-                    _ => State::Present,
-                };
-                Self { what, expected, present: Some(present), state }
-            }
-            (Err(unknown), Ok(present)) => {
-                Self { what, expected: None, present: Some(present), state: State::Unknown(unknown) }
-            }
-            (Ok(expected), Err(unknown)) => Self { what, expected, present: None, state: State::Unknown(unknown) },
-            (Err(unknown), Err(_)) => Self { what, expected: None, present: None, state: State::Unknown(unknown) },
-        }
+        let state = match (&expected, &present) {
+            (Err(unknown), _) | (_, Err(unknown)) => State::Unknown(unknown.clone()),
+            (Ok(Some(expected)), Ok(present)) if present < expected => State::Missing,
+            (Ok(Some(expected)), Ok(present)) if present > expected => State::Surplus,
+            _ => State::Present,
+        };
+        Self { what, expected: expected.ok().flatten(), present: present.ok(), state }
     }
 }
 
@@ -168,12 +161,11 @@ fn on_host(facts: &Facts<'_>) -> Result<Known<bool>, Gap> {
     if facts.ceph_cluster()?.spec.network.is_host() {
         return Ok(Ok(true));
     }
-    let (mons, nodes) = match both(facts.mon_pods(), facts.nodes()).settled()? {
-        Ok(tables) => tables,
-        Err(unknown) => return Ok(Err(unknown)),
-    };
-    let address = |name: &str| nodes.iter().find(|node| node.name == name).map(|node| node.address.as_str());
-    Ok(Ok(mons.iter().any(|mon| !mon.ip.is_empty() && address(&mon.node) == Some(mon.ip.as_str()))))
+    let tables = both(facts.mon_pods(), facts.nodes()).settled()?;
+    Ok(tables.map(|(mons, nodes)| {
+        let address = |name: &str| nodes.iter().find(|node| node.name == name).map(|node| node.address.as_str());
+        mons.iter().any(|mon| !mon.ip.is_empty() && address(&mon.node) == Some(mon.ip.as_str()))
+    }))
 }
 
 /// Since Rook 1.19 an active MDS gets a standby only with `activeStandby`.
@@ -183,10 +175,8 @@ fn expected_mds(spec: &MetadataServer, rook: Option<Version>) -> Option<usize> {
 }
 
 fn daemons(cluster: &CephCluster, rook: Option<Version>, sight: &Sight<'_>) -> Vec<Item> {
-    let spec = &cluster.spec;
     // Rook's defaults where nothing is set.
-    let mons = if spec.mon.count == 0 { 3 } else { spec.mon.count };
-    let mgrs = spec.mgr.count.max(1);
+    let (mons, mgrs) = (wanted_count(cluster), cluster.spec.mgr.count.max(1));
     let mut items = vec![
         Item::new(say!("monitors"), Ok(Some(mons)), count(sight, |name| is_daemon(name, "rook-ceph-mon-"))),
         Item::new(say!("managers"), Ok(Some(mgrs)), count(sight, |name| is_daemon(name, "rook-ceph-mgr-"))),
@@ -258,15 +248,12 @@ fn has(services: &[Service], name: &str) -> bool {
 }
 
 fn services(cluster: &CephCluster, sight: &Sight<'_>) -> Vec<Item> {
-    let there = |name: &str| sight.services.clone().map(|all| usize::from(has(all, name)));
-    let mut items = vec![Item::new(say!("Service {}", "rook-ceph-mgr"), Ok(Some(1)), there("rook-ceph-mgr"))];
-    if cluster.spec.dashboard.enabled {
-        items.push(Item::new(
-            say!("Service {}", "rook-ceph-mgr-dashboard"),
-            Ok(Some(1)),
-            there("rook-ceph-mgr-dashboard"),
-        ));
-    }
+    let service = |name: &str| {
+        let present = sight.services.clone().map(|all| usize::from(has(all, name)));
+        Item::new(say!("Service {}", name), Ok(Some(1)), present)
+    };
+    let mut items = vec![service("rook-ceph-mgr")];
+    items.extend(cluster.spec.dashboard.enabled.then(|| service("rook-ceph-mgr-dashboard")));
     if !matches!(sight.on_host, Ok(true)) {
         let mons = count(sight, |name| is_daemon(name, "rook-ceph-mon-"));
         let expected = sight.on_host.clone().and(mons).map(Some);
@@ -275,8 +262,7 @@ fn services(cluster: &CephCluster, sight: &Sight<'_>) -> Vec<Item> {
         items.push(Item::new(say!("monitor Services"), expected, present));
     }
     for store in sight.stores.iter().copied().flatten().filter(|store| gateways(store) > 0) {
-        let name = format!("rook-ceph-rgw-{}", store.metadata.name);
-        items.push(Item::new(say!("Service {}", name), Ok(Some(1)), there(&name)));
+        items.push(service(&format!("rook-ceph-rgw-{}", store.metadata.name)));
     }
     items
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{Listing, Overview};
 use crate::checks::csi::host_port_conflict;
 use crate::checks::csi::host_port_conflict::ports::{Listener, map};
-use crate::facts::{Facts, Gap, Row, Settled, both, kinds};
+use crate::facts::{Facts, Gap, Row, Settled, both, kinds, known};
 use crate::objects::kube::{Container, Deployment};
 use crate::say;
 
@@ -24,10 +24,7 @@ const SHOWN: usize = 4;
 fn run(facts: &Facts<'_>) -> Result<Listing, Gap> {
     let ((listeners, mut gaps), exporters) = both(map(facts), exporters(facts).settled())?;
     let mut rows: Vec<Vec<String>> = listeners.iter().map(row).collect();
-    match exporters {
-        Ok(exporters) => rows.extend(exporters),
-        Err(unknown) => gaps.push(unknown),
-    }
+    rows.extend(known(exporters, &mut gaps).unwrap_or_default());
     let told = |row: Vec<String>| row.iter().map(|cell| say!("{}", cell)).collect();
     Ok(Listing { rows: rows.into_iter().map(told).collect(), blind: gaps })
 }

@@ -134,11 +134,10 @@ impl Candidate {
     /// The values for the placeholders of its sentences.
     pub(super) fn words(&self, facts: &Facts<'_>, finding: &Finding) -> Words {
         let Some(evidence) = self.evidence.first() else { return names::around(facts, finding) };
-        let mut words = names::meant(facts, finding, evidence);
-        if let Cause::Message { meaning, .. } = &self.cause {
-            names::overrule(&mut words, &meaning.words);
+        match &self.cause {
+            Cause::Message { meaning, .. } => names::of_meaning(facts, finding, evidence, meaning),
+            _ => names::meant(facts, finding, evidence),
         }
-        words
     }
 
     /// The current values of what its remedy is about.

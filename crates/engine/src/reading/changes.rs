@@ -14,6 +14,7 @@ use super::trust::is_from_application;
 use crate::actions::obstacle;
 use crate::changes::{Change, FIELDS, Field, Record, Rollback, Subject};
 use crate::check::{Confidence, Finding, Reason, RecentChange};
+use crate::cluster::names::has_name;
 use crate::facts::{Facts, kinds};
 use crate::shell::Command;
 use crate::state::State;
@@ -177,7 +178,5 @@ fn write((link, change): &(Link, Change), rollback: &Rollback, has_cause: bool, 
 }
 
 pub(super) fn has_word(text: &str, word: &str) -> bool {
-    let is_end = |c: Option<char>| c.is_none_or(|c| !c.is_ascii_alphanumeric() && c != '-' && c != '_');
-    text.match_indices(word)
-        .any(|(at, _)| is_end(text[..at].chars().next_back()) && is_end(text[at + word.len()..].chars().next()))
+    has_name(text, word, "-_")
 }

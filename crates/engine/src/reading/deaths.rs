@@ -70,18 +70,16 @@ const BEGINS: &[&str] = &["Caught signal (", "FAILED ceph_assert", "panic: ", "O
 
 /// The first crash logged with the program's functions.
 fn first(observations: &[Observation]) -> Option<Death> {
-    let at =
-        observations.iter().position(|it| it.is_of_log() && BEGINS.iter().any(|begin| said(it).contains(begin)))?;
+    let at = observations
+        .iter()
+        .position(|it| it.is_of_log() && BEGINS.iter().any(|begin| it.evidence.excerpt.contains(begin)))?;
     let log = observations[at].evidence.source();
     let after = observations[at..].iter().take_while(|observation| observation.evidence.source() == log);
-    let frames: Vec<(&Observation, String)> = after.filter_map(|it| Some((it, function(said(it))?))).collect();
+    let frames: Vec<(&Observation, String)> =
+        after.filter_map(|it| Some((it, function(&it.evidence.excerpt)?))).collect();
     let (innermost, _) = frames.first()?;
     let evidence = innermost.evidence.clone();
     Some(Death { evidence, functions: frames.into_iter().map(|(_, name)| name).collect() })
-}
-
-fn said(observation: &Observation) -> &str {
-    &observation.evidence.excerpt
 }
 
 /// The function of the program itself that a line of a trace names: ` 4: (HybridAllocator::_add_to_tree(…)+0x53c) […]` of

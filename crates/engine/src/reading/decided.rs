@@ -35,8 +35,7 @@ pub(super) fn test(
     if message.conditions.is_empty() && message.refuted_by.is_empty() {
         return Ok(Verdict::Holds);
     }
-    let mut words = names::meant(facts, finding, evidence);
-    names::overrule(&mut words, &meaning.words);
+    let mut words = names::of_meaning(facts, finding, evidence, meaning);
     let read = |condition: &Condition, words: &Words| {
         let read = optional(subject(facts, finding, evidence, &condition.subject, words));
         read.map(|it| it.flatten().filter(|(_, whole)| !is_withheld(condition, whole)))

@@ -7,7 +7,7 @@ use crate::cluster::rook::daemons::daemon_of_pod;
 use crate::cure::known::named_by;
 use crate::facts::Facts;
 use crate::facts::kinds;
-use crate::knowledge::Words;
+use crate::knowledge::{Meaning, Words};
 use crate::objects::kube::Pod;
 use crate::objects::multus::wanted_networks;
 
@@ -54,8 +54,15 @@ pub(super) fn meant(facts: &Facts<'_>, finding: &Finding, said: &Evidence) -> Wo
     words
 }
 
+/// The same, with the values in a known message.
+pub(super) fn of_meaning(facts: &Facts<'_>, finding: &Finding, said: &Evidence, meaning: &Meaning) -> Words {
+    let mut words = meant(facts, finding, said);
+    overrule(&mut words, &meaning.words);
+    words
+}
+
 /// Values from a message take precedence. If it names another PVC or network, the current one's namespace does not apply.
-pub(super) fn overrule(words: &mut Words, said: &Words) {
+fn overrule(words: &mut Words, said: &Words) {
     for word in ["claim", "nad"] {
         if said.get(word).is_some_and(|name| words.get(word) != Some(name)) {
             words.remove(&format!("{word}_ns"));

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use jiff::{SignedDuration, Timestamp};
 
 use super::candidate::Proximity;
-use super::observations::{Observation, PODS, gather, labels, lately, of_controller};
-use crate::check::{Evidence, Finding, Place};
+use super::observations::{Observation, PODS, gather, labels, lately, logged, of_controller};
+use crate::check::{Finding, Place};
 use crate::cluster::log_levels::is_fault;
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
@@ -56,14 +56,10 @@ pub(super) fn of_named_logs(
         let near = rows.iter().filter(|row| !row.is_replaced() && node.is_none_or(|node| row.node == node));
         gather(near.map(|row| {
             let log = facts.log(ns, &row.name, &container.name)?;
-            let said = said(lately(log), ns, &row.name, &container.name);
+            let said = logged(lately(log), ns, &row.name, &container.name);
             Ok(said.into_iter().map(|observation| observation.at(Proximity::Referenced)).collect())
         }))
     }))
-}
-
-fn said<'l>(lines: impl Iterator<Item = &'l LogLine>, ns: &str, pod: &str, container: &str) -> Vec<Observation> {
-    lines.map(|line| Observation::of(&Evidence::log(ns, pod, container, line))).collect()
 }
 
 /// The program whose log a message sends to: `see x-y logs`, `check the x-y pod log`, `see the logs of x-y`.
@@ -73,8 +69,8 @@ fn named_log(message: &str) -> Option<&str> {
     let trimmed = |word| str::trim_matches(word, |c: char| !c.is_ascii_alphanumeric());
     let words: Vec<&str> = message.split_whitespace().map(trimmed).collect();
     let is_between = |word: &&&str| BETWEEN.contains(*word);
-    let logs = words.iter().enumerate().filter(|(_, word)| ["log", "logs"].contains(*word));
-    let mut named = logs.filter_map(|(at, _)| {
+    let mut logs = words.iter().enumerate().filter(|(_, word)| ["log", "logs"].contains(*word));
+    logs.find_map(|(at, _)| {
         let (before, after) = (&words[..at], words.get(at + 1..).unwrap_or_default());
         let is_after = after.first().is_some_and(|word| ["of", "from", "for"].contains(word));
         let name = if is_after {
@@ -85,8 +81,7 @@ fn named_log(message: &str) -> Option<&str> {
         let name = name.copied().filter(|name| is_name(name))?;
         let sends = before.iter().rev().filter(|word| **word != name && !is_between(word)).take(1);
         sends.last().filter(|word| SENDS.contains(&word.to_lowercase().as_str())).map(|_| name)
-    });
-    named.next()
+    })
 }
 
 /// Program names have a hyphen; ordinary words usually do not.
@@ -105,7 +100,7 @@ fn of_volumes(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Observation>, 
     let of_operator = operator_log(facts).and_then(|found| {
         let Some((pod, log)) = found else { return Ok(Vec::new()) };
         let faults = lately(log).filter(|line| is_fault(&line.text) && names_one(&line.text));
-        Ok(said(faults, &facts.cluster()?.operator_ns, &pod.name, OPERATOR))
+        Ok(logged(faults, &facts.cluster()?.operator_ns, &pod.name, OPERATOR))
     });
     let drivers = finding.objects.iter().filter(|object| object.kind == "CSIDriver").take(1);
     let of_drivers = drivers.map(|driver| {
@@ -130,36 +125,31 @@ fn volumes(text: &str) -> impl Iterator<Item = &str> {
 
 /// Recent logs of daemons with waiting requests, and of etcd if it writes to the same slow disk as monitors.
 fn of_daemons(facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Observation>, Gap> {
-    let daemons = finding.at.iter().filter_map(|place| match place {
-        Place::Daemon(name) => name.split_once('.'),
-        _ => None,
-    });
-    let (mons, osds): (Vec<_>, Vec<_>) = daemons.partition(|(kind, _)| *kind == "mon");
-    let osds = osds.into_iter().filter(|(kind, _)| *kind == "osd").take(PODS);
-    let of_osds = osds.map(|(_, id)| {
+    let ids = |kind| finding.at.iter().filter_map(move |place| place.as_daemon(kind));
+    let of_osds = ids("osd").take(PODS).map(|id| {
         let row = facts.osd_pods()?.iter().find(|row| row.is_of_deployment(&format!("rook-ceph-osd-{id}")));
         let Some(row) = row else { return Ok(Vec::new()) };
-        Ok(said(lately(facts.log(&row.ns, &row.name, "osd")?), &row.ns, &row.name, "osd"))
+        Ok(logged(lately(facts.log(&row.ns, &row.name, "osd")?), &row.ns, &row.name, "osd"))
     });
-    gather(of_osds.chain([of_monitors(facts, &mons)]))
+    gather(of_osds.chain([of_monitors(facts, &Vec::from_iter(ids("mon")))]))
 }
 
-fn of_monitors(facts: &Facts<'_>, mons: &[(&str, &str)]) -> Result<Vec<Observation>, Gap> {
+fn of_monitors(facts: &Facts<'_>, mons: &[&str]) -> Result<Vec<Observation>, Gap> {
     if mons.is_empty() {
         return Ok(Vec::new());
     }
-    let is_named = |row: &&PodRow| mons.iter().any(|(_, id)| row.is_of_deployment(&format!("rook-ceph-mon-{id}")));
+    let is_named = |row: &&PodRow| mons.iter().any(|id| row.is_of_deployment(&format!("rook-ceph-mon-{id}")));
     let rows: Vec<&PodRow> = facts.mon_pods()?.iter().filter(is_named).take(PODS).collect();
     let etcd = facts.pods_where("kube-system", "component=etcd")?;
     let logs = facts.each(rows.iter().copied(), |facts, row| facts.log(&row.ns, &row.name, "mon"))?;
     let etcds = facts.each(etcd.iter(), |facts, row| facts.log("kube-system", &row.name, "etcd"))?;
     let elections: Vec<Timestamp> = logs.seen.iter().flat_map(|(_, log)| elections(log)).collect();
-    let of_mons = logs.seen.iter().flat_map(|(row, log)| said(lately(log), &row.ns, &row.name, "mon"));
+    let of_mons = logs.seen.iter().flat_map(|(row, log)| logged(lately(log), &row.ns, &row.name, "mon"));
     let of_etcd = etcds.seen.iter().flat_map(|(row, log)| {
         let slow: Vec<&LogLine> = log.lines.iter().filter(|line| line.text.contains("slow disk")).collect();
         let is_near = rows.iter().any(|mon| !mon.node.is_empty() && mon.node == row.node);
         let newest = slow.last().copied().filter(|_| is_near || go_together(&elections, &slow));
-        said(newest.into_iter(), "kube-system", &row.name, "etcd")
+        logged(newest, "kube-system", &row.name, "etcd")
     });
     Ok(of_etcd.chain(of_mons).collect())
 }
@@ -188,7 +178,7 @@ fn of_trash(facts: &Facts<'_>) -> Result<Vec<Observation>, Gap> {
     let rows = facts.mgr_pods()?.iter().filter(|row| !row.is_replaced()).take(PODS);
     gather(rows.map(|row| {
         let is_reported = |line: &&LogLine| line.text.contains("[rbd_support ERROR") && line.text.contains("trash");
-        Ok(said(lately(facts.log(&row.ns, &row.name, "mgr")?).filter(is_reported), &row.ns, &row.name, "mgr"))
+        Ok(logged(lately(facts.log(&row.ns, &row.name, "mgr")?).filter(is_reported), &row.ns, &row.name, "mgr"))
     }))
 }
 

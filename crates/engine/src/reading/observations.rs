@@ -1,7 +1,5 @@
 //! Messages about an object: from its status, events, its own log, and the log of the component it is waiting for.
 
-use std::collections::BTreeSet;
-
 use jiff::SignedDuration;
 
 use super::candidate::Proximity;
@@ -10,15 +8,17 @@ use crate::activity::{OperatorLog, last_edit_or_success, of_event, still_retried
 use crate::check::{Activity, Check, Evidence, Finding, ObjectRef};
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::csi::events::is_of;
-use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::kube::pods::{scheduler_evidence, unschedulable};
 use crate::cluster::kube::refusal::refusal;
 use crate::cluster::log_levels::{is_fault, is_routine};
+use crate::cluster::names::has_name;
 use crate::cluster::osd::prepare_error;
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Log, LogLine, Select, Settled, both};
 use crate::objects::kube::{Claim, ContainerStatus, DaemonSet, Deployment, Event, Pod, condition};
 use crate::products::ceph_csi::MANAGER;
+use crate::reads::Reads;
 use crate::time;
 
 /// A message, and where it was found.
@@ -144,15 +144,9 @@ pub(super) fn about_object(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<
 
 /// Everything that could be read; what could not be says nothing. Wants are collected, so that all is read at once.
 pub(super) fn gather(parts: impl IntoIterator<Item = Result<Vec<Observation>, Gap>>) -> Result<Vec<Observation>, Gap> {
-    let (mut said, mut wanted) = (Vec::new(), BTreeSet::new());
-    for part in parts {
-        match part {
-            Ok(more) => said.extend(more),
-            Err(Gap::Wanted(more)) => wanted.extend(more),
-            Err(_) => {}
-        }
-    }
-    if wanted.is_empty() { Ok(said) } else { Err(Gap::Wanted(wanted)) }
+    let mut reads = Reads::default();
+    let said = parts.into_iter().filter_map(|part| reads.take(part)).flatten().collect();
+    reads.finish(said)
 }
 
 pub(super) fn labels(labels: &std::collections::BTreeMap<String, String>) -> String {
@@ -170,8 +164,7 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Obse
     let pod = facts.pod(ns, name)?;
     let object = ObjectRef::of::<Pod>(&pod.metadata);
     // Conditions outlive the Events.
-    let unplaced =
-        unschedulable(pod).map(|it| Evidence::field(&object, "status.conditions[PodScheduled]", &it.message));
+    let unplaced = unschedulable(pod).map(|it| scheduler_evidence(pod, it));
     let mut said = Vec::from_iter(unplaced.iter().map(Observation::of));
     for status in pod.statuses() {
         let field = format!("container {}", status.name);
@@ -204,13 +197,15 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Obse
     let refused = pod.statuses().filter(waits).map(|status| {
         let is_error = |text: &str| refusal(text).is_some() || (is_fault(text) && has_had_time(facts, pod));
         let refused = lately(facts.log(ns, name, &status.name)?).filter(|line| is_error(&line.text));
-        Ok(refused.map(|line| Observation::of(&Evidence::log(ns, name, &status.name, line))).collect())
+        Ok(logged(refused, ns, name, &status.name))
     });
     let is_waiting = pod.status.container_statuses.iter().any(|status| waits(&status)) && has_had_time(facts, pod);
-    let steps = pod.status.init_container_statuses.iter().filter(|_| is_waiting).map(|status| {
-        let log = facts.log(ns, name, &status.name)?;
-        Ok(log.lines.iter().map(|line| Observation::of(&Evidence::log(ns, name, &status.name, line))).collect())
-    });
+    let steps = pod
+        .status
+        .init_container_statuses
+        .iter()
+        .filter(|_| is_waiting)
+        .map(|status| Ok(logged(&facts.log(ns, name, &status.name)?.lines, ns, name, &status.name)));
     let hanging = pod
         .status
         .init_container_statuses
@@ -224,7 +219,7 @@ pub(super) fn of_pod(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Vec<Obse
 
 /// Whether a pod has had time to get ready.
 fn has_had_time(facts: &Facts<'_>, pod: &Pod) -> bool {
-    pod.unready_since().is_some_and(|since| facts.now().duration_since(since) >= time::RECOVERY)
+    time::older(facts, pod.unready_since(), time::RECOVERY)
 }
 
 /// Whether it does not serve for having ended, or does so between two ends.
@@ -246,6 +241,15 @@ pub(super) fn is_an_application(facts: &Facts<'_>, pod: &Pod) -> bool {
 
 fn said_by(container: &str, object: &ObjectRef, field: &str, words: String) -> Observation {
     Observation { container: Some(container.to_owned()), ..Observation::of(&Evidence::field(object, field, words)) }
+}
+
+pub(super) fn logged<'l>(
+    lines: impl IntoIterator<Item = &'l LogLine>,
+    ns: &str,
+    pod: &str,
+    container: &str,
+) -> Vec<Observation> {
+    lines.into_iter().map(|line| Observation::of(&Evidence::log(ns, pod, container, line))).collect()
 }
 
 /// The log of the run that ended.
@@ -293,7 +297,7 @@ fn of_running_pod<'l>(
     errors: impl Iterator<Item = &'l LogLine>,
 ) -> Vec<Observation> {
     let errors = if row.is_well() { still_retried(errors, facts.now()) } else { errors.collect() };
-    errors.into_iter().map(|line| Observation::of(&Evidence::log(&row.ns, &row.name, container, line))).collect()
+    logged(errors, &row.ns, &row.name, container)
 }
 
 /// Recent logs of a driver's controller sidecars, which provision, attach and expand a PVC.
@@ -356,7 +360,7 @@ fn of_operator(facts: &Facts<'_>, object: &ObjectRef) -> Result<Vec<Observation>
     let Some((pod, log)) = operator_log(facts)? else { return Ok(Vec::new()) };
     let lines: Vec<&LogLine> = if always { log.lines.iter().collect() } else { lately(log).collect() };
     let faults = lines.into_iter().filter(|line| line.text.contains(" E | ") || line.text.contains(" W | "));
-    let said = faults.filter(|line| names.iter().any(|name| name.is_empty() || related::has_word(&line.text, name)));
+    let said = faults.filter(|line| names.iter().any(|name| name.is_empty() || has_name(&line.text, name, "")));
     let ns = &facts.cluster()?.operator_ns;
     // The CephCluster's health checks log errors too, which no reconcile ends.
     let since = if object.kind == "CephCluster" { None } else { last_edit_or_success(facts, object)? };

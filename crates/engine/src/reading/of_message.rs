@@ -145,8 +145,7 @@ fn known(
         if matches!(verdict, Verdict::NotApplicable) {
             continue;
         }
-        let mut words = names::meant(facts, finding, &observation.evidence);
-        names::overrule(&mut words, &meaning.words);
+        let words = names::of_meaning(facts, finding, &observation.evidence, &meaning);
         let message = meaning.message;
         let because = match verdict {
             Verdict::Refuted(because) => Some(because),

@@ -3,11 +3,12 @@
 use super::state;
 use crate::activity::failed_resource;
 use crate::check::{Area, Check, Finding, Place};
+use crate::cluster::names::has_name;
 use crate::state::State;
 
 /// Whether an error of the operator, from its log or an Event, can explain a finding about the CephCluster.
 pub(super) fn concerns_cluster(check: &Check, finding: &Finding, error: &str) -> bool {
-    let names_place = || finding.at.iter().flat_map(spellings).any(|name| has_word(error, &name));
+    let names_place = || finding.at.iter().flat_map(spellings).any(|name| has_name(error, &name, ""));
     if failed_resource(error).is_some_and(|(kind, _)| kind != "CephCluster") {
         return names_place();
     }
@@ -36,13 +37,6 @@ fn spellings(place: &Place) -> Vec<String> {
 pub(super) fn daemon(kind: &str, id: &str) -> Vec<String> {
     let upper = kind.to_uppercase();
     vec![format!("{kind}.{id}"), format!("{kind} \"{id}\""), format!("{upper} {id}"), format!("rook-ceph-{kind}-{id}")]
-}
-
-/// Whether a text has this name, and not only one that begins with it: `osd.1` is not `osd.10`.
-pub(super) fn has_word(text: &str, name: &str) -> bool {
-    let goes_on = |rest: &str| rest.starts_with(|c: char| c.is_ascii_alphanumeric());
-    text.match_indices(name)
-        .any(|(at, _)| !goes_on(&text[at + name.len()..]) && !text[..at].ends_with(|c: char| c.is_ascii_alphanumeric()))
 }
 
 #[cfg(test)]

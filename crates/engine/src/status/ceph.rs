@@ -23,11 +23,13 @@ const STARTS: usize = 5;
 /// From its pod and from Ceph, which are read at different moments.
 pub(super) fn daemon(facts: &Facts<'_>, kind: &str, id: &str, of_part: OfPart) -> Result<Status, Gap> {
     let (rows, is_up) = both(pods_of_daemon(facts, kind, id), optional(is_up(facts, kind, id)))?;
-    let (is_up, state) = match (is_up.flatten(), kind) {
-        (Some(true), "mon") => (Some(true), "in quorum"),
-        (Some(false), "mon") => (Some(false), "out of quorum"),
-        (Some(is_up), _) => (Some(is_up), if is_up { "up" } else { "down" }),
-        (None, _) => (None, "Running"),
+    let is_up = is_up.flatten();
+    let state = match (is_up, kind) {
+        (Some(true), "mon") => "in quorum",
+        (Some(false), "mon") => "out of quorum",
+        (Some(true), _) => "up",
+        (Some(false), _) => "down",
+        (None, _) => "Running",
     };
     let row = rows.first().filter(|it| !it.is_replaced() || it.status == "Terminating");
     let is_settled = row.is_some_and(|it| it.is_well() && !it.has_started_within(time::RECOVERY));
@@ -168,11 +170,10 @@ pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
     };
     let (osds, tree) = both(of_part(facts, &Subject::daemons("osd")), facts.osd_tree())?;
     // "remapped" alone lasts until the mons have published the PG's temporary mapping.
-    let is_soon_active =
-        |it: &&PgState| it.state_name == "remapped" || it.has_any(&["active", "peering", "activating", "unknown"]);
-    let is_settling = |it: &&PgState| {
-        (is_soon_active(it) || it.has_any(&["premerge"])) && !it.has_any(&["undersized", "inconsistent", "stale"])
+    let is_soon_active = |it: &&PgState| {
+        it.state_name == "remapped" || it.has_any(&["active", "peering", "activating", "unknown", "premerge"])
     };
+    let is_settling = |it: &&PgState| is_soon_active(it) && !it.has_any(&["undersized", "inconsistent", "stale"]);
     if unhealthy.iter().all(is_settling)
         && ceph.osdmap.num_up_osds == ceph.osdmap.num_osds
         && optional(are_resized(facts))? == Some(true)
@@ -197,9 +198,7 @@ pub(super) fn pgs(facts: &Facts<'_>, of_part: OfPart) -> Result<Status, Gap> {
     };
     let recovers = is_timely
         && (!is_stuck_since_before || osds.is_starting(facts, time::FIRST_RETRIES))
-        && unhealthy
-            .iter()
-            .all(|it| (is_soon_active(it) || it.has_any(&["premerge"])) && !it.has_any(&["inconsistent"]))
+        && unhealthy.iter().all(|it| is_soon_active(it) && !it.has_any(&["inconsistent"]))
         && tree.osds().all(|it| it.reweight > 0.0 || it.is_down() && it.crush_weight == 0.0);
     Ok(if recovers { Status::new(Phase::InProgress, state, osds.since) } else { Status::failed(state, None) })
 }
@@ -218,21 +217,19 @@ fn are_resized(facts: &Facts<'_>) -> Result<bool, Gap> {
 }
 
 pub(super) fn pool(facts: &Facts<'_>, pool: &Pool, of_part: OfPart) -> Result<Status, Gap> {
-    let details = || {
-        Ok::<_, Gap>(facts.ceph_health()?.checks.iter().flat_map(|(code, it)| it.details().map(move |it| (code, it))))
-    };
+    let checks = &facts.ceph_health()?.checks;
+    let details = || checks.iter().flat_map(|(code, it)| it.details().map(move |it| (code, it)));
     let (name, pg) = (format!("pool '{}' ", pool.pool_name), format!("pg {}.", pool.pool));
-    let full = details()?.find(|(code, it)| *code == "POOL_FULL" && it.starts_with(&name));
+    let full = details().find(|(code, it)| *code == "POOL_FULL" && it.starts_with(&name));
     if full.is_some() || pool.flags_names.split(',').any(|it| it == "full") {
         return Ok(Status::failed(say!("{}", "full"), full.map(|(_, it)| Evidence::ceph("health detail", it))));
     }
     let stops_io =
         |code: &str, message: &str| code == "OSD_FULL" || (code == "OSDMAP_FLAGS" && message.contains("pause"));
-    if let Some((_, check)) = facts.ceph_health()?.checks.iter().find(|(code, it)| stops_io(code, &it.summary.message))
-    {
+    if let Some((_, check)) = checks.iter().find(|(code, it)| stops_io(code, &it.summary.message)) {
         return Ok(Status::failed(say!("{}", check.summary.message), None));
     }
-    match details()?.find(|(code, it)| !code.contains("SCRUB") && it.starts_with(&pg)) {
+    match details().find(|(code, it)| !code.contains("SCRUB") && it.starts_with(&pg)) {
         Some((_, detail)) => {
             Ok(Status { error: Some(Evidence::ceph("health detail", detail)), ..pgs(facts, of_part)? })
         }

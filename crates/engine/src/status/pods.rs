@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::error::Error;
 use super::{Phase, Status};
 use crate::check::{Evidence, ObjectRef};
-use crate::cluster::kube::pods::{bound_to, status_evidence, unschedulable};
+use crate::cluster::kube::pods::{bound_to, scheduler_evidence, status_evidence, unschedulable};
 use crate::cluster::node::hostnames::bound_node;
 use crate::cluster::node::maintenance::in_maintenance;
 use crate::cluster::rook::installation::precedes_first_mon;
@@ -121,7 +121,7 @@ fn own_exit(container: &ContainerStatus) -> Option<&Terminated> {
     failure.or(container.last_state.terminated.as_ref()).filter(|it| it.reason != "Unknown")
 }
 
-pub(super) fn started_at(pod: &Pod) -> Option<Timestamp> {
+pub(crate) fn started_at(pod: &Pod) -> Option<Timestamp> {
     pod.statuses().filter_map(|it| it.state.running.as_ref()?.started_at).max()
 }
 
@@ -150,7 +150,7 @@ fn unscheduled(facts: &Facts<'_>, pod: &Pod, condition: &Condition) -> Result<St
     // Any other pod, such as the only gateway, should find another node.
     let is_pinned =
         bound_to(pod).is_some() || ["mon", "ceph-osd-id"].iter().any(|it| pod.metadata.labels.contains_key(*it));
-    let evidence = Evidence::field(&ObjectRef::pod(pod), "status.conditions[PodScheduled]", &condition.message);
+    let evidence = scheduler_evidence(pod, condition);
     let error = if waits { Error { evidence, lasts: false } } else { Error::standing(facts, evidence, since) };
     Ok(Status::unfinished(
         facts,

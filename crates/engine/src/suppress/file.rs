@@ -47,16 +47,22 @@ pub fn parse(text: &str, from: &str) -> Result<Vec<Entry>, Vec<String>> {
     let mut mistakes = Vec::new();
     let mut known = BTreeMap::new();
     for (before, text) in documents(text) {
-        match document(text) {
-            Ok(items) => {
-                let items = items.into_iter().enumerate();
-                let items = items.map(|(at, item)| {
-                    (format!("item {} in line {}", at + 1, before + item.referenced.line()), item.value)
-                });
-                take(items, from, &mut known, &mut entries, &mut mistakes);
+        let items = document(text).unwrap_or_else(|why| {
+            mistakes.push(if before > 0 { format!("what begins in line {}: {why}", before + 1) } else { why });
+            Vec::new()
+        });
+        for (at, item) in items.into_iter().enumerate() {
+            let place = format!("item {} in line {}", at + 1, before + item.referenced.line());
+            match entry(item.value, from) {
+                Ok(entry) => {
+                    if let Some(before) = known.insert((entry.code, entry.object.clone()), place.clone()) {
+                        let Entry { code, object, .. } = &entry;
+                        mistakes.push(format!("{place}: {code} of {object} is in {before}, too: leave one of them"));
+                    }
+                    entries.push(entry);
+                }
+                Err(why) => mistakes.push(format!("{place}: {why}")),
             }
-            Err(why) if before > 0 => mistakes.push(format!("what begins in line {}: {why}", before + 1)),
-            Err(why) => mistakes.push(why),
         }
     }
     if mistakes.is_empty() { Ok(entries) } else { Err(mistakes) }
@@ -110,27 +116,6 @@ fn document(text: &str) -> Result<Vec<Spanned<Item>>, String> {
         (Some(version), _) => return Err(format!("its apiVersion is {version:.40}, and {API} is known")),
     }
     file.items.ok_or_else(|| "it has no items: write items: []".into())
-}
-
-fn take(
-    items: impl Iterator<Item = (String, Item)>,
-    from: &str,
-    known: &mut BTreeMap<(&'static str, String), String>,
-    entries: &mut Vec<Entry>,
-    mistakes: &mut Vec<String>,
-) {
-    for (place, item) in items {
-        match entry(item, from) {
-            Ok(entry) => {
-                if let Some(before) = known.insert((entry.code, entry.object.clone()), place.clone()) {
-                    let Entry { code, object, .. } = &entry;
-                    mistakes.push(format!("{place}: {code} of {object} is in {before}, too: leave one of them"));
-                }
-                entries.push(entry);
-            }
-            Err(why) => mistakes.push(format!("{place}: {why}")),
-        }
-    }
 }
 
 fn entry(item: Item, from: &str) -> Result<Entry, String> {

@@ -105,14 +105,13 @@ pub fn clock(at: Timestamp, beside: Timestamp) -> String {
 fn object(about: &Involved) -> ObjectRef {
     let kind = kinds::ALL.iter().find(|kind| kind.kind == about.kind);
     let ns = if kind.is_none_or(|kind| kind.namespaced) { about.namespace.as_str() } else { "" };
-    let named = |kind| ObjectRef::new(kind, ns, &about.name);
-    kind.map(|kind| named(*kind)).unwrap_or_else(|| ObjectRef {
-        api_version: String::new(),
+    ObjectRef {
+        api_version: kind.map(|kind| kind.api_version()).unwrap_or_default(),
         kind: about.kind.clone(),
         namespace: ns.to_owned(),
         name: about.name.clone(),
         stable: None,
-    })
+    }
 }
 
 #[cfg(test)]

@@ -29,19 +29,11 @@ fn of_finding(at: usize, placed: &Placed) -> Vec<Moment> {
 
 /// Events and log lines are quoted because they indicate a problem. A field only shows the state at the time.
 fn quoted(evidence: &Evidence) -> Option<Moment> {
-    let kind = kind(evidence);
-    let what = match kind {
-        MarkKind::Event | MarkKind::Log => say!("{}", said(&evidence.excerpt)),
-        _ => say!("{} {}: {}", evidence.from, evidence.field, evidence.excerpt),
+    let (kind, what) = match evidence.source() {
+        Source::Event { .. } => (MarkKind::Event, say!("{}", said(&evidence.excerpt))),
+        Source::Log { .. } => (MarkKind::Log, say!("{}", said(&evidence.excerpt))),
+        _ => (MarkKind::Finding, say!("{} {}: {}", evidence.from, evidence.field, evidence.excerpt)),
     };
     let moment = Moment::new(evidence.at?, kind, what, &evidence.from).bad(kind != MarkKind::Finding);
     Some(Moment { quote: true, ..moment })
-}
-
-fn kind(evidence: &Evidence) -> MarkKind {
-    match evidence.source() {
-        Source::Event { .. } => MarkKind::Event,
-        Source::Log { .. } => MarkKind::Log,
-        _ => MarkKind::Finding,
-    }
 }

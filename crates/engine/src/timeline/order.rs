@@ -24,16 +24,11 @@ pub fn ordered(mut moments: Vec<Moment>, findings: &[Placed], roots: &[usize]) -
     let first = trouble.find_map(|trouble| Some((trouble.first_bad(&mut moments)?, trouble)));
     let Some((first, trouble)) = first else { return bounded(moments, |moment| !moment.bad) };
     moments[first].first_bad = true;
-    let belongs: Vec<bool> = moments.iter().map(|moment| trouble.has(moment)).collect();
-    let mut belongs = belongs.into_iter();
-    bounded(moments, |moment| {
-        let belongs = belongs.next().unwrap_or_default();
-        (!moment.first_bad, !(moment.bad && belongs), !moment.bad)
-    })
+    bounded(moments, |moment| (!moment.first_bad, !(moment.bad && trouble.has(moment)), !moment.bad))
 }
 
 /// Keeps the most relevant moments, the newest on ties, in order.
-fn bounded<K: Ord>(moments: Vec<Moment>, mut rank: impl FnMut(&Moment) -> K) -> (Vec<Moment>, usize) {
+fn bounded<K: Ord>(moments: Vec<Moment>, rank: impl Fn(&Moment) -> K) -> (Vec<Moment>, usize) {
     let left_out = moments.len().saturating_sub(MOST);
     let mut ranked: Vec<_> = moments.iter().enumerate().map(|(at, moment)| (rank(moment), Reverse(at))).collect();
     ranked.sort();

@@ -8,7 +8,7 @@ use crate::cluster::rook::operator::{DO_NOT_RECONCILE, operator_pod};
 use crate::cluster::rook::rollout::CLOCK_SKEW;
 use crate::facts::{Facts, Gap, kinds};
 use crate::objects::kube::Pod;
-use crate::status::{Phase, reconcile, status};
+use crate::status::{Phase, reconcile, started_at, status};
 use crate::subject::Subject;
 
 /// One run of the operator's container. Each begins with a reconcile of everything.
@@ -22,8 +22,7 @@ pub struct OperatorRun {
 impl OperatorRun {
     pub fn read(facts: &Facts<'_>) -> Result<Self, Gap> {
         let Some(row) = operator_pod(facts)? else { return Ok(Self::default()) };
-        let statuses = facts.object::<Pod>(&row.ns, &row.name)?.into_iter().flat_map(Pod::statuses);
-        let started = statuses.filter_map(|it| it.state.running.as_ref()?.started_at).max();
+        let started = facts.object::<Pod>(&row.ns, &row.name)?.and_then(started_at);
         Ok(Self { pod: Some(row.name.clone()), started })
     }
 

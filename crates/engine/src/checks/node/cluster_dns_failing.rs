@@ -1,9 +1,11 @@
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, quote};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, quote};
+use crate::cluster::kube::pods::is_lost;
 use crate::cluster::rook::operator::{OPERATOR, operator_log};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, Settled, kinds};
+use crate::facts::{Facts, Gap, Select, Settled};
+use crate::findings::about;
 use crate::objects::kube::Deployment;
 use crate::say;
 use crate::shell::Command;
@@ -48,12 +50,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if pods.iter().all(|row| row.is_replaced()) && deployment(facts)?.is_some_and(|it| it.spec.replicas == Some(0)) {
         return nobody(facts);
     }
-    // The row of a pod on a node that is lost still says Running.
     let nodes = if pods.iter().any(|row| row.is_well()) { facts.nodes()? } else { &[] };
-    let lost = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && !node.is_ready());
-    let down: Vec<&PodRow> = pods.iter().copied().filter(|row| !row.is_well() || lost(row)).collect();
+    let down: Vec<&PodRow> = pods.iter().copied().filter(|row| !row.is_well() || is_lost(nodes, &row.node)).collect();
     if down.len() == pods.len() {
-        return Ok(Answered::judged(vec![all_down(&down, label).evidence(unresolved(facts)?)]));
+        return Ok(Answered::judged(Vec::from_iter(all_down(&down, label, unresolved(facts)?))));
     }
     Ok(Answered::judged(down.iter().map(|row| one_down(row, pods.len() - down.len())).collect()))
 }
@@ -104,37 +104,26 @@ fn unresolved(facts: &Facts<'_>) -> Result<Option<Evidence>, Gap> {
 fn one_down(row: &PodRow, serving: usize) -> Finding {
     let summary = say!("DNS pod {} on {} is not Ready; {} others are serving", row.name, row.node, serving);
     let remedy = Remedy::advice(say!("fix what keeps pods on {} from running; names still resolve", row.node));
-    Finding::info(object(row), summary, remedy).at(node(row)).evidence([Evidence::pod_row(row, &row.ns)])
+    Finding::info(object(row), summary, remedy).at([Place::node(&row.node)]).evidence([Evidence::pod_row(row, &row.ns)])
 }
 
-fn all_down(down: &[&PodRow], label: &str) -> Finding {
-    let mut objects = down.iter().map(|row| object(row));
-    let first = objects.next().unwrap_or_else(|| ObjectRef::new(kinds::SERVICE, "kube-system", "kube-dns"));
-    let ns = down.first().map_or("kube-system", |row| row.ns.as_str());
+fn all_down(down: &[&PodRow], label: &str, unresolved: Option<Evidence>) -> Option<Finding> {
+    let (ns, objects) = (&down.first()?.ns, Vec::from_iter(down.iter().map(|row| object(row))));
     let summary = say!("no DNS pod is Ready: names do not resolve in the cluster");
     let remedy = Remedy::open(say!("fix what keeps the DNS pods from running; most often it is their nodes' network"))
         .step(
             Command::disrupts(format!("kubectl -n {ns} delete pods -l '{label}'"))
                 .when("when the network of their nodes is repaired, or these are cordoned"),
         );
-    let remedy = match down.iter().any(|row| row.name.starts_with("coredns-") && row.status == "CrashLoopBackOff") {
-        true => remedy.step(
-            Command::from(Mutation::OpenEditor(Object::new("configmap", ns, "coredns")))
-                .when("if it began with a change of the Corefile"),
-        ),
-        false => remedy,
-    };
-    Finding::critical(first, summary, remedy)
-        .also(objects)
-        .at(down.iter().flat_map(|row| node(row)))
-        .evidence(down.iter().map(|row| Evidence::pod_row(row, &row.ns)))
+    let crashes = down.iter().any(|row| row.name.starts_with("coredns-") && row.status == "CrashLoopBackOff");
+    let edit = Command::from(Mutation::OpenEditor(Object::new("configmap", ns, "coredns")));
+    let remedy = remedy.steps(crashes.then(|| edit.when("if it began with a change of the Corefile")));
+    let finding =
+        about(Severity::Critical, &objects, summary, remedy)?.at(down.iter().map(|row| Place::node(&row.node)));
+    Some(finding.evidence(down.iter().map(|row| Evidence::pod_row(row, &row.ns))).evidence(unresolved))
 }
 
 fn object(row: &PodRow) -> ObjectRef {
     let app = row.name.split('-').next().unwrap_or_default();
     ObjectRef::pod_row(row, &row.ns, format!("{app}@{}", row.node))
-}
-
-fn node(row: &PodRow) -> Option<Place> {
-    (!row.node.is_empty()).then(|| Place::node(&row.node))
 }

@@ -1,7 +1,5 @@
 mod cni_files;
 
-use jiff::Timestamp;
-
 use self::cni_files::despite_agent;
 use crate::action::{Mutation, Object, Pods};
 use crate::check;
@@ -15,6 +13,7 @@ use crate::facts::{Each, Facts, Gap, both};
 use crate::objects::kube::{Condition, DaemonSet, Node, Pod, condition};
 use crate::say;
 use crate::shell::Command;
+use crate::time::is_young;
 
 check! {
     /// # What it finds
@@ -69,9 +68,6 @@ pub(super) const AGENTS: &[&str] = &[
 /// The taint that NetworkUnavailable brings.
 const NO_NETWORK: &str = "node.kubernetes.io/network-unavailable";
 
-/// An agent is given this long to become Ready, in seconds.
-const PATIENCE: i64 = 120;
-
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (nodes, sets) = both(facts.nodes(), facts.daemon_sets())?;
     let lacking = |set: &&DaemonSet| set.status.number_ready < set.status.desired_number_scheduled;
@@ -82,8 +78,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (pods, objects) = both(pods, objects)?;
     let unready = objects.seen.iter().filter_map(|(row, node)| Some((*row, plugin_not_ready(row, (*node)?)?)));
     let unready = facts.each(unready, |facts, (row, finding)| {
-        let is_young = finding.since.is_some_and(|since| facts.now().duration_since(since).as_secs() < PATIENCE);
-        if is_young { Ok(finding.clone()) } else { despite_agent(facts, row, finding.clone()) }
+        if is_young(facts, finding.since) { Ok(finding.clone()) } else { despite_agent(facts, row, finding.clone()) }
     })?;
     let mut findings: Vec<Finding> = unready.seen.into_iter().map(|(_, finding)| finding).collect();
     // Of a node that is not Ready the row says nothing new: NODE001 has it, or the finding above.
@@ -91,7 +86,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let unhealthy = pods.seen.iter().flat_map(|(set, rows)| rows.iter().map(move |row| (*set, row)));
     let unhealthy = unhealthy.filter(|(_, row)| !row.is_well() && ready(row));
     let agents = facts.each(unhealthy, |facts, (_, row)| facts.pod(&row.ns, &row.name))?;
-    findings.extend(agents.seen.iter().filter_map(|((set, row), pod)| agent_down(set, row, pod, facts.now())));
+    findings.extend(agents.seen.iter().filter_map(|((set, row), pod)| agent_down(facts, set, row, pod)));
     let refusing = refusing(facts, nodes, &findings)?;
     findings.extend(refusing.seen.into_iter().map(|(_, finding)| finding));
     let gaps = [pods.blind, objects.blind, unready.blind, agents.blind, refusing.blind];
@@ -169,11 +164,10 @@ fn plugin_not_ready(row: &NodeRow, node: &Node) -> Option<Finding> {
 }
 
 /// None while it may only be starting: in a roll-out, or after a boot.
-fn agent_down(set: &DaemonSet, row: &PodRow, pod: &Pod, now: Timestamp) -> Option<Finding> {
+fn agent_down(facts: &Facts<'_>, set: &DaemonSet, row: &PodRow, pod: &Pod) -> Option<Finding> {
     let ready = condition(&pod.status.conditions, "Ready").filter(|ready| ready.status != "True")?;
     let since = ready.last_transition_time;
-    let is_young = since.is_some_and(|since| now.duration_since(since).as_secs() < PATIENCE);
-    if is_young && !row.status.ends_with("CrashLoopBackOff") {
+    if is_young(facts, since) && !row.status.ends_with("CrashLoopBackOff") {
         return None;
     }
     let (ns, name) = (&set.metadata.namespace, &set.metadata.name);

@@ -10,8 +10,8 @@ use self::scheduler::{Reason, decode};
 use crate::action::Mutation;
 use crate::check;
 use crate::check::Summary;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::cluster::kube::pods::unschedulable;
+use crate::check::{Answered, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::cluster::kube::pods::{scheduler_evidence, unschedulable};
 use crate::cluster::node::hostnames::{BoundNode, bound_node};
 use crate::cluster::node::maintenance::in_maintenance;
 use crate::cluster::node::unplaced;
@@ -21,8 +21,8 @@ use crate::cure::taints::Tainted;
 use crate::cure::workloads::setting::Field;
 use crate::cure::workloads::{placement, setting};
 use crate::facts::tables::{NodeRow, PodRow};
-use crate::facts::{Facts, Gap, both};
-use crate::objects::kube::{Condition, Pod};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, both};
+use crate::objects::kube::{Node, Pod};
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -80,6 +80,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         if tainted.is_some() || waits || !status::is_in_progress(facts, &Subject::pod(row))? {
             let named = taints::named(facts, pod, &words.message)?;
             let reason = reason(bound.as_ref(), &named, nodes);
+            let wanted = wanted_nodes(bound.as_ref(), &named, nodes);
             let asks_for_labels = reason.field == "affinity" && named.contains("node affinity/selector");
             let unmet = if asks_for_labels && bound.is_none() { labels::unmet(facts, pod)? } else { None };
             let too_large = if reason.field == "resources" { requests::unmet(facts, pod)? } else { None };
@@ -93,13 +94,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
                 }
                 (None, None) => {
                     let (reason, labelled) = unmet.unwrap_or((too_large.unwrap_or(reason), None));
-                    let commands = labelled.into_iter().chain(cures(facts, pod, &reason, &named, nodes)?).collect();
+                    let commands = labelled.into_iter().chain(cures(facts, pod, &reason, &wanted, nodes)?).collect();
                     (reason, commands, Vec::new())
                 }
             };
             let set_in = if fix.is_some() { None } else { setting::place(facts, pod, reason.field)? };
-            let waiting = Waiting { row, pod, words, reason, set_in, commands };
-            let found = finding(facts, waiting, &named, nodes)?.evidence(more);
+            let summary = Summary::quoting(say!("pod {} is Pending", row.name), &reason.why);
+            let gone = bound.filter(|it| it.is_gone).map(|it| osd_without_node(facts, row, pod, &it.name));
+            let (summary, remedy) = match gone.transpose()?.flatten() {
+                Some((summary, remedy)) => (summary.into(), remedy),
+                None => (summary, remedy(reason, set_in).steps(commands)),
+            };
+            let found = Finding::warning(ObjectRef::pod(pod), summary, remedy)
+                .at(wanted)
+                .at(daemon_of(row))
+                .since(words.last_transition_time)
+                .evidence([scheduler_evidence(pod, words).at(words.last_transition_time)])
+                .evidence(more);
             let found = match fix {
                 Some((fix, obstacle)) => fix.add_to(found, obstacle.condition()),
                 None => found,
@@ -125,25 +136,18 @@ fn is_owned(row: &PodRow, words: &str) -> bool {
     is_mon || (is_csi && words.contains("free ports"))
 }
 
-/// A pod that waits for a node, what the scheduler says of it, and what that means.
-struct Waiting<'s> {
-    row: &'s PodRow,
-    pod: &'s Pod,
-    words: &'s Condition,
-    reason: Reason,
-    /// Where the field that keeps it from the nodes is set.
-    set_in: Option<Text>,
-    /// The fix.
-    commands: Vec<Command>,
-}
-
 /// The commands that would let a pod have a node, each if that is what is wanted.
-fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[NodeRow]) -> Result<Vec<Command>, Gap> {
+fn cures(
+    facts: &Facts<'_>,
+    pod: &Pod,
+    reason: &Reason,
+    wanted: &[Place],
+    nodes: &[NodeRow],
+) -> Result<Vec<Command>, Gap> {
     if ["affinity", "tolerations", "resources"].contains(&reason.field) {
         let edit = setting::editor(facts, pod, Field::NodeAffinity)?;
         return Ok(edit.map(|edit| edit.when(format!("to change its {}", reason.field))).into_iter().collect());
     }
-    let wanted = wanted_nodes(bound_node(facts, pod)?.as_ref(), words, nodes);
     let cordoned = nodes.iter().filter(|node| node.is_ready() && node.is_cordoned());
     let cordoned = cordoned.filter(|node| wanted.contains(&Place::node(&node.name)));
     Ok(cordoned
@@ -152,27 +156,23 @@ fn cures(facts: &Facts<'_>, pod: &Pod, reason: &Reason, words: &str, nodes: &[No
         .collect())
 }
 
-fn finding(facts: &Facts<'_>, waiting: Waiting<'_>, named: &str, nodes: &[NodeRow]) -> Result<Finding, Gap> {
-    let Waiting { row, pod, words, reason, set_in, commands } = waiting;
-    let object = ObjectRef::pod(pod);
-    let summary = Summary::quoting(say!("pod {} is Pending", row.name), &reason.why);
+/// `set_in` is where the field that keeps the pod from the nodes is set.
+fn remedy(reason: Reason, set_in: Option<Text>) -> Remedy {
     let fix = match set_in {
         Some(place) => say!("{} (where its {} is set: {})", reason.fix, reason.field, place),
         None => reason.fix,
     };
     // A port that two want may be declared by mistake.
-    let is_known = reason.field != "hostNetwork";
-    let remedy = if is_known { Remedy::proved(fix) } else { Remedy::guided(fix) };
-    let remedy = remedy.steps(commands);
-    let bound = bound_node(facts, pod)?;
-    let gone = bound.as_ref().filter(|it| it.is_gone);
-    let gone = gone.map(|it| osd_without_node(facts, row, pod, &it.name)).transpose()?.flatten();
-    let (summary, remedy) = gone.map_or((summary, remedy), |(summary, remedy)| (summary.into(), remedy));
-    let evidence = Evidence::field(&object, "status.conditions[PodScheduled]", &words.message);
-    Ok(Finding::warning(object, summary, remedy)
-        .at(wanted_nodes(bound.as_ref(), named, nodes).into_iter().chain(daemon_of(row)))
-        .since(words.last_transition_time)
-        .evidence([evidence.at(words.last_transition_time)]))
+    Remedy::guided(fix).tested_if(reason.field != "hostNetwork")
+}
+
+/// These nodes in full; `None` if they are too many, or one cannot be read.
+fn whole_nodes<'s>(facts: &Facts<'s>, rows: Vec<&NodeRow>) -> Result<Option<Vec<&'s Node>>, Gap> {
+    if rows.len() > OPEN_AT_MOST {
+        return Ok(None);
+    }
+    let opened = facts.each(rows, |facts, row| facts.object::<Node>("", &row.name))?;
+    Ok(opened.blind.is_empty().then(|| opened.seen.into_iter().filter_map(|(_, node)| node).collect()))
 }
 
 /// A pod that is bound to a node waits for that one, whatever the others lack.

@@ -2,13 +2,14 @@ use std::collections::BTreeMap;
 
 use crate::action::{Mutation, Object};
 use crate::check;
-use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Severity, Summary};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
 use crate::cluster::rook::daemons::{daemon_of, rook_pods};
 use crate::cluster::rook::failures::innermost;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, known};
+use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::kube::{Claim, Event, Pod, StorageClass};
 use crate::say;
@@ -120,7 +121,6 @@ fn why(event: &Event) -> &str {
 fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Finding> {
     let first = group.first()?;
     let objects: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::pod_row(it.row, &it.row.ns, "")).collect();
-    let (object, rest) = objects.split_first()?;
     let pvcs: Vec<ObjectRef> = group.iter().map(|it| ObjectRef::of::<Claim>(&it.claim.metadata)).collect();
     let names = listed(group.iter().take(4).map(|it| it.row.name.as_str()));
     let name = &first.claim.spec.storage_class_name;
@@ -141,10 +141,9 @@ fn finding(group: &[Waiting<'_>], class: Option<&StorageClass>) -> Option<Findin
     };
     let remedy =
         Remedy::guided(remedy).step(Mutation::OpenEditor(Object::new("cephcluster", &first.row.ns, "")).into());
-    let nodes = group.iter().filter(|it| !it.row.node.is_empty()).map(|it| Place::node(&it.row.node));
+    let nodes = group.iter().map(|it| Place::node(&it.row.node));
     Some(
-        Finding::warning(object.clone(), summary, remedy)
-            .also(rest.iter().cloned())
+        about(Severity::Warning, &objects, summary, remedy)?
             .also(pvcs)
             .at(nodes)
             .at(group.iter().filter_map(|it| daemon_of(it.row)))

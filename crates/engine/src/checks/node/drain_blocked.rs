@@ -4,7 +4,7 @@ use serde_json::json;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
-use crate::cluster::kube::pods::{bound_to, unschedulable};
+use crate::cluster::kube::pods::{bound_to, scheduler_evidence, unschedulable};
 use crate::cluster::node::budgets::{closed_on, held_up, pods_on, tight};
 use crate::cluster::node::hostnames::bound_node;
 use crate::cluster::node::maintenance::{cordoned_at, in_maintenance};
@@ -299,13 +299,11 @@ fn by_hand(row: &NodeRow, budget: &DisruptionBudget, left: &[&PodRow]) -> Remedy
     ))
     .step(Mutation::uncordon(&row.name).into());
     let delete = left.iter().map(|pod| Mutation::Restart(Object::pod(&pod.ns, &pod.name)));
-    delete.fold(remedy, |remedy, delete| {
-        remedy.step(Command::from(delete).when("instead, if Ceph reports that it is OK to stop"))
-    })
+    remedy.steps(delete.map(|it| Command::from(it).when("instead, if Ceph reports that it is OK to stop")))
 }
 
 fn is_running_osd(pod: &PodRow) -> bool {
-    pod.is_well() && matches!(daemon_of(pod), Some(Place::Daemon(daemon)) if daemon.starts_with("osd."))
+    pod.is_well() && daemon_of(pod).is_some_and(|it| it.as_daemon("osd").is_some())
 }
 
 /// `mon.c`, or the pod's own name where it is no daemon.
@@ -331,7 +329,5 @@ fn out_of_service(node: &Node, held: &[Pending<'_>]) -> Finding {
 }
 
 fn words((_, pod): &Pending<'_>) -> Option<Evidence> {
-    let words = unschedulable(pod)?;
-    let field = "status.conditions[PodScheduled]";
-    Some(Evidence::field(&ObjectRef::pod(pod), field, &words.message).at(words.last_transition_time))
+    unschedulable(pod).map(|it| scheduler_evidence(pod, it).at(it.last_transition_time))
 }

@@ -1,8 +1,7 @@
-use std::collections::BTreeMap;
-
 use crate::check;
 use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::cluster::names::grouped;
 use crate::cluster::node::boots::restarted_lately;
 use crate::cluster::rook::daemons::{daemon_of, rook_pods};
 use crate::cure::known::remedy_of;
@@ -49,13 +48,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     suspects.sort_by_key(|(row, _)| row.is_well());
     suspects.truncate(OPEN_AT_MOST);
     let logs = facts.each(suspects, |facts, (row, container)| log(facts, row, container))?;
-    let mut found: BTreeMap<(&str, &str), Vec<LimitHit<'_>>> = BTreeMap::new();
-    for ((row, container), log) in &logs.seen {
-        if let Some((limit, line)) = told(log) {
-            let evidence = Evidence::log(&row.ns, &row.name, container, line);
-            found.entry((&row.node, &limit.name)).or_default().push(LimitHit { row, limit, evidence });
-        }
-    }
+    let found = grouped(logs.seen.iter().filter_map(|((row, container), log)| {
+        let (limit, line) = told(log)?;
+        let evidence = Evidence::log(&row.ns, &row.name, container, line);
+        Some(((&row.node, &limit.name), LimitHit { row, limit, evidence }))
+    }));
     let findings = found.into_iter().filter_map(|((node, _), told)| finding(node, told)).collect();
     Ok(Answered::judged(findings).blind(rook.blind).blind(logs.blind))
 }
@@ -73,7 +70,7 @@ fn container(row: &PodRow) -> Option<&'static str> {
         return Some("provision");
     }
     let daemon = daemon_of(row)?;
-    ["mon", "mgr", "osd", "mds"].into_iter().find(|kind| daemon.to_string().starts_with(&format!("daemon:{kind}.")))
+    ["mon", "mgr", "osd", "mds"].into_iter().find(|kind| daemon.as_daemon(kind).is_some())
 }
 
 fn is_suspect(row: &PodRow) -> bool {

@@ -1,14 +1,14 @@
-use std::collections::BTreeMap;
-
 use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::kube::pods::with_events;
+use crate::cluster::names::grouped;
 use crate::cluster::rook::daemons::{VERSION_JOBS, daemon_of, rook_pods};
 use crate::cure::known::remedy_of;
 use crate::cure::workloads::setting::Field;
 use crate::cure::workloads::{image, setting};
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, Select, Settled, both};
+use crate::facts::{Facts, Gap, both};
 use crate::knowledge::Step;
 use crate::objects::kube::{Event, Pod};
 use crate::say;
@@ -55,29 +55,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let stuck =
         rows.filter(|row| image::NOT_PULLED.iter().any(|status| row.status.ends_with(status)) || may_hide_it(row));
-    let opened = facts.each(stuck, |facts, row| {
-        let events = format!("involvedObject.name={},reason=Failed", row.name);
-        // Events only give the reason; the finding holds without them.
-        let (pod, events) =
-            both(facts.pod(&row.ns, &row.name), facts.list::<Event>(Some(&row.ns), Select::field(events)).settled())?;
-        Ok((pod, events.unwrap_or(&[])))
-    })?;
-    let mut images: BTreeMap<&str, Vec<Stuck<'_>>> = BTreeMap::new();
-    for (row, (pod, events)) in &opened.seen {
-        let waiting = pod
-            .containers()
-            .find(|(_, status)| status.is_some_and(|status| image::NOT_PULLED.contains(&status.waiting_reason())));
-        if let Some((container, Some(status))) = waiting {
-            let message = status.state.waiting.as_ref().map_or("", |waiting| waiting.message.as_str());
-            images.entry(&container.image).or_default().push(Stuck {
-                row,
-                pod,
-                container: &container.name,
-                message,
-                events,
-            });
-        }
-    }
+    let opened = facts.each(stuck, |facts, row| with_events(facts, row, "Failed"))?;
+    let images = grouped(opened.seen.iter().filter_map(|(row, (pod, events))| {
+        let mut waiting = pod.containers().filter_map(|(it, status)| Some((it, status?.state.waiting.as_ref()?)));
+        let (container, waiting) = waiting.find(|(_, it)| image::NOT_PULLED.contains(&it.reason.as_str()))?;
+        Some((&container.image, Stuck { row, pod, container: &container.name, message: &waiting.message, events }))
+    }));
     let findings = images.iter().map(|(image, stuck)| finding(facts, image, stuck)).collect::<Result<_, _>>()?;
     Ok(Answered::judged(findings).blind(opened.blind).blind(pods.blind).blind(jobs.blind))
 }
@@ -113,30 +96,24 @@ fn finding(facts: &Facts<'_>, image: &str, stuck: &[Stuck<'_>]) -> Result<Findin
     let (why, fix) = decoded
         .map(|failure| (failure.why(), failure.cure()))
         .unwrap_or_else(|| (say!("the kubelet does not report why"), say!("pull it manually on the node to see why")));
-    let mut objects = stuck.iter().map(|stuck| ObjectRef::pod(stuck.pod));
-    let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
+    let (first, others) = (&stuck[0], stuck[1..].iter().map(|it| ObjectRef::pod(it.pod)));
     let summary = Summary::quoting(say!("image {} cannot be pulled", image), &why);
     let back = stuck.iter().find_map(|it| image::roll_back(facts, it.pod, image).transpose()).transpose()?;
-    let steps = match (decoded, stuck.first()) {
-        (Some(failure), Some(it)) if failure.name == MISNAMED => {
-            let editor = setting::editor(facts, it.pod, Field::Image(it.container))?.filter(|_| back.is_none());
+    let steps = match decoded {
+        Some(failure) if failure.name == MISNAMED => {
+            let editor = setting::editor(facts, first.pod, Field::Image(first.container))?.filter(|_| back.is_none());
             Vec::from_iter(editor.map(|it| it.when("to correct the image")))
         }
-        (Some(failure), first) => {
-            let node = first.map(|it| ("node".to_owned(), it.row.node.clone()));
-            remedy_of(failure, &node.into_iter().collect()).steps
-        }
-        (None, Some(it)) => {
-            vec![Command::changes(format!("crictl pull {}", crate::shell::quoted(image))).on(&it.row.node)]
-        }
-        (None, None) => Vec::new(),
+        Some(failure) => remedy_of(failure, &[("node".to_owned(), first.row.node.clone())].into()).steps,
+        None => vec![Command::changes(format!("crictl pull {}", crate::shell::quoted(image))).on(&first.row.node)],
     };
     let remedy = Remedy::guided(fix).steps(back).steps(steps);
     let places = stuck.iter().flat_map(|it| [Some(Place::node(&it.row.node)), daemon_of(it.row)]).flatten();
-    let finding = Finding::critical(first, summary, remedy).also(objects).detail(image).at(places).evidence(evidence);
+    let finding = Finding::critical(ObjectRef::pod(first.pod), summary, remedy).also(others);
+    let finding = finding.detail(image).at(places).evidence(evidence);
     // While a registry is down, the previous image may be missing on a node too, and the new one be right.
     let is_misnamed = decoded.is_some_and(|it| it.name == MISNAMED);
-    Ok(match stuck.first().map_or(Ok(None), |it| image::fix(facts, it.pod, it.container))? {
+    Ok(match image::fix(facts, first.pod, first.container)? {
         Some(fix) if is_misnamed => fix.add_to(finding, image::CONDITION),
         Some(fix) => fix.offer_in(finding, image::CONDITION),
         None => finding,

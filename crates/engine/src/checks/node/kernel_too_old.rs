@@ -7,6 +7,7 @@ use crate::cluster::names::name_some;
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, both};
 use crate::findings::about;
+use crate::findings::shared_ports::release;
 use crate::objects::rook::CephCluster;
 use crate::operation::Edit;
 use crate::products::version::minor;
@@ -105,8 +106,7 @@ fn msgr2_asked(cluster: &CephCluster) -> Option<&'static str> {
 
 fn finding(node: &NodeRow, asks: Option<&'static str>, several: bool) -> Option<Finding> {
     let kernel = minor(&node.kernel)?;
-    // Newer servers print the architecture behind it.
-    let name = node.kernel.split(' ').next().unwrap_or_default();
+    let name = release(node);
     let patched = node.kernel.contains(".el");
     let (severity, summary, fix) = match asks.filter(|_| kernel < MSGR2) {
         Some(setting) => (

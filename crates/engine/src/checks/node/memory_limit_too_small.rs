@@ -1,5 +1,3 @@
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 
 use crate::action::{Mutation, Object};
@@ -8,6 +6,7 @@ use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, FixKind, ObjectRef, Place, Remedy, Severity};
 use crate::check::{Culprit, Flaw, ValueSource};
 use crate::cluster::kube::quantity::{MIB, bytes, text};
+use crate::cluster::names::grouped;
 use crate::cluster::node::boots::restarted_lately;
 use crate::cluster::rook::daemons::{daemon_of, rook_pods};
 use crate::cure::workloads::component::{Component, SetIn, sidecar_key};
@@ -177,8 +176,7 @@ impl<'s> Killed<'s> {
     }
 
     fn places(&self) -> impl Iterator<Item = Place> {
-        let node = (!self.row.node.is_empty()).then(|| Place::node(&self.row.node));
-        node.into_iter().chain(daemon_of(self.row))
+        [Place::node(&self.row.node)].into_iter().chain(daemon_of(self.row))
     }
 
     fn evidence(&self) -> Evidence {
@@ -194,10 +192,7 @@ impl<'s> Killed<'s> {
 }
 
 fn ooms<'s>(facts: &Facts<'_>, killed: impl IntoIterator<Item = Killed<'s>>) -> Result<Vec<Finding>, Gap> {
-    let mut settings: BTreeMap<_, Vec<Killed<'s>>> = BTreeMap::new();
-    for killed in killed {
-        settings.entry(killed.setting()).or_default().push(killed);
-    }
+    let mut settings = grouped(killed.into_iter().map(|it| (it.setting(), it)));
     settings.values_mut().for_each(|all| all.sort_by_key(|it| !it.is_reported()));
     let raised = facts.each(settings.values().filter_map(|it| it.split_first()), |facts, (first, _)| {
         memory::culprit(facts, first.pod, &first.container.name)

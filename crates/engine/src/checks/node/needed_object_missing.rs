@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, named};
-use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::kube::pods::{scheduler_evidence, unschedulable};
 use crate::cluster::rook::daemons::{daemon_of, is_of_rook, other_pods, rook_pods};
 use crate::cure::known::remedy_for_missing;
 use crate::facts::tables::PodRow;
@@ -86,7 +86,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     // It may have been created since.
     let looked = facts.each(missing.into_values(), |facts, (object, _)| is_there(facts, object))?;
     let gone = looked.seen.iter().filter(|(_, there)| !there);
-    let findings = gone.filter_map(|((object, waiting), _)| finding(facts, object, waiting).transpose());
+    let findings = gone.map(|((object, waiting), _)| finding(facts, object, waiting));
     Ok(Answered::judged(findings.collect::<Result<_, _>>()?).blind(gaps).blind(opened.blind).blind(looked.blind))
 }
 
@@ -102,8 +102,7 @@ fn words(pod: &Pod, events: &[&Event]) -> Vec<Evidence> {
         let waiting = status.state.waiting.as_ref().filter(|waiting| !waiting.message.is_empty())?;
         Some(Evidence::field(&object, format!("container {}", status.name), &waiting.message))
     });
-    let scheduler =
-        unschedulable(pod).map(|it| Evidence::field(&object, "status.conditions[PodScheduled]", &it.message));
+    let scheduler = unschedulable(pod).map(|it| scheduler_evidence(pod, it));
     let meta = &pod.metadata;
     let events = events.iter().filter(|event| event.is_about("Pod", &meta.namespace, &meta.name));
     let said = statuses.chain(scheduler).chain(events.map(|event| Evidence::event(event)));
@@ -137,27 +136,19 @@ fn made_again(object: &ObjectRef) -> Remedy {
     )
 }
 
-fn finding(facts: &Facts<'_>, object: &ObjectRef, waiting: &[Waiting<'_>]) -> Result<Option<Finding>, Gap> {
-    if waiting.is_empty() {
-        return Ok(None);
-    }
+fn finding(facts: &Facts<'_>, object: &ObjectRef, waiting: &[Waiting<'_>]) -> Result<Finding, Gap> {
     let names = listed(waiting.iter().take(6).map(|it| it.pod.stable_name()));
     let summary = match waiting.len() {
         1 => say!("{} does not exist, and a pod is waiting for it: {}", object, names),
         count => say!("{} does not exist, and {} pods are waiting for it: {}", object, count, names),
     };
-    let remedy = match remedy_for_missing(facts, object)? {
-        Some(known) => known,
-        None => made_again(object),
-    };
-    let nodes = waiting.iter().filter(|it| !it.row.node.is_empty()).map(|it| Place::node(&it.row.node));
-    Ok(Some(
-        Finding::warning(object.clone(), summary, remedy)
-            .also(waiting.iter().map(|it| ObjectRef::pod(it.pod)))
-            .at(waiting.iter().filter_map(|it| daemon_of(it.row)).chain(nodes))
-            .since(waiting.iter().filter_map(|it| it.pod.unready_since()).min())
-            .evidence(waiting.iter().take(4).map(|it| it.said.clone()))
-            // Secrets are not read.
-            .evidence((object.kind != "Secret").then(|| Evidence::field(object, "get", "NotFound"))),
-    ))
+    let remedy = remedy_for_missing(facts, object)?.unwrap_or_else(|| made_again(object));
+    let nodes = waiting.iter().map(|it| Place::node(&it.row.node));
+    Ok(Finding::warning(object.clone(), summary, remedy)
+        .also(waiting.iter().map(|it| ObjectRef::pod(it.pod)))
+        .at(waiting.iter().filter_map(|it| daemon_of(it.row)).chain(nodes))
+        .since(waiting.iter().filter_map(|it| it.pod.unready_since()).min())
+        .evidence(waiting.iter().take(4).map(|it| it.said.clone()))
+        // Secrets are not read.
+        .evidence((object.kind != "Secret").then(|| Evidence::field(object, "get", "NotFound"))))
 }

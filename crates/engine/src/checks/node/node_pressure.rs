@@ -142,9 +142,8 @@ fn finding(name: &str, node: &Node, evicted: &[&PodRow], carries: bool) -> Optio
         let excerpt = format!("{}: {}", it.reason, it.message);
         Evidence::field(&object, format!("status.conditions[{}]", it.kind), excerpt).at(it.last_transition_time)
     });
-    let conditions: Vec<Evidence> = conditions.collect();
     Some(
-        Finding::new(severity, object, summary, remedy)
+        Finding::new(severity, object.clone(), summary, remedy)
             .at([Place::node(name)])
             .since(pressures.iter().filter_map(|it| it.last_transition_time).min())
             .evidence(conditions)

@@ -3,11 +3,12 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use crate::check;
-use crate::check::Basis;
 use crate::check::{Answered, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Basis, Severity};
 use crate::cluster::node::boots::{Boot, boots};
 use crate::facts::tables::NodeRow;
 use crate::facts::{Facts, Gap, Settled, Why, both, known};
+use crate::findings::about;
 use crate::say;
 
 check! {
@@ -54,7 +55,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let all_booted = known(nodes, &mut gaps).is_some_and(|nodes| is_cold_start(nodes, &seen, facts.now()));
     // The monitors of an external cluster are on other machines.
     if all_booted && !facts.cluster()?.external && !has_quorum(facts)? {
-        return Ok(Answered::judged(vec![cold_start(&seen)]).blind(gaps));
+        return Ok(Answered::judged(Vec::from_iter(cold_start(&seen))).blind(gaps));
     }
     let findings = seen.iter().map(|(node, boot)| rebooted(node, boot)).collect();
     Ok(Answered::judged(findings).blind(gaps))
@@ -81,10 +82,9 @@ fn has_quorum(facts: &Facts<'_>) -> Result<bool, Gap> {
     })
 }
 
-fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
+fn cold_start(boots: &BTreeMap<String, Boot>) -> Option<Finding> {
     let names: Vec<&str> = boots.keys().map(String::as_str).collect();
-    let mut objects = names.iter().map(|name| ObjectRef::node(name));
-    let first = objects.next().unwrap_or_else(|| ObjectRef::node(""));
+    let objects = Vec::from_iter(names.iter().map(|name| ObjectRef::node(name)));
     let summary =
         say!("every node has just booted ({}) and the monitors have no quorum yet: a cold start", names.join(", "))
             .with_headline(say!("all nodes have just booted, and the mons have no quorum yet"));
@@ -93,11 +93,10 @@ fn cold_start(boots: &BTreeMap<String, Boot>) -> Finding {
     ));
     // Single-boot advice knows less and lacks the warning.
     let remedy = Remedy { basis: Basis::Tested, ..remedy };
-    Finding::critical(first, summary, remedy)
-        .also(objects)
+    let finding = about(Severity::Critical, &objects, summary, remedy)?
         .at(names.iter().map(|name| Place::node(*name)))
-        .since(boots.values().map(|boot| boot.at).min())
-        .evidence(boots.values().filter_map(|boot| boot.evidence.first().cloned()))
+        .since(boots.values().map(|boot| boot.at).min());
+    Some(finding.evidence(boots.values().filter_map(|boot| boot.evidence.first().cloned())))
 }
 
 fn rebooted(node: &str, boot: &Boot) -> Finding {

@@ -1,15 +1,16 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::kube::pods::is_lost;
+use crate::cluster::names::grouped;
 use crate::cluster::node::boots::restarted_lately;
 use crate::cluster::rook::daemons::{all_pods, daemon_of, is_of_rook, other_pods};
 use crate::cure::workloads::memory;
 use crate::facts::Select;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, OPEN_AT_MOST, Settled, Unknown, both, kinds, known, optional};
-use crate::findings::failed;
+use crate::findings::{about, failed};
 use crate::objects::kube::Job;
 use crate::objects::kube::OOM_KILLED;
 use crate::say;
@@ -51,16 +52,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let healthy: BTreeSet<(&str, &str)> = all().filter(|row| row.is_well()).map(workload).collect();
     let is_left =
         |row: &PodRow| ["Error", OOM_KILLED].contains(&row.status.as_str()) && healthy.contains(&workload(row));
-    let mut failing: BTreeMap<(&str, &str), Vec<&PodRow>> = BTreeMap::new();
     let suspects = facts.each(all().filter(|row| is_forgotten(row) && !is_left(row)), |facts, row| {
         match status(facts, &Subject::pod(row)).settled()? {
             Err(unknown) if row.has_started_within(time::POD_START) => Err(Gap::Unknown(unknown)),
             read => Ok(read.is_ok_and(|it| it.phase == Phase::InProgress) || is_killed_exporter(facts, row)?),
         }
     })?;
-    for (row, _) in suspects.seen.into_iter().filter(|(_, is_excused)| !is_excused) {
-        failing.entry(workload(row)).or_default().push(row);
-    }
+    let failing = suspects.seen.into_iter().filter(|(_, is_excused)| !is_excused);
+    let failing = grouped(failing.map(|(row, _)| (workload(row), row)));
     let mut findings: Vec<Finding> = failing.into_values().filter_map(finding).collect();
     let mut gaps = [rows.blind.clone(), suspects.blind].concat();
     let (pods, jobs) = both(failed_pods(&facts.fresh(), &mut gaps), jobs_without_pods(&facts.fresh(), &mut gaps))?;
@@ -147,12 +146,8 @@ fn finding(rows: Vec<&PodRow>) -> Option<Finding> {
         count => say!("{} and {} similar pods are failing: {}", first.name, count - 1, first.status),
     };
     let remedy = Remedy::open(say!("fix the quoted error; the pod then starts automatically"));
-    let nodes = rows.iter().filter(|row| !row.node.is_empty()).map(|row| Place::node(&row.node));
-    let objects = rows.iter().map(|row| ObjectRef::new(kinds::POD, &row.ns, &row.name));
-    Some(
-        Finding::warning(ObjectRef::new(kinds::POD, &first.ns, &first.name), summary, remedy)
-            .also(objects.skip(1))
-            .at(nodes)
-            .evidence(rows.iter().take(3).map(|row| Evidence::pod_row(row, &row.ns))),
-    )
+    let objects = Vec::from_iter(rows.iter().map(|row| ObjectRef::new(kinds::POD, &row.ns, &row.name)));
+    let finding =
+        about(Severity::Warning, &objects, summary, remedy)?.at(rows.iter().map(|row| Place::node(&row.node)));
+    Some(finding.evidence(rows.iter().take(3).map(|row| Evidence::pod_row(row, &row.ns))))
 }

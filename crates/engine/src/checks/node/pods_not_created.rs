@@ -7,6 +7,7 @@ use crate::check::Culprit;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::kube::webhooks::{failed_webhook, webhook_object};
+use crate::cluster::names::grouped;
 use crate::cluster::rook::daemons::{DAEMONS, is_of_rook};
 use crate::cure::known::{named_by, remedy_of};
 use crate::cure::workloads::component::Component;
@@ -61,12 +62,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     let owners = facts.each(newest.into_values(), |facts, event| pods_of(facts, event))?;
-    let lacking = owners.seen.iter().filter_map(|(event, pods)| Some((*event, (*pods)?)));
-    let mut refused: BTreeMap<_, Vec<Refused<'_>>> = BTreeMap::new();
-    for (event, (have, want)) in lacking.filter(|(_, (have, want))| have < want) {
-        let refusal = Refused { event, owner: owner(event), have, want };
-        refused.entry(refusal.cause()).or_default().push(refusal);
-    }
+    let lacking = owners.seen.iter().filter_map(|(event, pods)| {
+        let (have, want) = pods.filter(|(have, want)| have < want)?;
+        Some(Refused { event, owner: owner(event), have, want })
+    });
+    let mut refused = grouped(lacking.map(|it| (it.cause(), it)));
     // The most important victim names the finding.
     refused
         .values_mut()

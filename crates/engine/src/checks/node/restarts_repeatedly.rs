@@ -8,13 +8,14 @@ use serde_json::json;
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::cluster::kube::pods::with_events;
 use crate::cluster::node::boots::restarted_lately;
 use crate::cluster::rook::daemons::{daemon_of, deployment_name, rook_pods};
 use crate::cluster::rook::operator::OPERATOR;
 use crate::cure::workloads::setting::nested;
 use crate::facts::kinds;
 use crate::facts::tables::PodRow;
-use crate::facts::{Cluster, Facts, Gap, Select, Settled, both, optional};
+use crate::facts::{Cluster, Facts, Gap, optional};
 use crate::lang::listed;
 use crate::objects::kube::OOM_KILLED;
 use crate::objects::kube::{ContainerStatus, Deployment, Event, Pod, Terminated};
@@ -71,12 +72,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         })?;
     let suspects =
         pods.rows.iter().copied().filter(|row| row.is_well() && restarted_lately(row) && row.restarts >= OFTEN);
-    let opened = facts.each(suspects, |facts, row| {
-        let events = Select::field(format!("involvedObject.name={},reason=Unhealthy", row.name));
-        // Events only give the reason; the finding holds without them.
-        let (pod, events) = both(facts.pod(&row.ns, &row.name), facts.list::<Event>(Some(&row.ns), events).settled())?;
-        Ok((pod, events.unwrap_or(&[])))
-    })?;
+    let opened = facts.each(suspects, |facts, row| with_events(facts, row, "Unhealthy"))?;
     let cluster = facts.cluster()?;
     let pods_seen: Vec<(&PodRow, &Pod)> = opened.seen.iter().map(|(row, (pod, _))| (*row, *pod)).collect();
     let shot = externally_killed::found(facts, cluster, &pods_seen);

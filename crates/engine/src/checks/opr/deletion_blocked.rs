@@ -13,7 +13,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Tex
 use crate::cluster::age::ago;
 use crate::cluster::rook::failures::{Said, newest, said};
 use crate::cluster::rook::operator::operator_log;
-use crate::facts::{Facts, Gap, Settled, Unknown, both, kinds, known};
+use crate::facts::{Facts, Gap, Kind, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::{Definition, Event, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
 use crate::say;
@@ -78,8 +78,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let own = own.into_iter().find(|said| said.name == cluster.metadata.name);
     let mut findings: Vec<Finding> = cluster_finding(facts, cluster, own).into_iter().collect();
     for (said, meta) in others.seen {
-        let Some(meta) = meta.filter(|meta| meta.deletion_timestamp.is_some()) else { continue };
-        findings.push(finding(facts, object(&said, meta), meta, dependents(said.words), said.evidence));
+        let Some((kind, meta)) = meta.filter(|(_, meta)| meta.deletion_timestamp.is_some()) else { continue };
+        let object = ObjectRef::new(kind, &meta.namespace, &meta.name);
+        findings.push(finding(facts, object, meta, dependents(said.words), said.evidence));
     }
     for finding in &mut findings {
         let steps = restore::resource(facts, &finding.objects[0])?;
@@ -102,24 +103,14 @@ fn pools_in_use<'s>(facts: &Facts<'s>, events: &'s [Event], gaps: &mut Vec<Unkno
 }
 
 /// The object the operator names, as it is now.
-fn leaving<'s>(facts: &Facts<'s>, ns: &str, said: &Said<'_>) -> Result<Option<&'s Meta>, Gap> {
+fn leaving<'s>(facts: &Facts<'s>, ns: &str, said: &Said<'_>) -> Result<Option<(Kind, &'s Meta)>, Gap> {
     let name = said.name;
     Ok(match said.kind {
-        "CephBlockPool" => facts.object::<BlockPool>(ns, name)?.map(|it| &it.metadata),
-        "CephFilesystem" => facts.object::<Filesystem>(ns, name)?.map(|it| &it.metadata),
-        "CephObjectStore" => facts.object::<ObjectStore>(ns, name)?.map(|it| &it.metadata),
+        "CephBlockPool" => facts.object::<BlockPool>(ns, name)?.map(|it| (kinds::BLOCK_POOL, &it.metadata)),
+        "CephFilesystem" => facts.object::<Filesystem>(ns, name)?.map(|it| (kinds::FILESYSTEM, &it.metadata)),
+        "CephObjectStore" => facts.object::<ObjectStore>(ns, name)?.map(|it| (kinds::OBJECT_STORE, &it.metadata)),
         _ => None,
     })
-}
-
-fn object(said: &Said<'_>, meta: &Meta) -> ObjectRef {
-    ObjectRef {
-        api_version: "ceph.rook.io/v1".into(),
-        kind: said.kind.to_owned(),
-        namespace: meta.namespace.clone(),
-        name: meta.name.clone(),
-        stable: None,
-    }
 }
 
 fn cluster_finding(facts: &Facts<'_>, cluster: &CephCluster, said: Option<Said<'_>>) -> Option<Finding> {

@@ -6,7 +6,7 @@ use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::cluster::age::ago;
-use crate::cluster::kube::pods::unschedulable;
+use crate::cluster::kube::pods::{scheduler_evidence, unschedulable};
 use crate::cluster::rook::daemons::VERSION_JOBS;
 use crate::facts::{Cluster, Facts, Gap, both, kinds};
 use crate::objects::kube::{ConfigMap, Pod, condition};
@@ -91,23 +91,19 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
     let (ns, since) = (&pod.metadata.namespace, pod.metadata.creation_timestamp);
     let (why, evidence) = reason(pod);
     let age = since.map_or_else(String::new, |at| ago(facts, at));
-    let summary = if job == CSI_JOB {
-        Summary::quoting(
-            say!(
-                "Rook is not deploying any CSI driver: the job that detects the CSI image version has not finished after {}",
-                age
-            ),
-            &why,
+    let symptom = if job == CSI_JOB {
+        say!(
+            "Rook is not deploying any CSI driver: the job that detects the CSI image version has not finished after {}",
+            age
         )
     } else {
-        Summary::quoting(say!("the job that detects the image's Ceph version has not finished after {}", age), &why)
+        say!("the job that detects the image's Ceph version has not finished after {}", age)
     };
     let remedy = Remedy::open(say!("fix the cause; then delete the job, and the operator creates a new one"))
         .step(Mutation::Delete(Object::new("job", ns, job)).into());
-    let node = Some(&pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
-    Finding::warning(ObjectRef::new(kinds::JOB, ns, job), summary, remedy)
+    Finding::warning(ObjectRef::new(kinds::JOB, ns, job), Summary::quoting(symptom, &why), remedy)
         .also([ObjectRef::pod(pod)])
-        .at(node)
+        .at([Place::node(&pod.spec.node_name)])
         .since(since)
         .evidence([evidence])
 }
@@ -116,10 +112,7 @@ fn finding(facts: &Facts<'_>, job: &str, pod: &Pod) -> Finding {
 fn reason(pod: &Pod) -> (Text, Evidence) {
     let object = ObjectRef::pod(pod);
     if let Some(words) = unschedulable(pod) {
-        return (
-            say!("it cannot be scheduled"),
-            Evidence::field(&object, "status.conditions[PodScheduled]", &words.message),
-        );
+        return (say!("it cannot be scheduled"), scheduler_evidence(pod, words));
     }
     for status in pod.statuses() {
         let waiting = status.state.waiting.as_ref();

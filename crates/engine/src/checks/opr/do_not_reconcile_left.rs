@@ -6,7 +6,7 @@ use crate::check::{Answered, Check, Evidence, Finding, ObjectRef, Place, Remedy,
 use crate::checks::img::image_overridden::is_downgrade;
 use crate::cluster::age::ago;
 use crate::cluster::rook::operator::{DO_NOT_RECONCILE, restart};
-use crate::facts::{Facts, Gap, Settled};
+use crate::facts::{Facts, Gap, Settled, known};
 use crate::hazard::Hazard;
 use crate::objects::kube::{Deployment, ManagedFields, Meta};
 use crate::objects::rook::CephCluster;
@@ -15,7 +15,6 @@ use crate::say;
 use crate::shell::Command;
 use crate::state::State;
 use crate::time;
-use crate::time::older;
 
 check! {
     /// # What it finds
@@ -65,14 +64,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let operator_ns = &facts.cluster()?.operator_ns;
     let cluster = facts.ceph_cluster()?;
     let mut findings: Vec<Finding> = on_cluster(facts, cluster).into_iter().chain(to_be_wiped(cluster)).collect();
-    match facts.marked_deployments().settled()? {
-        Ok(marked) => {
-            let left = marked.iter().filter(|deployment| !has_reason(deployment, marked));
-            findings.extend(left.map(|deployment| on_deployment(facts, deployment, cluster, operator_ns)));
-            Ok(Answered::judged(findings))
-        }
-        Err(unknown) => Ok(Answered::judged(findings).blind([unknown])),
-    }
+    let mut gaps = Vec::new();
+    let marked = known(facts.marked_deployments().settled()?, &mut gaps).unwrap_or_default();
+    let left = marked.iter().filter(|deployment| !has_reason(deployment, marked));
+    findings.extend(left.map(|deployment| on_deployment(facts, deployment, cluster, operator_ns)));
+    Ok(Answered::judged(findings).blind(gaps))
 }
 
 fn has_reason(deployment: &Deployment, marked: &[Deployment]) -> bool {
@@ -239,8 +235,7 @@ fn writer(meta: &Meta) -> Option<&ManagedFields> {
 }
 
 fn severity(facts: &Facts<'_>, meta: &Meta) -> Severity {
-    let since = writer(meta).and_then(|writer| writer.time);
-    let fresh = since.is_some() && !older(facts, since, time::ROLLOUT);
+    let fresh = time::is_within(facts, writer(meta).and_then(|writer| writer.time), time::ROLLOUT);
     if fresh { Severity::Info } else { Severity::Warning }
 }
 

@@ -1,13 +1,12 @@
 mod failed_modules;
 
-use std::collections::BTreeMap;
-
 use jiff::SignedDuration;
 
 use crate::activity::{OperatorLog, shape};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, Remedy};
 use crate::checks::ceph::bucket_claim_pending::of_cluster;
+use crate::cluster::names::grouped;
 use crate::cluster::rook::failures::{CONFLICT, innermost, still_failing};
 use crate::cluster::rook::operator::{OPERATOR, operator_log, operator_object};
 use crate::facts::{Fact, Facts, Gap, LogLine, Settled, Unknown, Why, both, known};
@@ -69,13 +68,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::judged(others).blind(gaps));
     };
     others.extend(failed_modules::findings(facts, pod, log)?);
-    let mut rows: BTreeMap<String, Vec<&LogLine>> = BTreeMap::new();
-    for line in &log.lines {
-        let is_other = |error: &&str| !ELSEWHERE.iter().any(|words| error.contains(words));
-        if let Some(error) = error(&line.text).filter(is_other) {
-            rows.entry(shape(error)).or_default().push(line);
-        }
-    }
+    let is_other = |error: &&str| !ELSEWHERE.iter().any(|words| error.contains(words));
+    let rows = grouped(log.lines.iter().filter_map(|line| Some((shape(error(&line.text).filter(is_other)?), line))));
     let repeats = |row: &Vec<&LogLine>| row.len() >= OFTEN && older(facts, row.first().and_then(|it| it.at), BURST);
     let mut rows: Vec<Vec<&LogLine>> = rows.into_values().filter(repeats).collect();
     rows.retain(|row| row.last().is_some_and(|line| line.at.is_some() && !knowledge::all().is_normal(&line.text)));
@@ -107,8 +101,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut rows = Vec::from_iter(ranked.into_iter().filter(|(it, _)| Some(*it) == standing).map(|(_, row)| row));
     // The earliest error may be the cause of the others.
     rows.sort_by_key(|row| row.first().and_then(|line| line.at));
-    let Some(last) = rows.first().and_then(|row| row.last()) else { return Ok(Answered::judged(others).blind(gaps)) };
-    let times = rows.first().map_or(0, Vec::len);
+    let Some(earliest) = rows.first() else { return Ok(Answered::judged(others).blind(gaps)) };
+    let (times, last) = (earliest.len(), earliest[earliest.len() - 1]);
     let ns = &pod.ns;
     let summary = say!(
         "the operator has failed {} times with the same error: {}",
@@ -127,9 +121,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Finding::warning(object, summary, Remedy::open(advice))
     };
     let quoted = rows.iter().take(3).filter_map(|row| row.last());
-    let finding = finding
-        .since(rows.first().and_then(|row| row.first()).and_then(|line| line.at))
-        .evidence(quoted.map(|line| Evidence::log(ns, &pod.name, OPERATOR, line)));
+    let finding =
+        finding.since(earliest[0].at).evidence(quoted.map(|line| Evidence::log(ns, &pod.name, OPERATOR, line)));
     Ok(Answered::judged([finding].into_iter().chain(others).collect()).blind(gaps))
 }
 

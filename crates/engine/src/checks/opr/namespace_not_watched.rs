@@ -9,7 +9,6 @@ use crate::objects::kube::Deployment;
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::time;
-use crate::time::older;
 
 check! {
     /// # What it finds
@@ -45,7 +44,7 @@ check! {
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.ceph_cluster()?;
     let checked: Option<Timestamp> = cluster.status.ceph.last_checked.parse().ok();
-    if checked.is_some() && !older(facts, checked, time::POLL_REPEAT) {
+    if time::is_within(facts, checked, time::POLL_REPEAT) {
         return Ok(Answered::passed());
     }
     let ns = &cluster.metadata.namespace;
@@ -80,7 +79,6 @@ fn finding(cluster: &CephCluster, operators: &[Deployment]) -> Finding {
         let object = ObjectRef::of::<Deployment>(&operator.metadata);
         Evidence::field(&object, "setting", format!("{OWN_NAMESPACE_ONLY} is true, by setting or by default"))
     });
-    let settings: Vec<Evidence> = settings.collect();
     let seen = Evidence::field(&object, field, status);
     Finding::new(severity, object, summary, remedy)
         .since(cluster.metadata.creation_timestamp.filter(|_| never))

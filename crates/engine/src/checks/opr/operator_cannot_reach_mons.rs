@@ -107,10 +107,9 @@ fn finding(facts: &Facts<'_>, running: &[&str]) -> Result<Finding, Gap> {
     let node = operator_pod(facts).settled()?.unwrap_or(None).map(|pod| pod.node.as_str());
     let node = node.filter(|node| !node.is_empty());
     let proxies = facts.pods_where("kube-system", SERVICE_PROXIES).settled()?.unwrap_or_default();
-    let has_proxy = |node: &&&str| proxies.iter().any(|row| row.node == **node && row.name.starts_with("kube-proxy-"));
-    let remedy = node.iter().filter(has_proxy).fold(remedy, |remedy, node| {
-        remedy.step(restart_proxy(node).when("if the pod of a monitor answers and its Service does not"))
-    });
+    let has_proxy = |node: &&str| proxies.iter().any(|row| row.node == *node && row.name.starts_with("kube-proxy-"));
+    let restart = node.filter(has_proxy).map(restart_proxy);
+    let remedy = remedy.steps(restart.map(|it| it.when("if the pod of a monitor answers and its Service does not")));
     Ok(Finding::critical(object, summary, remedy).at(node.map(Place::node)))
 }
 

@@ -121,10 +121,9 @@ fn finding(
     };
     let finished = end.and_then(|end| end.finished_at);
     let state = Evidence::field(&object, format!("state of container {OPERATOR}"), excerpt).at(finished);
-    let node = Some(&pod.spec.node_name).filter(|node| !node.is_empty()).map(Place::node);
     Ok(Finding::warning(object, summary, remedy)
         .also([operator_object(facts)?])
-        .at(node)
+        .at([Place::node(&pod.spec.node_name)])
         .lacks(lacks)
         .since(finished)
         .evidence([state])

@@ -79,7 +79,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let conditions = available.map(|it| Evidence::field(&object, "status.conditions[Available]", &it.message));
     let finding = Finding::warning(object, summary, remedy)
         .since(since)
-        .at(pods.iter().filter(|pod| !pod.node.is_empty()).map(|pod| Place::node(&pod.node)))
+        .at(pods.iter().map(|pod| Place::node(&pod.node)))
         .evidence(conditions)
         .evidence(pods.iter().map(|pod| Evidence::pod_row(pod, ns)));
     Ok(Answered::judged(vec![finding]))

@@ -23,7 +23,6 @@ use crate::say;
 use crate::shell::Command;
 use crate::state::State;
 use crate::time;
-use crate::time::older;
 
 check! {
     /// # What it finds
@@ -121,19 +120,12 @@ fn of_crds_and_log(
         let object = operator_object(facts)?;
         let evidence = Evidence::log(&object.namespace, &pod.name, OPERATOR, line);
         let is_of_monitoring = refusal(&line.text).is_some_and(|it| it.group == MONITORING);
-        if detail == "rights"
-            && !is_of_monitoring
-            && let Some((cause, remedy)) = missing_bindings(facts)?
-        {
-            let finding =
-                Finding::warning(object, Summary::from(summary).with(Cause::Own(Joint::Because, cause)), remedy);
-            findings.push(finding.detail(detail).since(line.at).evidence([evidence]));
-            continue;
-        }
-        let remedy = if is_of_monitoring {
-            monitoring(cluster, operator)
-        } else {
-            remedy(&cluster.ns, &object.namespace, operator)
+        let bindings = if detail == "rights" && !is_of_monitoring { missing_bindings(facts)? } else { None };
+        let summary = Summary::from(summary);
+        let (summary, remedy) = match bindings {
+            Some((cause, remedy)) => (summary.with(Cause::Own(Joint::Because, cause)), remedy),
+            None if is_of_monitoring => (summary, monitoring(cluster, operator)),
+            None => (summary, remedy(&cluster.ns, &object.namespace, operator)),
         };
         findings.push(Finding::warning(object, summary, remedy).detail(detail).since(line.at).evidence([evidence]));
     }
@@ -174,8 +166,7 @@ fn missing_bindings(facts: &Facts<'_>) -> Result<Option<(Text, Remedy)>, Gap> {
 
 /// The newest line that says so, if it is recent.
 fn newest<'l>(facts: &Facts<'_>, log: &'l Log, says: impl Fn(&LogLine) -> Option<Text>) -> Option<(&'l LogLine, Text)> {
-    let mut recent =
-        log.lines.iter().rev().filter(|line| line.at.is_some() && !older(facts, line.at, time::RECONCILE_REPEAT));
+    let mut recent = log.lines.iter().rev().filter(|line| time::is_within(facts, line.at, time::RECONCILE_REPEAT));
     recent.find_map(|line| Some((line, says(line)?)))
 }
 

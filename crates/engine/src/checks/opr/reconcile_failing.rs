@@ -161,10 +161,8 @@ fn wait_for_prepare_jobs(facts: &Facts<'_>, finding: &mut Finding) -> Result<(),
 fn wait_for_realm(facts: &Facts<'_>, finding: &mut Finding) -> Result<(), Gap> {
     let zone = finding.objects.iter().find(|object| object.kind == "CephObjectZone").cloned();
     let Some(zone) = zone else { return Ok(()) };
-    let above = failing_from(facts, &zone.namespace, &zone.name)?.into_iter().filter(|object| *object != zone);
-    let above: Vec<ObjectRef> = above.collect();
-    if !above.is_empty() {
-        finding.lacks.get_or_insert_default().extend(above.into_iter().map(Lack::Object));
+    for above in failing_from(facts, &zone.namespace, &zone.name)?.into_iter().filter(|object| *object != zone) {
+        finding.lacks.get_or_insert_default().push(Lack::Object(above));
     }
     Ok(())
 }

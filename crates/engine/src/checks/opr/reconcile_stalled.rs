@@ -7,10 +7,10 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::img::upgrade_blocked::refusal;
 use crate::cluster::age::ago;
 use crate::cluster::rook::operator::{OPERATOR, operator_log, restart};
+use crate::cluster::rook::rollout::progressing;
 use crate::facts::tables::JobRow;
 use crate::facts::{Facts, Gap, Log, Settled};
 use crate::lang::listed;
-use crate::objects::kube::condition;
 use crate::objects::rook::{CephCluster, HealthTimer};
 use crate::say;
 use crate::shell::Command;
@@ -108,8 +108,7 @@ fn crowded(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Resu
 
 /// At one stage for long, with no step forward in the log.
 fn stuck(facts: &Facts<'_>, cluster: &CephCluster, object: &ObjectRef) -> Result<Option<Finding>, Gap> {
-    let progressing = condition(&cluster.status.conditions, "Progressing").filter(|it| it.status == "True");
-    let Some(stage) = progressing.filter(|_| cluster.status.phase == "Progressing") else { return Ok(None) };
+    let Some(stage) = progressing(cluster).filter(|_| cluster.status.phase == "Progressing") else { return Ok(None) };
     let Some(since) = stage.last_transition_time.filter(|at| older(facts, Some(*at), time::ROLLOUT)) else {
         return Ok(None);
     };

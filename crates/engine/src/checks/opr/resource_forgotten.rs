@@ -102,15 +102,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// The newest line of each controller.
 fn last_words(log: &Log) -> BTreeMap<&str, &LogLine> {
-    let controller = |line: &'_ LogLine| {
-        let (_, words) = line.text.split_once(" | ")?;
-        words.split_once(": ").map(|(name, _)| name.len()).map(|length| (line.text.len() - words.len(), length))
-    };
-    let said = log.lines.iter().filter_map(|line| {
-        let (from, length) = controller(line)?;
-        Some((&line.text[from..from + length], line))
-    });
-    said.collect()
+    log.lines.iter().filter_map(|line| Some((line.text.split_once(" | ")?.1.split_once(": ")?.0, line))).collect()
 }
 
 /// Whether a line is about this resource: it names it, or none at all.

@@ -1,8 +1,10 @@
+use super::do_not_reconcile_left::image_of;
 use crate::action::Mutation;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::rook::operator::{OPERATOR, OWN_NAMESPACE_ONLY, watches};
 use crate::facts::{Facts, Gap};
+use crate::findings::about;
 use crate::objects::kube::Deployment;
 use crate::say;
 use crate::shell::Command;
@@ -59,8 +61,7 @@ fn replicas(operator: &Deployment) -> i64 {
 }
 
 fn finding(watching: &[&Deployment], ns: &str, copies: i64) -> Option<Finding> {
-    let mut objects = watching.iter().map(|operator| ObjectRef::of::<Deployment>(&operator.metadata));
-    let first = objects.next()?;
+    let objects = Vec::from_iter(watching.iter().map(|operator| ObjectRef::of::<Deployment>(&operator.metadata)));
     let homes: Vec<&str> = watching.iter().map(|operator| operator.metadata.namespace.as_str()).collect();
     let summary = say!(
         "{} operators are managing the CephCluster in {} at the same time (from {})",
@@ -81,10 +82,8 @@ fn finding(watching: &[&Deployment], ns: &str, copies: i64) -> Option<Finding> {
             .step(Command::disrupts(format!("kubectl -n {home} set env deploy/{OPERATOR} {OWN_NAMESPACE_ONLY}=true")));
     }
     let evidence = watching.iter().map(|operator| {
-        let image = operator.spec.template.spec.containers.first().map_or("", |container| container.image.as_str());
-        let excerpt = format!("{}, image {image}", replicas(operator));
+        let excerpt = format!("{}, image {}", replicas(operator), image_of(operator));
         Evidence::field(&ObjectRef::of::<Deployment>(&operator.metadata), "spec.replicas", excerpt)
     });
-    let evidence: Vec<Evidence> = evidence.collect();
-    Some(Finding::warning(first, summary, remedy).also(objects).evidence(evidence))
+    Some(about(Severity::Warning, &objects, summary, remedy)?.evidence(evidence))
 }

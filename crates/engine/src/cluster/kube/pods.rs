@@ -2,9 +2,9 @@
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Place, quote};
-use crate::facts::tables::NodeRow;
-use crate::facts::{Facts, Gap, Log, Settled, both};
-use crate::objects::kube::{Condition, ContainerStatus, Pod, Terminated, condition};
+use crate::facts::tables::{NodeRow, PodRow};
+use crate::facts::{Facts, Gap, Log, Select, Settled, both};
+use crate::objects::kube::{Condition, ContainerStatus, Event, Pod, PodSpec, Terminated, condition};
 use crate::shell::Command;
 
 /// The row of a pod on a node that is lost still says Running.
@@ -31,10 +31,22 @@ pub(crate) fn last_words(
     texts: &[&str],
 ) -> Result<Option<Evidence>, Gap> {
     let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
+    Ok(readable_logs(facts, pod, container)?.into_iter().find_map(|log| quote(ns, name, container, log, texts)))
+}
+
+/// The logs of a container's current run and of the one before, as far as they can be read.
+pub(crate) fn readable_logs<'s>(facts: &Facts<'s>, pod: &Pod, container: &str) -> Result<Vec<&'s Log>, Gap> {
+    let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let now = facts.log(ns, name, container).settled();
     let (now, before) = both(now, facts.previous_log(ns, name, container).settled())?;
-    let logs: [Option<&Log>; 2] = [now, before].map(Result::ok);
-    Ok(logs.into_iter().flatten().find_map(|log| quote(ns, name, container, log, texts)))
+    Ok(now.into_iter().chain(before).collect())
+}
+
+/// The pod of a row, and its Events of one reason. These only explain, so there are none if they cannot be read.
+pub(crate) fn with_events<'s>(facts: &Facts<'s>, row: &PodRow, reason: &str) -> Result<(&'s Pod, &'s [Event]), Gap> {
+    let events = Select::field(format!("involvedObject.name={},reason={reason}", row.name));
+    let (pod, events) = both(facts.pod(&row.ns, &row.name), facts.list(Some(&row.ns), events).settled())?;
+    Ok((pod, events.unwrap_or_default()))
 }
 
 /// How a container fails, quoted from its status.
@@ -67,6 +79,16 @@ pub(crate) fn unschedulable(pod: &Pod) -> Option<&Condition> {
     condition(&pod.status.conditions, "PodScheduled").filter(|it| it.status == "False" && it.reason == "Unschedulable")
 }
 
+/// Quotes that message.
+pub(crate) fn scheduler_evidence(pod: &Pod, condition: &Condition) -> Evidence {
+    Evidence::field(&ObjectRef::pod(pod), "status.conditions[PodScheduled]", &condition.message)
+}
+
+/// The terms of the required node affinity, of which a node must match one.
+pub(crate) fn required_terms(spec: &PodSpec) -> Option<&Vec<serde_json::Value>> {
+    spec.affinity.pointer("/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms")?.as_array()
+}
+
 /// The one node that a pod may run on, as Rook binds the daemons that keep their data on a host.
 pub(crate) fn bound_to(pod: &Pod) -> Option<&str> {
     pod.spec.node_selector.get("kubernetes.io/hostname").map(String::as_str)
@@ -74,10 +96,7 @@ pub(crate) fn bound_to(pod: &Pod) -> Option<&str> {
 
 /// The node that the DaemonSet controller created this pod for.
 pub(crate) fn meant_for(pod: &Pod) -> Option<&str> {
-    let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
-    let fields = pod.spec.affinity.pointer(terms)?.as_array()?.iter();
-    let mut names = fields.filter_map(|term| term.pointer("/matchFields/0/values/0")?.as_str());
-    names.next()
+    required_terms(&pod.spec)?.iter().find_map(|term| term.pointer("/matchFields/0/values/0")?.as_str())
 }
 
 #[cfg(test)]

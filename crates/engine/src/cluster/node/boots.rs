@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use crate::check::{Evidence, ObjectRef};
+use crate::cluster::names::grouped;
 use crate::facts::tables::PodRow;
 use crate::facts::{Each, Facts, Gap, PodRowTable, Settled, Unknown, both};
 use crate::objects::kube::{Event, Pod, Terminated};
@@ -47,11 +48,9 @@ pub fn boots(facts: &Facts<'_>, of: impl Fn(&str) -> bool) -> Result<Boots, Gap>
         Ok(events) => events.iter().filter(|event| of(&event.involved_object.name)).for_each(|it| boots.told(it)),
         Err(unknown) => boots.blind.push(unknown),
     }
-    let mut witnesses: BTreeMap<&str, Vec<&PodRow>> = BTreeMap::new();
     let rows = tables.seen.iter().flat_map(|(_, rows)| rows.iter());
-    for row in rows.filter(|row| may_have_rebooted(row) && of(&row.node)) {
-        witnesses.entry(&row.node).or_default().push(row);
-    }
+    let rows = rows.filter(|row| may_have_rebooted(row) && of(&row.node));
+    let witnesses = grouped(rows.map(|row| (&row.node, row)));
     let opened = witnesses.into_values().take(NODES).flat_map(|mut rows| {
         // One that restarted often may have done so since the boot, which overwrites the older end.
         rows.sort_by_key(|row| (row.restarts == 0, row.restarts));

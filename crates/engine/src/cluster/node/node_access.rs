@@ -2,7 +2,7 @@
 
 use crate::cluster::net::multus::multus_pods;
 use crate::facts::tables::PodRow;
-use crate::facts::{Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap, Inspection, both, optional};
 use crate::objects::kube::{Container, Pod, lies_in};
 
 /// The log collector has Ceph's image and its own memory limit, so a command there takes nothing from the daemon.
@@ -39,6 +39,18 @@ impl<'s> Access<'s> {
             let path = volume.host_path.as_ref()?.path.trim_end_matches('/');
             is_wanted(path).then_some((path, mount.mount_path.as_str()))
         })
+    }
+
+    /// Whether it is privileged and mounts the node's `/sys`, as the CSI node plugin does.
+    pub fn has_sys(self) -> bool {
+        self.is_privileged() && self.mount(|path| path == "/sys").is_some()
+    }
+
+    /// The inspection of the node's CNI files, if the container mounts their configuration.
+    pub fn cni(self) -> Option<Inspection> {
+        let (_, configuration) = self.mount(|path| path.ends_with("cni/net.d"))?;
+        let (_, binaries) = self.mount(|path| path.ends_with("/bin")).unwrap_or(("", "/opt/cni/bin"));
+        Some(Inspection::Cni { configuration: configuration.into(), binaries: binaries.into() })
     }
 
     /// Where the container sees this directory of the node, or one inside it.

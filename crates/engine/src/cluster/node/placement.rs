@@ -1,5 +1,6 @@
 //! Reasons a DaemonSet has no pod on a node: the node's requirements compared with the pod spec.
 
+use crate::cluster::kube::pods::required_terms;
 use crate::knowledge;
 use crate::knowledge::Versions;
 use crate::objects::kube::Toleration;
@@ -37,8 +38,7 @@ pub fn barred<'n>(node: &'n Node, template: &PodSpec) -> Option<Barred<'n>> {
     if let Some((key, value)) = selector.iter().find(|(key, value)| labels.get(*key) != Some(value)) {
         return Some(Barred::Labels(format!("{key}={value}")));
     }
-    let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
-    let terms = template.affinity.pointer(terms)?.as_array()?;
+    let terms = required_terms(template)?;
     // An unparsable term may still match.
     let fits = |term| serde_json::from_value::<LabelSelector>(term).map_or(true, |term| term.matches(labels));
     (!terms.iter().cloned().any(fits)).then(|| Barred::Labels(asked(terms)))

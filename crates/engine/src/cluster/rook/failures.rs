@@ -37,7 +37,20 @@ pub(crate) struct Said<'s> {
     pub evidence: Evidence,
 }
 
-impl Said<'_> {
+impl<'s> Said<'s> {
+    fn of(event: &'s Event) -> Self {
+        let about = &event.involved_object;
+        Self {
+            kind: &about.kind,
+            ns: &about.namespace,
+            name: &about.name,
+            words: &event.message,
+            since: event.first_seen(),
+            last: event.last_seen(),
+            evidence: Evidence::event(event),
+        }
+    }
+
     /// How long its retries may fail without a fault. The mgr gives a new pool its PGs in steps, and until then Ceph refuses their minimum.
     pub fn first_retries(&self) -> jiff::SignedDuration {
         if self.words.contains("specified pg_num_min") { time::POD_START } else { time::FIRST_RETRIES }
@@ -47,16 +60,7 @@ impl Said<'_> {
 /// Every event and log line that contains this text and names a resource in the cluster's namespace.
 pub(crate) fn said<'s>(facts: &Facts<'s>, events: &'s [Event], words: &str) -> Result<Vec<Said<'s>>, Gap> {
     let ns = facts.cluster()?.ns.as_str();
-    let told =
-        events.iter().filter(|event| event.message.contains(words) && event.kind != "Normal").map(|event| Said {
-            kind: &event.involved_object.kind,
-            ns: &event.involved_object.namespace,
-            name: &event.involved_object.name,
-            words: &event.message,
-            since: event.first_seen(),
-            last: event.last_seen(),
-            evidence: Evidence::event(event),
-        });
+    let told = events.iter().filter(|event| event.message.contains(words) && event.kind != "Normal").map(Said::of);
     // Without the log, only events are used, as when the operator has a new pod.
     let log = operator_log(facts).settled()?.ok().flatten();
     let lines = log.into_iter().flat_map(|(pod, log)| log.lines.iter().map(move |line| (pod, line)));
@@ -89,15 +93,7 @@ fn about(line: &str) -> Option<(&str, &str, &str)> {
 pub(crate) fn still_failing<'s>(facts: &Facts<'s>, events: &'s [Event]) -> Result<Vec<Said<'s>>, Gap> {
     let mut failures = [said(facts, events, FAILED)?, said(facts, events, REQUEUED)?].concat();
     let by_reason = events.iter().filter(|event| event.reason == "ReconcileFailed" && !event.message.contains(FAILED));
-    failures.extend(by_reason.map(|event| Said {
-        kind: &event.involved_object.kind,
-        ns: &event.involved_object.namespace,
-        name: &event.involved_object.name,
-        words: &event.message,
-        since: event.first_seen(),
-        last: event.last_seen(),
-        evidence: Evidence::event(event),
-    }));
+    failures.extend(by_reason.map(Said::of));
     failures.retain(|it| !it.words.contains(CONFLICT) && !older(facts, it.last, time::EVENT_TTL));
     if !failures.is_empty() {
         let ns = facts.cluster()?.ns.as_str();

@@ -15,12 +15,7 @@ pub(super) fn cni(node: &Node<'_, '_>) -> Result<Inspected, Gap> {
         .into_iter()
         .find(|row| row.node == node.name && row.is_well() && !row.has_just_restarted());
     let Some(multus) = multus else { return Ok(Inspected::default()) };
-    let inspection = |access: Access<'_>| {
-        let (_, configuration) = access.mount(|path| path.ends_with("cni/net.d"))?;
-        let (_, binaries) = access.mount(|path| path.ends_with("/bin")).unwrap_or(("", "/opt/cni/bin"));
-        let inspection = Inspection::Cni { configuration: configuration.into(), binaries: binaries.into() };
-        (access.pod.metadata.name == multus.name).then_some(inspection)
-    };
+    let inspection = |access: Access<'_>| access.cni().filter(|_| access.pod.metadata.name == multus.name);
     node.read(inspection, |output, access| {
         let (directory, _) = access.mount(|path| path.ends_with("cni/net.d"))?;
         let is_used = |name: &str| [".conf", ".conflist", ".json"].iter().any(|end| name.ends_with(end));

@@ -9,9 +9,8 @@ use crate::reading::observations::Observation;
 use crate::say;
 use crate::shell::Command;
 
-/// The CSI node plugin is privileged, and mounts the node's `/sys`.
 fn in_plugin(inspection: Inspection) -> impl Fn(Access<'_>) -> Option<Inspection> {
-    move |access| (access.is_privileged() && access.mount(|path| path == "/sys").is_some()).then(|| inspection.clone())
+    move |access| access.has_sys().then(|| inspection.clone())
 }
 
 pub(super) fn clients(node: &Node<'_, '_>) -> Result<Inspected, Gap> {

@@ -2,6 +2,7 @@
 
 use crate::activity::Replaced;
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::cluster::kube::pods::is_lost;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::query::MonLatency;
 use crate::facts::tables::PodRow;
@@ -18,8 +19,10 @@ const WRITE_SECONDS: f64 = 0.5;
 /// The findings, and the samples that failed. A mon that is starting, being replaced or on a lost node is left to other checks.
 pub(crate) fn slow_mons(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let (rows, nodes) = both(facts.mon_pods(), optional(facts.nodes()))?;
-    let is_lost = |row: &PodRow| nodes.into_iter().flatten().any(|it| it.name == row.node && !it.is_ready());
-    let settled = rows.iter().filter(|row| row.is_well() && !row.has_started_within(time::POD_START) && !is_lost(row));
+    let nodes = nodes.unwrap_or_default();
+    let settled = rows
+        .iter()
+        .filter(|row| row.is_well() && !row.has_started_within(time::POD_START) && !is_lost(nodes, &row.node));
     let mons =
         settled.filter_map(|row| Some((row, row.daemon_id("rook-ceph-mon-").filter(|it| !it.contains("canary"))?)));
     let read = facts.each(mons, |facts, (row, id)| match facts.mon_latency(row, id) {

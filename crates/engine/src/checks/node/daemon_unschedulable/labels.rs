@@ -3,8 +3,10 @@
 use serde_json::{Value, json};
 
 use super::scheduler::Reason;
+use super::whole_nodes;
 use crate::action::{Mutation, Object};
-use crate::facts::{Facts, Gap, OPEN_AT_MOST};
+use crate::cluster::kube::pods::required_terms;
+use crate::facts::{Facts, Gap};
 use crate::lang::listed;
 use crate::objects::kube::{LabelSelector, Node, Pod, Requirement};
 use crate::say;
@@ -13,8 +15,7 @@ use crate::shell::Command;
 /// Node affinity rules and nodeSelector labels of the pod that no node satisfies, alone or together; `None` if they are not what blocks it. Also
 /// returns the command that adds the missing labels to a node.
 pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Option<Command>)>, Gap> {
-    let terms = "/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
-    let terms = pod.spec.affinity.pointer(terms).and_then(|terms| terms.as_array());
+    let terms = required_terms(&pod.spec);
     // Of several terms one would do: that is another question for each.
     let term = terms.filter(|all| all.len() == 1).and_then(|all| serde_json::from_value(all[0].clone()).ok());
     let mut term: LabelSelector = term.unwrap_or_default();
@@ -31,13 +32,8 @@ pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<(Reason, Opti
     if !term.match_expressions.iter().all(is_plain) {
         return Ok(None);
     }
-    let rows = facts.nodes()?;
-    if rows.len() > OPEN_AT_MOST {
-        return Ok(None);
-    }
-    let opened = facts.each(rows, |facts, row| facts.object::<Node>("", &row.name))?;
-    let nodes: Vec<&Node> = opened.seen.iter().filter_map(|(_, node)| *node).collect();
-    if !opened.blind.is_empty() || nodes.iter().any(|node| term.matches(&node.metadata.labels)) {
+    let Some(nodes) = whole_nodes(facts, facts.nodes()?.iter().collect())? else { return Ok(None) };
+    if nodes.iter().any(|node| term.matches(&node.metadata.labels)) {
         return Ok(None);
     }
     let is_met = |expression: &&Requirement| {

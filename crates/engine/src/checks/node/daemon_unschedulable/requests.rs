@@ -1,24 +1,21 @@
 //! A request of a pending pod that exceeds every node that it may run on, even an empty one.
 
 use super::scheduler::Reason;
+use super::whole_nodes;
 use crate::cluster::kube::quantity::{bytes, text};
 use crate::cluster::node::hostnames::bound_node;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST};
-use crate::objects::kube::{Node, Pod};
+use crate::facts::{Facts, Gap};
+use crate::objects::kube::Pod;
 use crate::say;
 
 pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Reason>, Gap> {
     let bound = bound_node(facts, pod)?;
     let rows: Vec<_> =
         facts.nodes()?.iter().filter(|it| bound.as_ref().is_none_or(|bound| bound.name == it.name)).collect();
-    if rows.len() > OPEN_AT_MOST {
-        return Ok(None);
-    }
-    let opened = facts.each(rows, |facts, row| facts.object::<Node>("", &row.name))?;
-    let nodes: Vec<&Node> = opened.seen.iter().filter_map(|(_, node)| *node).collect();
+    let Some(nodes) = whole_nodes(facts, rows)? else { return Ok(None) };
     let mut requests =
         pod.containers().flat_map(|(it, _)| it.resources.requests.iter().map(move |request| (&it.name, request)));
-    let found = requests.find_map(|(container, (resource, request))| {
+    Ok(requests.find_map(|(container, (resource, request))| {
         let sizes = nodes.iter().map(|node| {
             let size = text(node.status.allocatable.get(resource)?);
             Some((bytes(&size)?, size))
@@ -36,6 +33,5 @@ pub(crate) fn unmet(facts: &Facts<'_>, pod: &Pod) -> Result<Option<Reason>, Gap>
             fix: say!("lower the request: check its unit"),
             field: "resources",
         })
-    });
-    Ok(found.filter(|_| opened.blind.is_empty()))
+    }))
 }

@@ -29,13 +29,11 @@ pub(crate) fn decode(words: &str, any_node: bool) -> Reason {
     let found = || Step::Placement.failures().filter(counts);
     match found().find(|failure| any_node || failure.name != SELECTOR).or_else(|| found().next()) {
         Some(failure) => Reason { why: failure.why(), fix: failure.cure(), field: &failure.setting },
-        None => {
-            let (why, fix) = (
-                say!("the scheduler finds no suitable node"),
-                say!("give the pod a node that meets the requirements in the quoted scheduler message"),
-            );
-            Reason { why, fix, field: "" }
-        }
+        None => Reason {
+            why: say!("the scheduler finds no suitable node"),
+            fix: say!("give the pod a node that meets the requirements in the quoted scheduler message"),
+            field: "",
+        },
     }
 }
 

@@ -1,24 +1,23 @@
 //! Pods that someone kills as a whole: not the kubelet, which ends one container after its probe, and not the kernel at a
 //! limit, which calls it OOMKilled.
 
-use std::collections::BTreeMap;
-
 use jiff::{SignedDuration, Timestamp};
 
-use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
+use super::{LATELY, NAMED};
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::cluster::names::grouped;
 use crate::cluster::rook::daemons::daemon_of;
 use crate::cure::commands::edit_cluster;
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts};
+use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::kube::Pod;
 use crate::say;
 use crate::shell::Command;
-use crate::time::older;
+use crate::time::is_within;
 
 const AT_ONCE: SignedDuration = SignedDuration::from_secs(3);
-const LATELY: SignedDuration = SignedDuration::from_hours(2);
-const NAMED: usize = 4;
 
 /// When all containers of a pod were killed at once, of several.
 fn killed_at(pod: &Pod) -> Option<Timestamp> {
@@ -43,12 +42,8 @@ pub(crate) fn found<'s>(
     cluster: &Cluster,
     pods: &[(&'s PodRow, &'s Pod)],
 ) -> Vec<(Vec<&'s str>, Finding)> {
-    let mut nodes: BTreeMap<&str, Vec<(&PodRow, &Pod)>> = BTreeMap::new();
-    for (row, pod) in pods {
-        if has_no_memory(pod) && killed_at(pod).is_some_and(|at| !older(facts, Some(at), LATELY)) {
-            nodes.entry(&row.node).or_default().push((row, pod));
-        }
-    }
+    let is_killed = |pod: &Pod| has_no_memory(pod) && is_within(facts, killed_at(pod), LATELY);
+    let nodes = grouped(pods.iter().filter(|(_, pod)| is_killed(pod)).map(|&(row, pod)| (&row.node, (row, pod))));
     let told = nodes.into_iter().filter_map(|(node, pods)| {
         let names: Vec<&str> = pods.iter().map(|(row, _)| row.name.as_str()).collect();
         Some((names, finding(cluster, node, &pods)?))
@@ -77,8 +72,7 @@ fn finding(cluster: &Cluster, node: &str, pods: &[(&PodRow, &Pod)]) -> Option<Fi
     });
     let objects: Vec<ObjectRef> = pods.iter().map(|(_, pod)| ObjectRef::pod(pod)).collect();
     Some(
-        Finding::warning(objects[0].clone(), summary, remedy)
-            .also(objects.iter().skip(1).cloned())
+        about(Severity::Warning, &objects, summary, remedy)?
             .detail("killed")
             .at([Place::node(node)])
             .at(pods.iter().filter_map(|(row, _)| daemon_of(row)))

@@ -32,9 +32,8 @@ pub(crate) fn standstill(facts: &Facts<'_>) -> Result<Option<Standstill>, Gap> {
     let leads = |row: &&PodRow| !host.is_empty() && row.name.ends_with(host);
     let Some(row) = rows.iter().find(leads).or(rows.first()) else { return Ok(None) };
     let Ok(log) = facts.log(NS, &row.name, MANAGER).settled()? else { return Ok(None) };
-    let newest = |words: &str| log.lines.iter().rev().find(|line| line.text.contains(words));
-    let Some(line) = newest("conversion webhook for ").or(newest("failed to list ")) else { return Ok(None) };
-    let waits = newest("timed out waiting for dependency graph builder sync");
+    let Some(line) = log.last("conversion webhook for ").or(log.last("failed to list ")) else { return Ok(None) };
+    let waits = log.last("timed out waiting for dependency graph builder sync");
     let quote = |line: &LogLine| Evidence::log(NS, &row.name, MANAGER, line);
     let evidence = [Some(quote(line)), waits.map(quote)].into_iter().flatten().collect();
     Ok(Some(match converted(&line.text) {

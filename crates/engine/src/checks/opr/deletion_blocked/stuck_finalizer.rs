@@ -7,7 +7,7 @@ use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::opr::reconcile_failing::error_of_cluster;
 use crate::cluster::age::ago;
-use crate::facts::{Facts, Gap, Kind, View, kinds};
+use crate::facts::{Facts, Gap, Kind, kinds};
 use crate::objects::kube::{ConfigMap, DaemonSet, Deployment, Job, Meta, Service};
 use crate::objects::rook::CephCluster;
 use crate::operation::Edit;
@@ -89,21 +89,13 @@ fn deleted(error: &str) -> Option<(Kind, &str)> {
 }
 
 fn meta<'s>(facts: &Facts<'s>, kind: Kind, ns: &str, name: &str) -> Result<Option<&'s Meta>, Gap> {
-    fn of<'s, T: View>(
-        facts: &Facts<'s>,
-        ns: &str,
-        name: &str,
-        meta: fn(&T) -> &Meta,
-    ) -> Result<Option<&'s Meta>, Gap> {
-        Ok(facts.object::<T>(ns, name)?.map(meta))
-    }
-    match kind.plural {
-        "configmaps" => of::<ConfigMap>(facts, ns, name, |it| &it.metadata),
-        "jobs" => of::<Job>(facts, ns, name, |it| &it.metadata),
-        "deployments" => of::<Deployment>(facts, ns, name, |it| &it.metadata),
-        "daemonsets" => of::<DaemonSet>(facts, ns, name, |it| &it.metadata),
-        _ => of::<Service>(facts, ns, name, |it| &it.metadata),
-    }
+    Ok(match kind.plural {
+        "configmaps" => facts.object::<ConfigMap>(ns, name)?.map(|it| &it.metadata),
+        "jobs" => facts.object::<Job>(ns, name)?.map(|it| &it.metadata),
+        "deployments" => facts.object::<Deployment>(ns, name)?.map(|it| &it.metadata),
+        "daemonsets" => facts.object::<DaemonSet>(ns, name)?.map(|it| &it.metadata),
+        _ => facts.object::<Service>(ns, name)?.map(|it| &it.metadata),
+    })
 }
 
 #[cfg(test)]

@@ -69,7 +69,7 @@ fn has_outlived_its_start(facts: &Facts<'_>) -> Result<bool, Gap> {
     let pod = facts.object::<Pod>(&row.ns, &row.name)?;
     let status = pod.and_then(|pod| pod.statuses().find(|it| it.name == OPERATOR));
     let started = status.and_then(|it| it.state.running.as_ref()?.started_at);
-    Ok(started.is_some() && time::older(facts, started, time::RECOVERY))
+    Ok(time::older(facts, started, time::RECOVERY))
 }
 
 /// False for a tag that is not a known release, such as that of a development build.
