@@ -20,7 +20,7 @@ use self::standalone_csi::is_ours;
 use crate::check::{ObjectRef, Place};
 use crate::facts::{Facts, Gap, kinds};
 use crate::knowledge::{Failure, Step};
-use crate::objects::kube::{Container, ContainerStatus, Pod, StorageClass, condition};
+use crate::objects::kube::{Claim, Container, ContainerStatus, CsiDriver, Pod, StorageClass, condition};
 
 /// The driver as an object, which is what a broken controller and a PVC that waits for it share.
 pub(crate) fn driver_object(driver: &str) -> ObjectRef {
@@ -70,4 +70,14 @@ pub(crate) fn claim_place(ns: &str, pvc: &str) -> Place {
 /// Reasons a step can fail, each with the variant that its name maps to.
 pub(crate) fn named_reasons<T: DeserializeOwned>(step: Step) -> impl Iterator<Item = (T, &'static Failure)> {
     step.failures().filter_map(|failure| Some((serde_json::from_value(failure.name.as_str().into()).ok()?, failure)))
+}
+
+/// Whether only one node at a time may use the PVC.
+pub(crate) fn is_exclusive(pvc: &Claim) -> bool {
+    pvc.spec.access_modes.iter().all(|mode| mode.starts_with("ReadWriteOnce"))
+}
+
+/// Whether the driver's volumes get a VolumeAttachment.
+pub(crate) fn attaches(drivers: &[CsiDriver], name: &str) -> bool {
+    drivers.iter().any(|it| it.metadata.name == name && it.spec.attach_required != Some(false))
 }

@@ -8,6 +8,7 @@ use ipnet::IpNet;
 
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
+use crate::objects::kube::Node;
 
 pub(crate) fn overlap(one: &IpNet, other: &IpNet) -> bool {
     one.contains(other) || other.contains(one)
@@ -20,4 +21,9 @@ pub(crate) fn daemon_rows<'s>(facts: &Facts<'s>) -> Result<Vec<&'s PodRow>, Gap>
     let (few, osds) = both(both(both(mons, mgrs), both(mds, rgw)), facts.osd_pods())?;
     let ((mons, mgrs), (mds, rgw)) = few;
     Ok([mons, mgrs, mds, rgw, osds].into_iter().flatten().filter(|row| !row.is_done()).collect())
+}
+
+/// The ranges from which the node's pods get their addresses.
+pub(crate) fn pod_cidrs(node: &Node) -> Vec<IpNet> {
+    node.spec.pod_cidrs.iter().filter_map(|range| range.parse().ok()).collect()
 }

@@ -95,8 +95,7 @@ fn not_asked(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// There is nothing to query before the first quorum, which takes a new cluster a few minutes.
 fn severity(facts: &Facts<'_>) -> Result<Severity, Gap> {
     let Ok(object) = facts.ceph_cluster().settled()? else { return Ok(Severity::Warning) };
-    let age = object.metadata.creation_timestamp.map(|made| facts.now().duration_since(made));
-    let starts = !existed(object) && age.is_some_and(|age| age < time::STAGE);
+    let starts = !existed(object) && time::is_within(facts, object.metadata.creation_timestamp, time::STAGE);
     Ok(if starts { Severity::Info } else { Severity::Warning })
 }
 

@@ -57,8 +57,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     };
     let remedy = Remedy::advice(say!("create a CephCluster, or choose the namespace or context that has one"));
     let evidence = Evidence::field(&object, "metadata.name", "an operator, and no CephCluster");
-    let young =
-        operator.metadata.creation_timestamp.is_some_and(|made| facts.now().duration_since(made) < time::RECONCILE);
+    let young = time::is_within(facts, operator.metadata.creation_timestamp, time::RECONCILE);
     let severity = if young { Severity::Info } else { Severity::Warning };
     Ok(Answered::judged(vec![Finding::new(severity, object, summary, remedy).evidence([evidence])]))
 }

@@ -2,10 +2,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::api_server;
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
+use crate::cluster::names::list;
 use crate::facts::{Fact, Facts, Gap, Unknown, kinds};
 use crate::hazard::Hazard;
 use crate::products::kubernetes::EXEC_VERBS;
+use crate::reads::Reads;
 use crate::say;
 use crate::shell::Command;
 use crate::subject::metadata::is_optional;
@@ -41,9 +43,10 @@ check! {
 }
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
-    let mut asked = DeniedReads::default();
-    asked.note(facts.ceph_clusters());
-    asked.note(facts.operators());
+    // What comes of these reads is for the checks that need them.
+    let mut asked = Reads::default();
+    asked.take(facts.ceph_clusters());
+    asked.take(facts.operators());
     let cluster = match facts.cluster() {
         Ok(cluster) => {
             ask_for_cluster(facts, &mut asked);
@@ -51,9 +54,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         Err(_) => api_server(),
     };
-    if !asked.wanted.is_empty() {
-        return Err(Gap::Wanted(asked.wanted));
-    }
+    asked.finish(())?;
     // The checks fetch suspects themselves: logs, single objects, pods in other namespaces.
     let refused: Vec<Unknown> = facts.refused().into_iter().filter(|unknown| is_missed(facts, &unknown.fact)).collect();
     if refused.is_empty() {
@@ -65,44 +66,27 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The cluster-wide CephCluster list is not needed if the user requested one namespace and that read succeeded.
 fn is_missed(facts: &Facts<'_>, fact: &Fact) -> bool {
     let is_everywhere = matches!(fact, Fact::List { kind, ns: None, .. } if *kind == kinds::CEPH_CLUSTER);
-    match facts.cluster() {
-        Ok(_) => !is_everywhere,
-        Err(_) => true,
-    }
+    facts.cluster().is_err() || !is_everywhere
 }
 
-fn ask_for_cluster(facts: &Facts<'_>, asked: &mut DeniedReads) {
-    asked.note(facts.nodes());
-    asked.note(facts.daemon_sets());
-    asked.note(facts.node_leases());
-    asked.note(facts.reboot_events());
-    asked.note(facts.cluster_events());
-    asked.note(facts.operator_events());
-    asked.note(facts.mon_pods());
-    asked.note(facts.csi_pods());
-    asked.note(facts.mon_deployments());
-    asked.note(facts.csi_deployments());
-    asked.note(facts.prepare_jobs());
-    asked.note(facts.network_attachments());
-    asked.note(facts.storage_classes());
-    asked.note(facts.claims());
-    asked.note(facts.volumes());
-    asked.note(facts.attachments());
-    asked.note(facts.ceph_status());
-}
-
-#[derive(Default)]
-struct DeniedReads {
-    wanted: BTreeSet<Fact>,
-}
-
-impl DeniedReads {
-    /// Sees to it that the fact is read; what came of it is for the checks that need it.
-    fn note<T>(&mut self, read: Result<T, Gap>) {
-        if let Err(Gap::Wanted(more)) = read {
-            self.wanted.extend(more);
-        }
-    }
+fn ask_for_cluster(facts: &Facts<'_>, asked: &mut Reads) {
+    asked.take(facts.nodes());
+    asked.take(facts.daemon_sets());
+    asked.take(facts.node_leases());
+    asked.take(facts.reboot_events());
+    asked.take(facts.cluster_events());
+    asked.take(facts.operator_events());
+    asked.take(facts.mon_pods());
+    asked.take(facts.csi_pods());
+    asked.take(facts.mon_deployments());
+    asked.take(facts.csi_deployments());
+    asked.take(facts.prepare_jobs());
+    asked.take(facts.network_attachments());
+    asked.take(facts.storage_classes());
+    asked.take(facts.claims());
+    asked.take(facts.volumes());
+    asked.take(facts.attachments());
+    asked.take(facts.ceph_status());
 }
 
 /// A rule of a role: where it holds (all namespaces if empty), its verbs, its resource.
@@ -128,8 +112,7 @@ fn finding(object: ObjectRef, refused: &[Unknown]) -> Finding {
     for (ns, verbs, resource) in refused.iter().filter_map(|unknown| rule(&unknown.fact)) {
         roles.entry((ns, verbs)).or_default().insert(resource);
     }
-    let missing: BTreeSet<&str> = roles.values().flatten().map(String::as_str).collect();
-    let missing = missing.into_iter().collect::<Vec<_>>().join(", ");
+    let missing = list(BTreeSet::from_iter(roles.values().flatten()));
     let summary = match refused.len() {
         1 => say!("1 read is not permitted: {}", missing),
         count => say!("{} reads are not permitted: {}", count, missing),
@@ -141,17 +124,11 @@ fn finding(object: ObjectRef, refused: &[Unknown]) -> Finding {
         true => say!("pass --no-app-logs to leave the logs of applications unchecked; or {}", grant),
         false => grant,
     });
-    let remedy = roles.iter().enumerate().fold(remedy, |remedy, (number, ((ns, verbs), resources))| {
-        remedy.steps(
-            commands(ns, verbs, resources, number + 1)
-                .map(|it| Command::changes(it).with_hazard(Hazard::LoosenSecurity)),
-        )
-    });
-    let finding = match refused.iter().all(is_optional) {
-        true => Finding::info(object, summary, remedy),
-        false => Finding::warning(object, summary, remedy),
-    };
-    finding.evidence(refused.iter().map(Evidence::unknown))
+    let grants =
+        roles.iter().zip(1..).flat_map(|(((ns, verbs), resources), number)| commands(ns, verbs, resources, number));
+    let remedy = remedy.steps(grants.map(|it| Command::changes(it).with_hazard(Hazard::LoosenSecurity)));
+    let severity = if refused.iter().all(is_optional) { Severity::Info } else { Severity::Warning };
+    Finding::new(severity, object, summary, remedy).evidence(refused.iter().map(Evidence::unknown))
 }
 
 fn commands(ns: &str, verbs: &str, resources: &BTreeSet<String>, number: usize) -> [String; 2] {

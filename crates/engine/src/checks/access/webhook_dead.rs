@@ -111,16 +111,12 @@ fn add<'s>(
 /// Why a webhook does not answer, and what would help.
 struct Backend {
     why: Text,
-    fix: Text,
-    commands: Vec<Command>,
-    /// The tool can take it away.
-    auto: bool,
-    withheld: Option<Text>,
+    remedy: Remedy,
 }
 
 impl Backend {
     fn new(why: Text, fix: Text) -> Self {
-        Self { why, fix, commands: Vec::new(), auto: false, withheld: None }
+        Self { why, remedy: Remedy::proved(fix) }
     }
 }
 
@@ -158,7 +154,7 @@ fn backend(facts: &Facts<'_>, webhook: &str, failure: &Failure<'_>) -> Result<Op
     let why = say!("its Service {}/{} has no Ready pod", ns, name);
     let fix = say!("bring its pods back; if they are gone for good, back up the webhook configuration and delete it");
     let found = configurations(facts, webhook).settled()?.unwrap_or_default();
-    Ok(Some(Backend { commands: removal(&found, None, false), ..Backend::new(why, fix) }))
+    Ok(Some(Backend { why, remedy: Remedy::proved(fix).steps(removal(&found, None, false)) }))
 }
 
 /// Commands to back up and delete the configurations. `absent_in` is the namespace that lacks the webhook's Service.
@@ -189,7 +185,7 @@ fn certificate(message: &str, ns: &str, service: &str, pod: Option<&str>) -> Bac
         "restart pod {}: if the Secret was renewed in time, the pod is still serving its old certificate. If the new pod also serves an expired one, renew the certificate in the Secret first",
         pod
     );
-    Backend { commands: vec![Mutation::Restart(Object::pod(ns, pod)).into()], ..Backend::new(why, fix) }
+    Backend { why, remedy: Remedy::proved(fix).step(Mutation::Restart(Object::pod(ns, pod)).into()) }
 }
 
 /// Its Service is gone; includes its namespace if that is also known to be gone. The finding holds either way.
@@ -203,22 +199,23 @@ fn absent(facts: &Facts<'_>, webhook: &str, name: &str, ns: &str) -> Result<Back
     };
     let fix = say!("reinstall its backend; if it is gone for good, back up the webhook configuration and delete it");
     let shared = found.iter().find(|configuration| !configuration.is_served_from(ns));
+    // The tool can take it away.
     let auto = gone && !found.is_empty() && shared.is_none();
     let withheld = match (&home, shared) {
         (Err(it), _) => Some(say!("data for the plan cannot be read: {}", format!("{}: {}", it.fact, it.why))),
         (Ok(Some(_)), _) => Some(say!("the namespace {} of its Service exists: its backend may come back", ns)),
         (_, other) => other.map(|it| say!("{} {} also calls webhooks hosted elsewhere", it.kind.kind, it.name)),
     };
-    let commands = removal(&found, Some(ns), gone);
-    Ok(Backend { why, fix, commands, auto, withheld })
+    let remedy = Remedy::proved(fix).steps(removal(&found, Some(ns), gone));
+    Ok(Backend { why, remedy: if auto { remedy.auto() } else { Remedy { withheld, ..remedy } } })
 }
 
 fn finding(name: &str, failure: Failure<'_>, backend: Backend) -> Finding {
     let state = Evidence::field(&webhook_object(name), "backend", backend.why.english());
     let summary = say!("admission webhook {} rejects writes: {}", name, backend.why);
-    let remedy = Remedy::proved(backend.fix).steps(backend.commands);
-    let remedy = if backend.auto { remedy.auto() } else { Remedy { withheld: backend.withheld, ..remedy } };
-    Finding::critical(webhook_object(name), summary, remedy).since(failure.at).evidence([failure.evidence, state])
+    Finding::critical(webhook_object(name), summary, backend.remedy)
+        .since(failure.at)
+        .evidence([failure.evidence, state])
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 use std::net::IpAddr;
 
+use ipnet::IpNet;
 use serde_json::json;
 
 use crate::action::{Mutation, Object};
@@ -173,19 +174,13 @@ fn by_blocklist(cluster: &Cluster, name: &str, events: &[&Event], entries: &[&En
 
 /// Whether `10.0.0.0/24` (or a bare address) holds the address.
 pub(crate) fn contains(range: &str, address: &str) -> bool {
-    let (base, bits) = range.split_once('/').map_or((range, None), |(base, bits)| (base, bits.parse::<u32>().ok()));
-    let bits = |width: u32| width - bits.unwrap_or(width).min(width);
-    match (base.trim_matches(['[', ']']).parse(), address.parse()) {
-        (Ok(IpAddr::V4(base)), Ok(IpAddr::V4(address))) => {
-            let free = bits(32);
-            u64::from(base.to_bits()) >> free == u64::from(address.to_bits()) >> free
-        }
-        (Ok(IpAddr::V6(base)), Ok(IpAddr::V6(address))) => {
-            let shift = |it: u128| it.checked_shr(bits(128)).unwrap_or(0);
-            shift(base.to_bits()) == shift(address.to_bits())
-        }
-        _ => false,
-    }
+    let (base, bits) = range.split_once('/').map_or((range, None), |(base, bits)| (base, bits.parse::<u8>().ok()));
+    let (Ok(base), Ok(address)) = (base.trim_matches(['[', ']']).parse::<IpAddr>(), address.parse::<IpAddr>()) else {
+        return false;
+    };
+    let width = IpNet::from(base).max_prefix_len();
+    let bits = bits.map_or(width, |bits| bits.min(width));
+    IpNet::new(base, bits).is_ok_and(|range| range.contains(&address))
 }
 
 #[cfg(test)]

@@ -100,12 +100,9 @@ fn failed(facts: &Facts<'_>, nodes: &[&CsiAddonsNode], plugins: &[Plugin<'_>], r
     let states = nodes.iter().zip(&objects).take(4).map(|(node, object)| {
         Evidence::field(object, "status", format!("{}: {}", node.status.state, node.status.message))
     });
-    let finding = about(Severity::Warning, &objects, summary, remedy)?.evidence(states);
-    Some(
-        pods.fold(finding, |finding, (plugin, row)| {
-            finding.at([Place::node(&row.node)]).also([plugin.pod_object(row)])
-        }),
-    )
+    let (places, pods): (Vec<_>, Vec<_>) =
+        pods.map(|(plugin, row)| (Place::node(&row.node), plugin.pod_object(row))).unzip();
+    Some(about(Severity::Warning, &objects, summary, remedy)?.evidence(states).at(places).also(pods))
 }
 
 /// Sidecars wait for a controller that was never installed: CSI-Addons is enabled but unused.

@@ -15,7 +15,6 @@ use crate::say;
 use crate::status;
 use crate::subject::Subject;
 use crate::time;
-use crate::time::older;
 
 check! {
     /// # What it finds
@@ -126,7 +125,7 @@ fn forbidden(facts: &Facts<'_>, manager: &Deployment, rows: &[&PodRow]) -> Resul
     let log = facts.log(ns, &row.name, "manager")?;
     let denied = newest(facts, log)?;
     // A line without a time may be old.
-    let current = denied.filter(|(line, _)| line.at.is_some() && !older(facts, line.at, time::POD_START));
+    let current = denied.filter(|(line, _)| time::is_young(facts, line.at));
     let Some((line, refusal)) = current else { return Ok(None) };
     let summary = say!("the ceph-csi-operator is Ready but creates no CSI pods: {}", refusal.words());
     let finding = Finding::warning(ObjectRef::of::<Deployment>(&manager.metadata), summary, refusal.remedy(facts)?);

@@ -8,8 +8,8 @@ use serde_json::json;
 use self::refused_driver::owner;
 use super::maker;
 use crate::check;
-use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Text};
+use crate::check::{Source, Summary};
 use crate::cluster::csi::csi_plugins::{Plugin, plugins};
 use crate::cluster::csi::{ceph_classes, driver_object};
 use crate::cluster::names::{class_objects, grouped};
@@ -64,8 +64,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let mut gaps = Vec::new();
         return Ok(Answered::judged(unmountable(facts, &plugins, &classes, &mut gaps)?).blind(gaps));
     }
-    let made = facts.ceph_cluster()?.metadata.creation_timestamp;
-    let is_new = made.is_some_and(|made| facts.now().duration_since(made) < time::STAGE);
+    let is_new = time::is_within(facts, facts.ceph_cluster()?.metadata.creation_timestamp, time::STAGE);
     let ns = &facts.cluster()?.operator_ns;
     let mut findings: Vec<Finding> =
         plugins.iter().filter_map(|plugin| without_account(facts, plugin, events)).collect();
@@ -178,12 +177,9 @@ fn absent(
         None => say!("there is {} for {}: its volumes cannot be used", missing, driver).into(),
     };
     let object = driver_object(driver);
-    let workloads = Evidence {
-        from: format!("Deployments and DaemonSets in {ns}"),
-        field: String::new(),
-        at: None,
-        excerpt: format!("{} of {family} among them", missing.english()),
-    };
+    let workloads = format!("Deployments and DaemonSets in {ns}");
+    let workloads =
+        Evidence::new(Source::Other(&workloads), "", format!("{} of {family} among them", missing.english()));
     let settings = ObjectRef::new(kinds::CONFIG_MAP, ns, OPERATOR_CONFIG);
     let classes = class_objects(classes.iter().copied());
     let finding = Finding::critical(object, summary, remedy)

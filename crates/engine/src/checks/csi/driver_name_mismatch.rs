@@ -1,8 +1,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check;
-use crate::check::Basis;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
+use crate::check::{Basis, Source};
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
 use crate::cluster::csi::{ceph_classes, driver_object};
 use crate::cluster::names::class_objects;
@@ -128,19 +128,14 @@ fn finding(driver: &str, users: &Users<'_>, drivers: &BTreeSet<&str>) -> Finding
     };
     let fitting = drivers.iter().find(|other| family(other) == family(driver));
     let remedy = match fitting.filter(|_| users.attachments.is_empty()) {
-        Some(other) => classes.iter().fold(remedy, |remedy, class| {
+        Some(other) => remedy.steps(classes.iter().map(|class| {
             let recreate = recreate_class(&class.name, &serde_json::json!({"provisioner": other}));
-            remedy.step(recreate.when("if its clusterID and Secrets are of a cluster that this driver serves"))
-        }),
+            recreate.when("if its clusterID and Secrets are of a cluster that this driver serves")
+        })),
         None => remedy,
     };
 
-    let served = Evidence {
-        from: "DaemonSets of all namespaces".into(),
-        field: "--drivername".into(),
-        at: None,
-        excerpt: served.english(),
-    };
+    let served = Evidence::new(Source::Other("DaemonSets of all namespaces"), "--drivername", served.english());
     Finding::warning(driver_object(driver), summary, remedy)
         .evidence(classes.iter().map(|class| Evidence::field(class, "provisioner", driver)))
         .evidence(users.attachments.first().map(|object| Evidence::field(object, "spec.attacher", driver)))

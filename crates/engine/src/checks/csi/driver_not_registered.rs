@@ -86,18 +86,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         let plugin = plugins.iter().find(|plugin| plugin.is_node_plugin() && plugin.driver() == driver);
         let Some(plugin) = plugin else { continue };
         let row = rows.iter().find(|row| row.node == node && plugin.owns(row));
+        let daemon_set = Subject::object(plugin.kind, &plugin.metadata.namespace, &plugin.metadata.name);
         let is_lost = match row {
             // It has learnt of the driver since.
             Some(row) => !knows && (row.is_well() || lacks_directory(facts, mounts, row).is_some()),
             // A driver registered by a deleted pod stays in the list.
-            None if knows
-                && status::is_in_progress(
-                    facts,
-                    &Subject::object(plugin.kind, &plugin.metadata.namespace, &plugin.metadata.name),
-                )? =>
-            {
-                false
-            }
+            None if knows && status::is_in_progress(facts, &daemon_set)? => false,
             None => !awaited(facts, plugin, rows)?.contains(node),
         };
         if is_lost {

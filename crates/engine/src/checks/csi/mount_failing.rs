@@ -15,7 +15,7 @@ use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Proof, Remedy, Severity};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
 use crate::cluster::csi::events::{UNMOUNTED, current, is_of, subject, unmounted, volume_of};
-use crate::cluster::csi::{ceph_classes, driver_object, filesystem};
+use crate::cluster::csi::{attaches, ceph_classes, driver_object, filesystem, is_exclusive};
 use crate::cluster::names::{class_objects, grouped, name_some};
 use crate::cure::csi_errors::Cause;
 use crate::facts::tables::{AttachmentRow, VolumeRow};
@@ -211,7 +211,7 @@ fn is_kept_elsewhere(
     }
     let Some((ns, name)) = row.claim.split_once('/') else { return Ok(false) };
     let pvc = facts.object::<Claim>(ns, name)?;
-    Ok(pvc.is_some_and(|pvc| pvc.spec.access_modes.iter().all(|mode| mode.starts_with("ReadWriteOnce"))))
+    Ok(pvc.is_some_and(is_exclusive))
 }
 
 fn unique<'v>(rows: impl Iterator<Item = &'v VolumeRow>) -> Vec<&'v VolumeRow> {
@@ -274,11 +274,7 @@ fn known_error(failing: &Failing<'_>) -> Option<&'static str> {
 pub(crate) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s StorageClass)>, Gap> {
     let pods = facts.list::<Pod>(None, Select::field("status.phase=Pending,spec.nodeName!="));
     let (pods, (volumes, classes)) = both(pods, both(facts.volumes(), ceph_classes(facts)))?;
-    let class_of = |pod: &Pod| {
-        let pvcs: Vec<String> = pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)).collect();
-        let mut bound = volumes.iter().filter(|it| pvcs.contains(&it.claim));
-        bound.find_map(|it| classes.get(it.storage_class.as_str()).copied())
-    };
+    let class_of = |pod: &Pod| bound_to(pod, volumes).find_map(|it| classes.get(it.storage_class.as_str()).copied());
     let mut waiting = Vec::from_iter(pods.iter().filter(|it| !it.has_sandbox()));
     waiting.sort_by_key(|it| std::cmp::Reverse(it.unready_since()));
     Ok(waiting.into_iter().filter_map(|pod| Some((pod, class_of(pod)?))).take(OPEN_AT_MOST).collect())
@@ -286,8 +282,7 @@ pub(crate) fn mounting<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Pod, &'s Storag
 
 /// Whether a volume of the pod is attached nowhere.
 fn lacks_attachment(pod: &Pod, class: &StorageClass, volumes: &[VolumeRow], attachments: &[AttachmentRow]) -> bool {
-    let pvcs = Vec::from_iter(pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)));
-    let mut own = volumes.iter().filter(|it| pvcs.contains(&it.claim) && it.storage_class == class.metadata.name);
+    let mut own = bound_to(pod, volumes).filter(|it| it.storage_class == class.metadata.name);
     own.any(|volume| attachments.iter().all(|it| it.volume != volume.name || !it.attached))
 }
 
@@ -299,12 +294,10 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
     gaps.extend(read.blind.into_iter().chain(read.seen.iter().filter_map(|(_, it)| it.gap())));
     let (volumes, attachments) = both(facts.volumes(), facts.attachments())?;
     let drivers = optional(facts.list::<CsiDriver>(None, Select::all()))?.unwrap_or_default();
-    let attaches = |class: &StorageClass| {
-        drivers.iter().any(|it| it.metadata.name == class.provisioner && it.spec.attach_required != Some(false))
-    };
     let failed = read.seen.into_iter().filter(|((pod, class), it)| {
         let is_storage = || {
-            time::is_young(facts, it.since) || (attaches(class) && lacks_attachment(pod, class, volumes, attachments))
+            time::is_young(facts, it.since)
+                || (attaches(drivers, &class.provisioner) && lacks_attachment(pod, class, volumes, attachments))
         };
         matches!(it.obstacle, Ok(Some(_))) || (it.phase == Phase::Failed && it.error.is_none() && is_storage())
     });
@@ -332,4 +325,10 @@ fn unanswered(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>
         used_twice::explain(facts, pod, &rows, finding.at(rows.iter().map(|it| Place::Volume(it.claim.clone()))))
     })?;
     Ok(findings.seen.into_iter().map(|(_, finding)| finding).collect())
+}
+
+/// The volumes of a pod's PVCs.
+fn bound_to<'v>(pod: &Pod, volumes: &'v [VolumeRow]) -> impl Iterator<Item = &'v VolumeRow> + use<'v> {
+    let pvcs = Vec::from_iter(pod.claims().map(|it| format!("{}/{it}", pod.metadata.namespace)));
+    volumes.iter().filter(move |it| pvcs.contains(&it.claim))
 }

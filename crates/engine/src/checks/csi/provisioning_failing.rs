@@ -8,7 +8,7 @@ mod rejected_key;
 mod unfit_pvc;
 mod wrong_class;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::mount_failing::way;
 use crate::activity::recovering;
@@ -19,7 +19,7 @@ use crate::cluster::csi::events::{is_of, pvcs_named};
 use crate::cluster::csi::pending_pvcs::{is_provisioner_denied, is_waiting};
 use crate::cluster::csi::{ceph_classes, claim_place, driver_object, filesystem};
 use crate::cluster::kube::refusal::{granted, refusal};
-use crate::cluster::names::{class_objects, name_some};
+use crate::cluster::names::{class_objects, grouped, name_some};
 use crate::cure::csi_errors::{Cause, restart_plugin};
 use crate::cure::refusal::unbound;
 use crate::facts::{Cluster, Facts, Gap, OPEN_AT_MOST, Unknown, both, optional};
@@ -106,11 +106,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         misdirected.iter().any(|found| found.objects[0] == ObjectRef::of::<StorageClass>(&it.class.metadata))
     };
     // Claims of one driver that fail for one reason share a finding.
-    let mut groups: BTreeMap<(&str, Option<Cause>), Vec<Waiting<'_>>> = BTreeMap::new();
-    for waiting in pending.into_iter().filter(|it| !is_misdirected(it)) {
+    let groups = grouped(pending.into_iter().filter(|it| !is_misdirected(it)).map(|waiting| {
         let cause = failures(&waiting.events).map(|event| Cause::of(&event.message)).min();
-        groups.entry((&waiting.class.provisioner, cause)).or_default().push(waiting);
-    }
+        ((waiting.class.provisioner.as_str(), cause), waiting)
+    }));
     let ns = &facts.cluster()?.ns;
     let mut findings = old_provisioner::findings(facts, rows, &mut gaps)?;
     findings.extend(misdirected);
@@ -170,7 +169,8 @@ fn finding(
     group: &[Waiting<'_>],
     unopened: usize,
 ) -> Option<Finding> {
-    let objects: Vec<ObjectRef> = group.iter().map(|waiting| ObjectRef::of::<Claim>(&waiting.claim.metadata)).collect();
+    let pvcs: Vec<&Claim> = group.iter().map(|waiting| waiting.claim).collect();
+    let objects: Vec<ObjectRef> = pvcs.iter().map(|pvc| ObjectRef::of::<Claim>(&pvc.metadata)).collect();
 
     let names = name_some(&objects, unopened);
     let (summary, remedy) = if let Some(cause) = cause {
@@ -189,12 +189,10 @@ fn finding(
         let remedy = remedy.steps(restart.map(|restart| restart.when("if it is Ready and silent")));
         (say!("nothing is provisioning {} of {}: Pending, with no error reported", names, driver).into(), remedy)
     };
-    let finding = about(Severity::Warning, &objects, summary, remedy)?
+    let finding = about_pvcs(&pvcs, summary, remedy)?
         .also([driver_object(driver)])
         .also(class_objects(group.iter().map(|waiting| waiting.class)))
-        .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))
         .at(group.iter().filter_map(|waiting| waiting.class.parameters.get("pool").cloned()).map(Place::Pool))
-        .since(group.iter().filter_map(|waiting| waiting.claim.metadata.creation_timestamp).min())
         .lacks(cause.and_then(Cause::lacks));
     Some(finding.evidence(group.iter().take(4).map(|waiting| evidence(waiting, cause))))
 }
@@ -238,4 +236,12 @@ fn evidence(waiting: &Waiting<'_>, cause: Option<Cause>) -> Evidence {
         Some(event) => Evidence::event(event),
         None => Evidence::field(&ObjectRef::of::<Claim>(&waiting.claim.metadata), "status.phase", "Pending"),
     }
+}
+
+/// A finding about PVCs that have waited since they were created.
+fn about_pvcs(pvcs: &[&Claim], summary: impl Into<Summary>, remedy: Remedy) -> Option<Finding> {
+    let objects: Vec<ObjectRef> = pvcs.iter().map(|pvc| ObjectRef::of::<Claim>(&pvc.metadata)).collect();
+    let places = objects.iter().map(|it| claim_place(&it.namespace, &it.name));
+    let since = pvcs.iter().filter_map(|pvc| pvc.metadata.creation_timestamp).min();
+    Some(about(Severity::Warning, &objects, summary, remedy)?.at(places).since(since))
 }

@@ -50,7 +50,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     let lasts = |metas: &[&Meta]| {
         let newest = metas.iter().filter_map(|meta| meta.creation_timestamp).max();
-        newest.is_none_or(|newest| facts.now().duration_since(newest) >= time::MAINTENANCE)
+        !time::is_within(facts, newest, time::MAINTENANCE)
     };
     let mut findings = Vec::new();
     for family in ["rbd", "cephfs"] {
@@ -81,14 +81,12 @@ fn layouts(old: &[&Plugin<'_>], new: &[&Plugin<'_>]) -> Option<Finding> {
     let summary = say!("{} runs in two layouts: {} alongside {}", first.driver(), names(old), names(new));
     let ns = &first.metadata.namespace;
     let remedy = Remedy::proved(say!("check which layout is left over: the classic one if ROOK_USE_CSI_OPERATOR is true, or Rook is 1.20 or later").then_interrupting(say!("ceph-fuse and rbd-nbd mounts die with their node plugin, so drain a node first if it has any"), say!("If so, delete the classic layout's workloads one at a time")));
-    let remedy = old.iter().fold(remedy, |remedy, plugin| {
+    let remedy = remedy.steps(old.iter().map(|plugin| {
         let delete = format!("kubectl -n {ns} delete {} {}", plugin.kind.kind.to_lowercase(), plugin.metadata.name);
-        remedy.step(
-            Command::disrupts(delete)
-                .with_hazard(Hazard::StopIo)
-                .when("if the operator is set to the ceph-csi-operator, and no such mount lives in it"),
-        )
-    });
+        Command::disrupts(delete)
+            .with_hazard(Hazard::StopIo)
+            .when("if the operator is set to the ceph-csi-operator, and no such mount lives in it")
+    }));
     let evidence = |plugin: &&Plugin<'_>| {
         Evidence::field(&plugin.object(), "status", format!("{} of {} ready", plugin.ready, plugin.wanted))
     };

@@ -3,8 +3,8 @@ use serde_json::{Value, json};
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::cluster::csi::ceph_classes;
 use crate::cluster::csi::events::{current, newest_by, subject};
+use crate::cluster::csi::{ceph_classes, is_exclusive};
 use crate::cluster::names::{grouped, name_some};
 use crate::facts::{Facts, Gap, Select, both};
 use crate::findings::about;
@@ -77,12 +77,11 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The command that merges this into the specification of a pod, if its workload has a template that can be changed.
 pub(super) fn patch_template(pod: &Pod, spec: &Value, pvcs: &[&Claim]) -> Option<Command> {
     let (kind, name) = pod.workload().filter(|(kind, _)| ["Deployment", "StatefulSet", "DaemonSet"].contains(kind))?;
-    // A rolling update would wait for the volume, which the old pod holds until the new one is Ready.
-    let is_exclusive = |pvc: &&Claim| pvc.spec.access_modes.iter().all(|it| it.starts_with("ReadWriteOnce"));
     let is_its = |pvc: &&&Claim| {
         pvc.metadata.namespace == pod.metadata.namespace && pod.claims().any(|it| it == pvc.metadata.name)
     };
-    let would_stall = kind == "Deployment" && pvcs.iter().filter(is_its).any(is_exclusive);
+    // A rolling update would wait for the volume, which the old pod holds until the new one is Ready.
+    let would_stall = kind == "Deployment" && pvcs.iter().filter(is_its).any(|pvc| is_exclusive(pvc));
     let (ns, mut patch) = (&pod.metadata.namespace, json!({"spec": {"template": {"spec": spec}}}));
     if would_stall {
         patch["spec"]["strategy"] = json!({"type": "Recreate", "rollingUpdate": null});

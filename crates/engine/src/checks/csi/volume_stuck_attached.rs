@@ -8,8 +8,8 @@ use jiff::Timestamp;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
-use crate::cluster::csi::driver_object;
 use crate::cluster::csi::events::{UNMOUNTED, current, pod_of, unmounted};
+use crate::cluster::csi::{driver_object, is_exclusive};
 use crate::facts::tables::{AttachmentRow, NodeRow, VolumeRow};
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds, optional};
 use crate::hazard::Hazard;
@@ -80,7 +80,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let away: Vec<&str> = by_node.keys().copied().filter(|node| is_away(node)).collect();
     let lost = facts.each(away, |facts, node| since(facts, node, nodes))?;
     for (node, since) in &lost.seen {
-        let is_old = since.is_none_or(|since| facts.now().duration_since(since) >= time::RECOVERY);
+        let is_old = !time::is_within(facts, *since, time::RECOVERY);
         let held = by_node.remove(node).unwrap_or_default();
         if is_old || held.iter().any(|held| held.waits.is_some()) {
             let is_gone = nodes.iter().all(|row| row.name != *node);
@@ -92,13 +92,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for held in alive {
         let Some((pod, event)) = held.waits else { continue };
         if held.users.as_ref().is_none_or(|users| !users.is_empty()) {
-            findings.push(used_twice::finding(
-                facts,
-                held,
-                pod,
-                event,
-                held.users.as_ref().and_then(|users| users.first()),
-            )?);
+            let user = held.users.iter().flatten().next().copied();
+            findings.push(used_twice::finding(facts, held, pod, event, user)?);
             continue;
         }
         let found = not_let_go(held, event);
@@ -154,9 +149,8 @@ fn held<'s>(
     }
     let event = event.filter(|_| moving.is_none());
     let waits = pod.flatten().filter(waits).zip(event);
-    let single = |pvc: &&Claim| pvc.spec.access_modes.iter().all(|mode| mode.starts_with("ReadWriteOnce"));
     let users = if waits.is_some() { users(facts, ns, name, &attachment.node)? } else { None };
-    Ok(pvc.filter(single).map(|pvc| Held { attachment, claim: pvc, waits, users }))
+    Ok(pvc.filter(|pvc| is_exclusive(pvc)).map(|pvc| Held { attachment, claim: pvc, waits, users }))
 }
 
 /// None if they cannot be seen: what cannot be read may be there.
@@ -216,14 +210,12 @@ fn of_gone_node(node: &str, held: &[Held<'_>]) -> Remedy {
             say!("If one stays attached, confirm that the machine is powered off, then delete that VolumeAttachment"),
         ),
     );
-    held.iter().take(4).fold(remedy, |remedy, held| {
+    remedy.steps(held.iter().take(4).map(|held| {
         let delete = format!("kubectl delete volumeattachment {}", held.attachment.name);
-        remedy.step(
-            Command::disrupts(delete)
-                .with_hazard(Hazard::LoseData)
-                .when("if it stays, and the machine is proven to be powered off"),
-        )
-    })
+        Command::disrupts(delete)
+            .with_hazard(Hazard::LoseData)
+            .when("if it stays, and the machine is proven to be powered off")
+    }))
 }
 
 /// The node keeps it, though no pod there uses it.

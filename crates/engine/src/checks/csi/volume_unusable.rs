@@ -90,14 +90,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         both(unready(&facts.fresh(), &is_ceph), ready(facts)),
     )?;
     unread.extend(of_fuse.into_iter().chain(of_ready));
-    if (pods.is_empty()
-        && unready.is_empty()
-        && ready.is_empty()
-        && behind.is_empty()
-        && measured.seen.is_empty()
-        && measured.blind.is_empty())
-        || classes.is_empty()
-    {
+    if classes.is_empty() {
         return Ok(Answered::passed().blind(unseen).blind(unread));
     }
     let told = facts.each(pods, |facts, ((ns, name), events)| match facts.object::<Pod>(ns, name)? {
@@ -106,9 +99,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         _ => Ok(None),
     })?;
     let unnoticed = facts.each(behind, |facts, (pod, pvc)| {
-        let mut containers = pod.containers().map(|(container, _)| container.name.as_str());
-        let found = containers.find_map(|name| used(facts, pod, name, pvc).transpose()).transpose()?;
-        Ok(found.map(|at| UnusableVolume { fault: Fault::CutOff, said: None, since: None, at }))
+        Ok(first_use(facts, pod, pvc)?.map(|at| UnusableVolume { fault: Fault::CutOff, said: None, since: None, at }))
     })?;
     let told_of = told.seen.into_iter().filter_map(|(_, told)| told);
     let mut groups: BTreeMap<_, Vec<UnusableVolume<'_>>> = BTreeMap::new();
@@ -163,10 +154,7 @@ fn measured<'s>(facts: &Facts<'s>) -> Result<Each<(&'s str, &'s Mount), Option<U
         let Some(((pod, pvc), fault)) = mounts::consumer(facts, mount)?.zip(mounts::fault(mount)) else {
             return Ok(None);
         };
-        let found = pod
-            .containers()
-            .find_map(|(container, _)| used(facts, pod, &container.name, pvc).transpose())
-            .transpose()?;
+        let found = first_use(facts, pod, pvc)?;
         Ok(found.map(|at| UnusableVolume { fault, said: Some(mounts::evidence(node, mount)), since: None, at }))
     })?;
     read.blind.extend(gaps);
@@ -195,12 +183,8 @@ fn unready<'s>(
         });
         let Some((fault, line, pvc)) = found else { return Ok(None) };
         let at = used(facts, pod, &status.name, pvc)?.filter(|at| fault.is_of_volume(at));
-        Ok(at.map(|at| UnusableVolume {
-            fault,
-            said: Some(Evidence::log(ns, &pod.metadata.name, &status.name, line)),
-            since: line.at,
-            at,
-        }))
+        let said = Evidence::log(ns, &pod.metadata.name, &status.name, line);
+        Ok(at.map(|at| UnusableVolume { fault, said: Some(said), since: line.at, at }))
     })?;
     let failed = crate::cluster::unread::failed(read.blind).collect();
     Ok((read.seen.into_iter().filter_map(|(_, unusable)| unusable).collect(), failed))
@@ -262,13 +246,8 @@ fn told<'s>(
         Some((fault, event, container, pvc))
     });
     if let Some((fault, event, container, pvc)) = by_kubelet {
-        let at = used(facts, pod, container, pvc)?;
-        return Ok(at.map(|at| UnusableVolume {
-            fault,
-            said: Some(Evidence::event(event)),
-            since: event.first_seen(),
-            at,
-        }));
+        let (said, since) = (Some(Evidence::event(event)), event.first_seen());
+        return Ok(used(facts, pod, container, pvc)?.map(|at| UnusableVolume { fault, said, since, at }));
     }
     // An OOM-killed container does not report this.
     let is_killed = |status: &&ContainerStatus| status.terminated().is_some_and(|end| end.is_oom_killed());
@@ -369,4 +348,9 @@ fn finding(facts: &Facts<'_>, group: &[UnusableVolume<'_>]) -> Result<Option<Fin
             .since(group.iter().filter_map(|told| told.since).min())
             .evidence(group.iter().filter_map(|told| told.said.clone()).take(3).chain(evidence))
     }))
+}
+
+/// How the first container that mounts the PVC uses it.
+fn first_use<'s>(facts: &Facts<'s>, pod: &'s Pod, pvc: &'s Claim) -> Result<Option<Use<'s>>, Gap> {
+    pod.containers().find_map(|(container, _)| used(facts, pod, &container.name, pvc).transpose()).transpose()
 }

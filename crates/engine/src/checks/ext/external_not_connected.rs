@@ -42,9 +42,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let phase = cluster.status.phase.as_str();
     let connecting = condition(&cluster.status.conditions, "Connecting").and_then(|c| c.last_transition_time);
     let since = connecting.or(cluster.metadata.creation_timestamp);
-    let waits_long = since.is_none_or(|since| facts.now().duration_since(since) >= time::RECOVERY);
     let is_leaving = cluster.metadata.deletion_timestamp.is_some();
-    if phase == "Connected" || is_leaving || !waits_long {
+    if phase == "Connected" || is_leaving || time::is_within(facts, since, time::RECOVERY) {
         return Ok(Answered::passed());
     }
     let ns = &cluster.metadata.namespace;

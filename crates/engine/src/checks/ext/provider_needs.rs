@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use crate::check;
-use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
+use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity, Source, Text};
 use crate::cluster::ceph::health::{raised, unless_muted};
 use crate::cluster::mon::{list, majority};
 use crate::cure::commands::ceph_call;
@@ -93,11 +93,8 @@ fn needs(cluster: &Cluster, health: &Health, quorum: &QuorumStatus, sync: &TimeS
         .step(Command::reads("pvecm status").on_external_ceph())
         .step(Command::reads("corosync-cfgtool -s").on_external_ceph())
         .step(Command::reads("chronyc tracking").on_external_ceph());
-    let evidence = all.into_iter().map(|(what, (known, text))| Evidence {
-        from: format!("need of the provider: {what}"),
-        field: known.to_owned(),
-        at: None,
-        excerpt: text,
+    let evidence = all.map(|(what, (known, text))| {
+        Evidence::new(Source::Other(&format!("need of the provider: {what}")), known, text)
     });
     Finding::info(ObjectRef::cluster(cluster), summary, remedy).detail("needs").evidence(evidence)
 }

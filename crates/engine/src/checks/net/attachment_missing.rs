@@ -6,7 +6,7 @@ use super::multus_networks;
 use super::nad_host_local_shared::is_shared;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::cluster::kube::pods::{daemon_place, delete};
+use crate::cluster::kube::pods::{daemon_place, delete, is_lost};
 use crate::cluster::names::list;
 use crate::cluster::net::daemon_rows;
 use crate::cure::commands::ceph_shell;
@@ -51,12 +51,11 @@ check! {
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let (networks, (rows, nodes)) = both(multus_networks(facts), both(daemon_rows(facts), facts.nodes()))?;
-    // Pod status from a lost node is stale; its pods restart when it returns.
-    let is_lost = |row: &PodRow| nodes.iter().any(|node| node.name == row.node && !node.is_ready());
     let shared: Vec<Selection> =
         networks.iter().filter(|it| is_shared(it, &rows)).map(|it| it.selection.clone()).collect();
+    // Pod status from a lost node is stale; its pods restart when it returns.
     let (mut suspects, others): (Vec<_>, Vec<_>) =
-        rows.into_iter().filter(|row| !is_lost(row)).partition(|row| is_suspect(row));
+        rows.into_iter().filter(|row| !is_lost(nodes, &row.node)).partition(|row| is_suspect(row));
     // A new OSD may not have looked for its address yet.
     let new = others.into_iter().filter(|row| row.is_new() && !row.ip.is_empty());
     suspects.extend(new.take(OPEN_AT_MOST.saturating_sub(suspects.len())));

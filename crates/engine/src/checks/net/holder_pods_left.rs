@@ -2,6 +2,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::rook::operator::{OPERATOR_CONFIG, operator};
 use crate::facts::{Facts, Gap};
+use crate::findings::about;
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::kube::{ConfigMap, DaemonSet, Deployment};
@@ -63,7 +64,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         Some(version) if version >= OPTIONAL && switched_off(facts)? => Severity::Info,
         _ => return Ok(Answered::passed()),
     };
-    Ok(Answered::judged(vec![finding(&holders, operator, tag, severity)]))
+    Ok(Answered::judged(Vec::from_iter(finding(&holders, operator, tag, severity))))
 }
 
 fn switched_off(facts: &Facts<'_>) -> Result<bool, Gap> {
@@ -71,7 +72,7 @@ fn switched_off(facts: &Facts<'_>) -> Result<bool, Gap> {
     Ok(config.and_then(|config| config.data.get("CSI_DISABLE_HOLDER_PODS")).is_some_and(|value| value == "true"))
 }
 
-fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: Severity) -> Finding {
+fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: Severity) -> Option<Finding> {
     let objects: Vec<ObjectRef> = holders.iter().map(|it| ObjectRef::of::<DaemonSet>(&it.metadata)).collect();
     let names: Vec<&str> = holders.iter().map(|it| it.metadata.name.as_str()).collect();
     let pods: i64 = holders.iter().map(|it| i64::from(it.status.current_number_scheduled)).sum();
@@ -94,8 +95,5 @@ fn finding(holders: &[&DaemonSet], operator: &Deployment, tag: &str, severity: S
         Evidence::field(object, "status", format!("{ready} of {wanted} pods ready"))
     });
     let image = Evidence::field(&ObjectRef::of::<Deployment>(&operator.metadata), "image", image);
-    Finding::new(severity, objects[0].clone(), summary, remedy)
-        .also(objects[1..].iter().cloned())
-        .evidence(counts)
-        .evidence([image])
+    Some(about(severity, &objects, summary, remedy)?.evidence(counts).evidence([image]))
 }

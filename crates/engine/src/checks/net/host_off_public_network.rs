@@ -1,4 +1,3 @@
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
@@ -7,7 +6,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::checks::csi::mount_failing::{Failing, failing_mounts};
 use crate::cluster::csi::csi_plugins::plugins;
-use crate::cluster::names::list;
+use crate::cluster::names::{grouped, list};
 use crate::cluster::net::networks::{StorageNetwork, storage_networks};
 use crate::cure::csi_errors::Cause;
 use crate::cure::net::edit_nad;
@@ -62,12 +61,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable("no CSI node plugin is on the host network"));
     }
     let mounts = failing_mounts(facts)?;
-    let mut hanging: BTreeMap<&str, Vec<&Failing<'_>>> = BTreeMap::new();
-    for ((node, cause), group) in &mounts.groups {
-        if matches!(cause, Cause::Unreachable | Cause::Hangs) {
-            hanging.entry(node).or_default().extend(group);
-        }
-    }
+    let hanging = mounts.groups.iter().filter(|((_, cause), _)| matches!(cause, Cause::Unreachable | Cause::Hangs));
+    let hanging = grouped(hanging.flat_map(|((node, _), group)| group.iter().map(|failing| (*node, failing))));
     if hanging.is_empty() {
         return Ok(Answered::passed().blind(mounts.blind));
     }

@@ -7,7 +7,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::ceph::health::osds_of;
 use crate::cluster::kube::pods::{daemon_place, delete};
-use crate::cluster::names::list;
+use crate::cluster::names::{grouped, list};
 use crate::cluster::net::networks::StorageNetwork;
 use crate::cluster::net::overlap;
 use crate::cluster::osd::{OsdPods, by_osd};
@@ -91,13 +91,8 @@ fn sample<'r>(rows: &'r [PodRow], health: &Health) -> Vec<&'r PodRow> {
 }
 
 fn sizes<'s>(network: &StorageNetwork<'_>, pods: &[&'s Pod]) -> Sizes<'s> {
-    let mut sizes = Sizes::new();
-    for pod in pods {
-        if let Some(mtu) = network.interface_of(pod).and_then(|it| it.mtu.as_u64()).filter(|mtu| *mtu > 0) {
-            sizes.entry(mtu).or_default().push(pod);
-        }
-    }
-    sizes
+    let mtu = |pod: &Pod| network.interface_of(pod)?.mtu.as_u64().filter(|mtu| *mtu > 0);
+    grouped(pods.iter().filter_map(|pod| Some((mtu(pod)?, *pod))))
 }
 
 /// Pods of one network with different sizes. Those that differ from the NAD, or else from most, are to change.
@@ -116,12 +111,12 @@ fn apart(network: &StorageNetwork<'_>, sizes: &Sizes<'_>) -> Finding {
         listed(others),
         right
     );
-    let mut remedy = Remedy::proved(say!(
+    let remedy = Remedy::proved(say!(
         "set the same MTU across the network: on the host interfaces, the switch and the NAD; then delete the pods that have a different one, one failure domain at a time and only when ceph osd ok-to-stop passes. Change one node at a time, and never raise the MTU above what the switch carries"
     ));
-    for (_, pod) in wrong().take(4) {
-        remedy = remedy.step(delete(pod).when("when ceph osd ok-to-stop agrees and the one before is back"));
-    }
+    let deletions = wrong().take(4).map(|(_, pod)| delete(pod));
+    let remedy =
+        remedy.steps(deletions.map(|it| it.when("when ceph osd ok-to-stop agrees and the one before is back")));
     let shown = sizes.values().filter_map(|pods| pods.first());
     network
         .finding(Severity::Warning, summary, remedy)

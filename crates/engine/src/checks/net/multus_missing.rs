@@ -1,9 +1,9 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
-use crate::cluster::names::list;
+use crate::cluster::names::{grouped, list};
 use crate::cluster::net::daemon_rows;
 use crate::cluster::net::multus::{multus_daemon_sets, multus_pods};
 use crate::facts::tables::PodRow;
@@ -59,10 +59,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return without_daemon_set(facts, &daemons, cluster, provider);
     }
     let present: BTreeSet<&str> = multus_pods(facts)?.iter().map(|pod| pod.node.as_str()).collect();
-    let mut bare: BTreeMap<&str, Vec<&PodRow>> = BTreeMap::new();
-    for daemon in daemons.into_iter().filter(|row| !row.node.is_empty() && !present.contains(row.node.as_str())) {
-        bare.entry(&daemon.node).or_default().push(daemon);
-    }
+    let bare = daemons.into_iter().filter(|row| !row.node.is_empty() && !present.contains(row.node.as_str()));
+    let bare = grouped(bare.map(|row| (row.node.as_str(), row)));
     // They only show why the DaemonSet keeps away.
     let told = facts.each(bare, |facts, (node, _)| facts.object::<Node>("", node).settled())?;
     let findings = told.seen.into_iter().map(|((node, daemons), whole)| {

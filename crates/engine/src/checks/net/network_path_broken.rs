@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use self::path_faults::{Failure, Fault, Mechanism, faults};
 use self::path_remedies::{OddLink, describe, measured, restore_route};
-use self::short_probe::{Endpoint, Origin, probe};
+use self::short_probe::{Endpoint, probe};
 use self::suspects::suspects;
 use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
@@ -18,6 +18,7 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
 use crate::checks::csi::mount_hangs::mounts::hanging_nodes;
 use crate::cluster::mon::EXTERNAL;
+use crate::cluster::net::pod_cidrs;
 use crate::cluster::node::node_access;
 use crate::cluster::node::node_access::Access;
 use crate::cluster::rook::daemons::daemon_of;
@@ -66,15 +67,14 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if suspects.is_none() && clients.is_empty() {
         return Ok(Answered::passed().blind(gaps));
     }
-    let (endpoints, results) = probe(facts, &suspects.unwrap_or_default(), &clients)?;
-    let origins: Vec<Origin<'_>> = results.seen.into_iter().map(|((), origin)| origin).collect();
+    let (endpoints, origins, unread) = probe(facts, &suspects.unwrap_or_default(), &clients)?;
     if origins.is_empty()
-        && results.blind.iter().all(|it| it.why == Why::NotCaptured && !matches!(it.fact, Fact::Object { .. }))
+        && unread.iter().all(|it| it.why == Why::NotCaptured && !matches!(it.fact, Fact::Object { .. }))
     {
         return Ok(Answered::NotApplicable("the network was not probed"));
     }
     let findings = facts.each(faults(&origins, &endpoints), |facts, fault| finding(facts, fault, &endpoints))?;
-    let gaps = [results.blind, findings.blind, gaps].concat();
+    let gaps = [unread, findings.blind, gaps].concat();
     Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(gaps))
 }
 
@@ -170,9 +170,7 @@ fn static_route(
     local: Option<IpNet>,
 ) -> Result<Option<Command>, Gap> {
     let (other, rows) = both(optional(facts.object::<Node>("", to.node)), facts.nodes())?;
-    let ranges =
-        other.flatten().into_iter().flat_map(|it| &it.spec.pod_cidrs).filter_map(|it| it.parse::<IpNet>().ok());
-    let range = ranges.into_iter().find(|range| range.contains(&to.address.ip()));
+    let range = other.flatten().into_iter().flat_map(pod_cidrs).find(|range| range.contains(&to.address.ip()));
     let range = range.or(local.filter(|it| it.prefix_len() < it.max_prefix_len()));
     let gateway = rows.iter().find(|row| row.name == to.node).and_then(|row| row.address.parse::<IpAddr>().ok());
     Ok(range.zip(gateway).map(|(range, gateway)| {

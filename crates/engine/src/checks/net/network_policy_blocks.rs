@@ -14,7 +14,7 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severi
 use crate::cluster::csi::csi_plugins::{Plugin, plugins};
 use crate::cluster::csi::driver_object;
 use crate::cluster::mon::EXTERNAL;
-use crate::cluster::names::list;
+use crate::cluster::names::{grouped, list};
 use crate::cluster::rook::operator::operator_object;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
@@ -127,11 +127,8 @@ fn among_rook(facts: &Facts<'_>) -> Result<Answered, Gap> {
     gaps.extend(told.blind);
     let hurts: BTreeMap<Party, bool> = told.seen.into_iter().collect();
     blocked.extend(half_open.into_iter().filter(|it| hurts.get(&it.legs.0) == Some(&true)));
-    let mut groups: BTreeMap<Vec<(&str, &str)>, Vec<&Blocked<'_>>> = BTreeMap::new();
-    for it in blocked.iter().filter(|it| hurts.contains_key(&it.legs.0)) {
-        let names = it.policies.iter().map(|policy| full_name(policy)).collect();
-        groups.entry(names).or_default().push(it);
-    }
+    let judged = blocked.iter().filter(|it| hurts.contains_key(&it.legs.0));
+    let groups = grouped(judged.map(|it| (Vec::from_iter(it.policies.iter().copied().map(full_name)), it)));
     let findings = groups.into_values().map(|group| {
         let bad: Vec<&Blocked<'_>> = group.iter().copied().filter(|it| hurts.get(&it.legs.0) == Some(&true)).collect();
         if bad.is_empty() { finding(facts, Severity::Info, &group) } else { finding(facts, Severity::Critical, &bad) }

@@ -10,6 +10,8 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::cluster::csi::csi_plugins::{Plugin, plugins};
 use crate::cluster::csi::driver_object;
+use crate::cluster::names::grouped;
+use crate::cluster::net::pod_cidrs;
 use crate::cluster::rook::daemons::{daemon_of, rook_pods};
 use crate::facts::tables::{NodeRow, PodRow};
 use crate::facts::{Facts, Gap, Select, Settled, both, known};
@@ -71,9 +73,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         false => &[],
     };
     // A node may have more addresses than its row shows, and host-network pods use one of them.
-    let mut users: BTreeMap<IpAddr, usize> = BTreeMap::new();
-    addressed.iter().for_each(|(_, address)| *users.entry(*address).or_default() += 1);
-    let twice = |address: &IpAddr| users.get(address).is_some_and(|users| *users > 1);
+    let users = grouped(addressed.iter().map(|(row, address)| (*address, *row)));
+    let twice = |address: &IpAddr| users.get(address).is_some_and(|users| users.len() > 1);
     let out = outside(&addressed, ranges).into_iter().flat_map(|(_, pods)| pods);
     let suspects = addressed.iter().filter(|(_, address)| twice(address)).copied().chain(out);
     let suspects: BTreeMap<&str, &PodRow> = suspects.map(|(row, _)| (row.name.as_str(), row)).collect();
@@ -87,8 +88,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.push(out_of_range(node, pods, ranges).also(drivers(facts, pods)?));
     }
     let is_reported = |row: &PodRow| outside.iter().any(|(node, _)| node.metadata.name == row.node);
-    let mut by_address: BTreeMap<IpAddr, Vec<&PodRow>> = BTreeMap::new();
-    addressed.iter().for_each(|(row, address)| by_address.entry(*address).or_default().push(row));
+    let by_address = grouped(addressed.iter().map(|(row, address)| (*address, *row)));
     for (address, rows) in by_address.iter().filter(|(_, rows)| !rows.iter().any(|row| is_reported(row))) {
         if let [one, other, ..] = rows.as_slice() {
             findings
@@ -121,11 +121,10 @@ fn is_amiss(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<bool, Gap> {
 
 /// The nodes with pods outside their range, with these pods; none unless the pods of more nodes all lie in theirs.
 fn outside<'s>(pods: &[Addressed<'s>], nodes: &'s [Node]) -> Vec<(&'s Node, Vec<Addressed<'s>>)> {
-    let mut by_node: BTreeMap<&str, Vec<Addressed<'s>>> = BTreeMap::new();
-    pods.iter().for_each(|pod| by_node.entry(pod.0.node.as_str()).or_default().push(*pod));
+    let by_node = grouped(pods.iter().map(|pod| (pod.0.node.as_str(), *pod)));
     let (mut right, mut wrong) = (0, Vec::new());
     for node in nodes {
-        let ranges = ranges(node);
+        let ranges = pod_cidrs(node);
         let here = by_node.get(node.metadata.name.as_str()).into_iter().flatten();
         let here: Vec<Addressed<'_>> =
             here.filter(|(_, it)| ranges.iter().any(|range| alike(range, it))).copied().collect();
@@ -138,10 +137,6 @@ fn outside<'s>(pods: &[Addressed<'s>], nodes: &'s [Node]) -> Vec<(&'s Node, Vec<
         }
     }
     if right >= 2 && right > wrong.len() { wrong } else { Vec::new() }
-}
-
-fn ranges(node: &Node) -> Vec<IpNet> {
-    node.spec.pod_cidrs.iter().filter_map(|range| range.parse().ok()).collect()
 }
 
 /// Whether both are of IPv4, or of IPv6.
@@ -170,7 +165,8 @@ fn out_of_range(node: &Node, pods: &[Addressed<'_>], nodes: &[Node]) -> Finding 
         "leave only the cluster's CNI plugin configuration in /etc/cni/net.d on {}: the first file by name wins, and here that is a different one, usually the container runtime's default (10-containerd-net.conflist, 100-crio-bridge.conflist). Then delete that node's pods that are on the pod network; they come back with correct addresses",
         name
     );
-    let owner = |address: &IpAddr| nodes.iter().find(|other| ranges(other).iter().any(|range| range.contains(address)));
+    let owner =
+        |address: &IpAddr| nodes.iter().find(|other| pod_cidrs(other).iter().any(|range| range.contains(address)));
     let evidence = pods.iter().take(4).map(|(row, address)| {
         let whose =
             owner(address).map(|other| format!(", in the range of {}", other.metadata.name)).unwrap_or_default();

@@ -71,8 +71,7 @@ pub fn faults(pods: &[Pod]) -> Vec<(Text, Text)> {
 }
 
 fn fault(what: Text, label: &str, pods: &[Pod]) -> Option<(Text, Text)> {
-    let leads = |pod: &&Pod| pod.is_ready() && pod.metadata.labels.get(label).is_some_and(|value| value == "true");
-    let ready: Vec<&str> = pods.iter().filter(leads).map(|pod| pod.metadata.name.as_str()).collect();
+    let ready: Vec<&str> = pods.iter().filter(|pod| leads(pod, label)).map(|pod| pod.metadata.name.as_str()).collect();
     let named = if ready.is_empty() { say!("none") } else { say!("{}", ready.join(", ")) };
     let shown = say!("Ready pods with {}=true: {}", label, named);
     match ready.len() {
@@ -115,4 +114,9 @@ fn finding(ns: &str, faults: &[(Text, Text)], pods: &[Pod]) -> Finding {
         .at(down.iter().map(|pod| Place::node(&pod.spec.node_name)))
         .evidence(faults.iter().map(|(_, shown)| Evidence::field(&object, "leader", shown.english())))
         .evidence(unready.take(3))
+}
+
+/// Whether the pod is Ready and has this label of a leader.
+pub(super) fn leads(pod: &Pod, label: &str) -> bool {
+    pod.is_ready() && pod.metadata.labels.get(label).is_some_and(|value| value == "true")
 }

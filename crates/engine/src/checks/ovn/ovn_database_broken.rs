@@ -126,7 +126,7 @@ fn said_since(pod: &Pod, now: Timestamp) -> Timestamp {
 }
 
 fn recent<'l>(facts: &Facts<'_>, log: &'l Log, text: &str) -> Vec<&'l LogLine> {
-    let lately = |line: &&LogLine| line.at.is_some() && !older(facts, line.at, time::POLL_REPEAT);
+    let lately = |line: &&LogLine| time::is_within(facts, line.at, time::POLL_REPEAT);
     log.lines.iter().filter(|line| line.text.contains(text)).filter(lately).collect()
 }
 

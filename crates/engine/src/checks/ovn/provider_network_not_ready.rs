@@ -2,6 +2,7 @@ use crate::action::{Mutation, Object};
 use crate::check;
 use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
+use crate::cluster::names::list;
 use crate::cluster::net::networks::{network, storage_networks};
 use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap, both, kinds};
@@ -62,7 +63,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             let mut conditions = provider.status.conditions.iter();
             let condition = conditions.find(|it| it.node == *node && it.kind == "Ready");
             let since = condition.and_then(|it| it.last_transition_time);
-            if since.is_none_or(|since| facts.now().duration_since(since) >= time::POD_START) {
+            if !time::is_young(facts, since) {
                 findings.push(finding(provider, node, condition, &users, severity));
             }
         }
@@ -78,7 +79,7 @@ fn finding(
     severity: Severity,
 ) -> Finding {
     let name = &provider.metadata.name;
-    let who = users.iter().map(|subnet| subnet.metadata.name.as_str()).collect::<Vec<_>>().join(", ");
+    let who = list(users.iter().map(|subnet| &subnet.metadata.name));
     let who = if who.is_empty() { say!("no Subnet uses it") } else { say!("pods in {} have no network there", who) };
     let said = condition.map_or_else(|| say!("kube-ovn-cni gives no reason"), |it| say!("{}", it.message));
     let summary = Summary::quoting(say!("the ProviderNetwork {} is not ready on {} ({})", name, node, said), &who);

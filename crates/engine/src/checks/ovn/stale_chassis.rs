@@ -1,18 +1,16 @@
-use std::collections::BTreeMap;
-
 use jiff::SignedDuration;
 
 use super::leader_log;
 use crate::action::{Mutation, Pods};
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
+use crate::cluster::names::grouped;
 use crate::cluster::ovn::namespace;
 use crate::facts::{Facts, Gap, LogLine, Settled, both};
 use crate::objects::kube::Node;
 use crate::say;
 use crate::shell::Command;
 use crate::time;
-use crate::time::older;
 
 check! {
     /// # What it finds
@@ -52,14 +50,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = namespace(facts)?;
     let (leader, nodes) = both(leader_log(facts, ns), facts.nodes())?;
     let Some((pod, log)) = leader else { return Ok(Answered::NotApplicable("kube-ovn-controller has no leader")) };
-    let mut said: BTreeMap<&str, Vec<&LogLine>> = BTreeMap::new();
-    for line in log.lines.iter().filter(|line| line.at.is_some() && !older(facts, line.at, FRESH)) {
-        let node = about(&line.text).and_then(|node| nodes.iter().find(|row| row.name == node));
-        if let Some(node) = node {
-            said.entry(&node.name).or_default().push(line);
-        }
-    }
-    said.retain(|_, lines| lasts(lines));
+    let fresh = log.lines.iter().filter(|line| time::is_within(facts, line.at, FRESH));
+    let mut said = grouped(fresh.filter_map(|line| Some((about(&line.text)?, line))));
+    said.retain(|node, lines| nodes.iter().any(|row| row.name == *node) && lasts(lines));
     let opened = facts.each(said, |facts, (node, _)| facts.object::<Node>("", node).settled())?;
     let findings = opened.seen.into_iter().map(|((node, lines), object)| {
         // The annotation only shows which one is right.

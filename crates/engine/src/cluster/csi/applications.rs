@@ -3,7 +3,6 @@
 use crate::facts::{Facts, Gap, Select};
 use crate::objects::kube::Event;
 use crate::time;
-use crate::time::older;
 
 /// Pod problems in one list, excluding those that belong to other checks and may be numerous.
 const TROUBLE: &str = "involvedObject.kind=Pod,type!=Normal,reason!=FailedScheduling,reason!=FailedMount,reason!=FailedAttachVolume,reason!=FailedCreatePodSandBox";
@@ -16,7 +15,7 @@ pub(crate) fn troubles<'s>(facts: &Facts<'s>, reason: &str) -> Result<Vec<&'s Ev
         |event: &Event| ![&cluster.ns, &cluster.operator_ns].contains(&&event.involved_object.namespace);
     Ok(events
         .iter()
-        .filter(|it| it.last_seen().is_some() && !older(facts, it.last_seen(), time::POLL_REPEAT))
+        .filter(|it| time::is_within(facts, it.last_seen(), time::POLL_REPEAT))
         .filter(|event| event.reason == reason && is_application(event))
         .collect())
 }

@@ -76,16 +76,14 @@ pub(crate) fn unmounted<'v>(pod: &Pod, message: &str, rows: &'v [VolumeRow]) -> 
 /// Current provisioner messages for Pending PVCs, with their classes.
 pub(crate) fn refused_pvcs<'s>(facts: &Facts<'s>) -> Result<Vec<(&'s Event, &'s StorageClass)>, Gap> {
     let (events, (pvcs, classes)) = both(facts.provision_events(), both(facts.claims(), ceph_classes(facts)))?;
-    let waits = |event: &&Event| pvcs.iter().any(|row| row.name == subject(event).1 && row.status == "Pending");
+    let pending = |name: &'s str| pvcs.iter().filter(move |row| row.name == name && row.status == "Pending");
+    let waits = |event: &&'s Event| pending(subject(event).1).next().is_some();
     // Not every message names it. A row has no namespace, so all Pending PVCs of that name must agree.
-    let of_pvc = |event: &Event| {
-        let mut own = pvcs
-            .iter()
-            .filter(|row| row.name == subject(event).1 && row.status == "Pending")
-            .map(|row| row.storage_class.as_str());
+    let of_pvc = |event: &'s Event| {
+        let mut own = pending(subject(event).1).map(|row| row.storage_class.as_str());
         own.next().filter(|first| own.all(|it| it == *first))
     };
-    let class = |event: &Event| {
+    let class = |event: &'s Event| {
         classes.get(quoted_after(&event.message, "StorageClass \"").or_else(|| of_pvc(event))?).copied()
     };
     let refused: Vec<_> =

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::applications::troubles;
+use super::attaches;
 use super::csi_plugins::{is_ceph_driver, plugins};
 use crate::facts::query::{Mount, MountState};
 use crate::facts::tables::PodRow;
@@ -51,10 +52,8 @@ pub(crate) fn nodes_with_mounts<'s>(facts: &Facts<'s>) -> Result<Vec<&'s str>, G
         failing.iter().flat_map(|(unready, crashing)| unready.iter().chain(crashing)).map(|it| it.node()).collect();
     // With drivers that attach their volumes, other nodes have no mounts.
     let drivers = optional(facts.fresh().csi_driver_objects())?.unwrap_or_default();
-    let attaches =
-        |name: &str| drivers.iter().any(|it| it.metadata.name == name && it.spec.attach_required != Some(false));
     let mut ceph_drivers = classes.iter().map(|it| it.provisioner.as_str()).filter(|it| is_ceph_driver(it));
-    let are_listed = attachments.is_some_and(|all| !all.is_empty()) && ceph_drivers.all(attaches);
+    let are_listed = attachments.is_some_and(|all| !all.is_empty()) && ceph_drivers.all(|name| attaches(drivers, name));
     let attached: BTreeSet<&str> = attachments
         .unwrap_or_default()
         .iter()

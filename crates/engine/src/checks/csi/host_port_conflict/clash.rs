@@ -9,7 +9,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Severity, Text};
 use crate::checks::csi::csi_addons_port_conflict::port_key;
 use crate::checks::csi::{edit, patch_driver};
 use crate::cluster::csi::csi_plugins::Plugin;
-use crate::cluster::names::grouped;
+use crate::cluster::names::{grouped, list};
 use crate::cluster::rook::operator::{configure, upgrade};
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::findings::about;
@@ -63,12 +63,10 @@ impl Clash<'_> {
     pub fn edit_strangers(&self, remedy: Remedy) -> Remedy {
         let strangers =
             self.listeners.iter().filter(|it| it.plugin.is_none() && !it.metadata.name.starts_with("rook-ceph-"));
-        strangers.fold(remedy, |remedy, Listener { kind, metadata, container, .. }| {
-            remedy.step(
-                edit(kind.kind, &metadata.namespace, &metadata.name)
-                    .when(format!("to give container {container} another port")),
-            )
-        })
+        remedy.steps(strangers.map(|Listener { kind, metadata, container, .. }| {
+            edit(kind.kind, &metadata.namespace, &metadata.name)
+                .when(format!("to give container {container} another port"))
+        }))
     }
 
     pub fn plugins(&self) -> impl Iterator<Item = Plugin<'_>> {
@@ -95,7 +93,7 @@ impl Clash<'_> {
             |plugin: Plugin<'_>| patch_driver(ns, plugin.driver(), json!({"controllerPlugin": {"hostNetwork": false}}));
         match version {
             Some(version) if version >= (1, 20, 0) => {
-                self.plugins().filter(Plugin::is_controller).fold(remedy, |remedy, it| remedy.step(off(it).when(WHEN)))
+                remedy.steps(self.plugins().filter(Plugin::is_controller).map(|it| off(it).when(WHEN)))
             }
             Some(version) if version < (1, 18, 3) => remedy.step(
                 configure(ns, json!({"ROOK_ENFORCE_HOST_NETWORK": "false"})).with_hazard(Hazard::StopIo).when(WHEN),
@@ -270,7 +268,7 @@ fn template(listener: &Listener<'_>) -> Evidence {
     for (what, names) in [("runs on", nodes), ("without it", lost)] {
         if !names.is_empty() {
             let more = if names.len() > SHOWN { ", …" } else { "" };
-            words.push(format!("{what}: {}{more}", names.iter().take(SHOWN).copied().collect::<Vec<_>>().join(", ")));
+            words.push(format!("{what}: {}{more}", list(names.iter().take(SHOWN))));
         }
     }
     Evidence::field(&listener.object(), format!("host port of container {}", listener.container), words.join("; "))

@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use super::about_pvcs;
 use crate::action::{Mutation, Object};
 use crate::check::{Culprit, Flaw, Referent};
-use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::cluster::csi::claim_place;
+use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::cluster::csi::events::pvcs_named;
 use crate::cluster::csi::pv_parameters::deleted_class;
 use crate::cluster::names::{grouped, name_some};
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both, kinds, optional};
-use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::address::is_masked_name;
 use crate::objects::kube::Claim;
@@ -22,23 +21,22 @@ use crate::time;
 
 pub(crate) fn findings(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
     let mut found = Vec::new();
-    for it in &missing(facts, rows, gaps)? {
-        let count = rows.iter().filter(|row| row.status == "Pending" && row.storage_class == it.class).count();
+    for (class, overdue) in missing(facts, rows, gaps)? {
+        let count = rows.iter().filter(|row| row.status == "Pending" && row.storage_class == class).count();
         let facts = &facts.fresh();
-        let (deleted, wrong) = both(optional(recreate(facts, &it.class)), optional(reference(facts, it.overdue[0])))?;
-        let remedy = deleted.flatten().unwrap_or_else(|| replace(&it.class, wrong.flatten().as_ref()));
-        found.extend(finding(&it.class, &it.overdue, count, remedy));
+        let (deleted, wrong) = both(optional(recreate(facts, class)), optional(reference(facts, overdue[0])))?;
+        let remedy = deleted.flatten().unwrap_or_else(|| replace(class, wrong.flatten().as_ref()));
+        found.extend(finding(class, &overdue, count, remedy));
     }
     Ok(found)
 }
 
-struct Missing<'s> {
-    class: String,
-
-    overdue: Vec<&'s Claim>,
-}
-
-fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) -> Result<Vec<Missing<'s>>, Gap> {
+/// The overdue PVCs, by the class that does not exist.
+fn missing<'s>(
+    facts: &Facts<'s>,
+    rows: &[ClaimRow],
+    gaps: &mut Vec<Unknown>,
+) -> Result<BTreeMap<&'s str, Vec<&'s Claim>>, Gap> {
     let (classes, volumes) = both(facts.storage_classes(), facts.volumes())?;
     let mut missing: BTreeMap<&str, &ClaimRow> = BTreeMap::new();
     for row in rows.iter().filter(|row| row.status == "Pending" && !row.storage_class.is_empty()) {
@@ -66,8 +64,7 @@ fn missing<'s>(facts: &Facts<'s>, rows: &[ClaimRow], gaps: &mut Vec<Unknown>) ->
         .flat_map(|((class, _), pvcs)| pvcs.iter().filter(move |it| it.spec.storage_class_name == class));
     // The class may be applied just after the PVC.
     let is_overdue = |pvc: &&Claim| !time::is_within(facts, pvc.metadata.creation_timestamp, time::FIRST_RETRIES);
-    let by_class = grouped(waiting.filter(waits).filter(is_overdue).map(|it| (it.spec.storage_class_name.clone(), it)));
-    Ok(by_class.into_iter().map(|(class, overdue)| Missing { class, overdue }).collect())
+    Ok(grouped(waiting.filter(waits).filter(is_overdue).map(|it| (it.spec.storage_class_name.as_str(), it))))
 }
 
 fn finding(class: &str, pvcs: &[&Claim], count: usize, remedy: Remedy) -> Option<Finding> {
@@ -78,11 +75,7 @@ fn finding(class: &str, pvcs: &[&Claim], count: usize, remedy: Remedy) -> Option
         name_some(&objects, count.saturating_sub(objects.len())),
         class
     );
-    let finding = about(Severity::Warning, &objects, summary, remedy)?
-        .at(objects.iter().map(|object| claim_place(&object.namespace, &object.name)))
-        .detail("class-missing")
-        .lacks(Some(&[]))
-        .since(pvcs.iter().filter_map(|pvc| pvc.metadata.creation_timestamp).min());
+    let finding = about_pvcs(pvcs, summary, remedy)?.detail("class-missing").lacks(Some(&[]));
     let is_annotated = pvcs.first()?.metadata.annotations.contains_key(BETA_CLASS);
     let field = if is_annotated { format!("annotation {BETA_CLASS}") } else { "spec.storageClassName".to_owned() };
     Some(finding.evidence([Evidence::field(objects.first()?, field, class)]))

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
+use super::about_pvcs;
+use crate::check::{Evidence, Finding, ObjectRef, Remedy};
+use crate::cluster::csi::ceph_classes;
 use crate::cluster::csi::events::pvcs_named;
-use crate::cluster::csi::{ceph_classes, claim_place};
 use crate::cluster::names::name_some;
 use crate::facts::tables::ClaimRow;
 use crate::facts::{Facts, Gap, Unknown, both, kinds};
-use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::kube::{Claim, StorageClass};
 use crate::references::BETA_CLASS;
@@ -55,12 +55,6 @@ pub(crate) fn finding(facts: &Facts<'_>, rows: &[ClaimRow], gaps: &mut Vec<Unkno
         listed(ceph.into_keys())
     ))
     .step(annotate.when("for the class that shall be the default"));
-    Ok(about(Severity::Warning, &objects, summary, remedy).map(|finding| {
-        finding
-            .at(objects.iter().map(|it| claim_place(&it.namespace, &it.name)))
-            .detail("class-unset")
-            .lacks(Some(&[]))
-            .since(pvcs.iter().filter_map(|pvc| pvc.metadata.creation_timestamp).min())
-            .evidence(objects.first().map(|it| Evidence::field(it, "spec.storageClassName", "(unset)")))
-    }))
+    let unset = objects.first().map(|it| Evidence::field(it, "spec.storageClassName", "(unset)"));
+    Ok(about_pvcs(&pvcs, summary, remedy).map(|it| it.detail("class-unset").lacks(Some(&[])).evidence(unset)))
 }

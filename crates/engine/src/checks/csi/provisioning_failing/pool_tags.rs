@@ -48,10 +48,10 @@ pub(crate) fn explain(facts: &Facts<'_>, group: &[Waiting<'_>], finding: Finding
         listed(named)
     ));
     let remedy = Remedy::proved(say!("set the missing tags; pending PVCs then proceed automatically"));
-    let remedy = pools.iter().fold(remedy, |remedy, (pool, tag)| {
+    let remedy = remedy.steps(pools.iter().map(|(pool, tag)| {
         let (pool, role) = (pool.pool_name.clone(), tag.to_string());
-        remedy.step(ceph_task(cluster, CephTask::TagPool { pool, role, filesystem: filesystem.clone() }))
-    });
+        ceph_task(cluster, CephTask::TagPool { pool, role, filesystem: filesystem.clone() })
+    }));
     let tags = pools.iter().map(|(pool, _)| {
         let tags = serde_json::to_string(&pool.application_metadata).unwrap_or_default();
         Evidence::ceph("osd pool ls detail", format!("{}: application_metadata {tags}", pool.pool_name))

@@ -4,7 +4,8 @@
 use jiff::Timestamp;
 
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy};
-use crate::checks::csi::{delete_pods, edit};
+use crate::checks::csi::edit;
+use crate::cluster::kube::pods::delete;
 use crate::facts::{Facts, Gap, Select, Settled};
 use crate::objects::kube::{Pod, VolumeMount};
 use crate::say;
@@ -44,7 +45,6 @@ pub(crate) fn explain(
 ) -> Result<Finding, Gap> {
     let keepers = keepers(facts, node, since)?;
     let [(pod, container)] = keepers.as_slice() else { return Ok(finding) };
-    let (ns, name) = (&pod.metadata.namespace, &pod.metadata.name);
     let object = ObjectRef::pod(pod);
     let summary = say!(
         "{}: most likely it is held by {}, which mounts host directories without mountPropagation and so keeps a copy of the volume's mount",
@@ -54,8 +54,8 @@ pub(crate) fn explain(
     let remedy = Remedy::proved(say!(
         "Delete that pod: the volume is released immediately and attached to the other node automatically. Set mountPropagation: HostToContainer for that mount in its workload, or it will happen again"
     ))
-    .step(delete_pods(ns, [name.as_str()]))
-.steps(pod.workload().map(|(kind, owner)| edit(kind, ns, owner)));
+    .step(delete(pod))
+.steps(pod.workload().map(|(kind, owner)| edit(kind, &pod.metadata.namespace, owner)));
     let told = Evidence::field(
         &object,
         format!("volumeMounts of {container}"),

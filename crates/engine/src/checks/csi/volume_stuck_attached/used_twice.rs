@@ -21,7 +21,7 @@ pub(crate) fn finding(
     held: &Held<'_>,
     pod: &Pod,
     event: &Event,
-    user: Option<&&Pod>,
+    user: Option<&Pod>,
 ) -> Result<Finding, Gap> {
     let (node, pvc) = (&held.attachment.node, held.name());
     let name = &pod.metadata.name;
@@ -42,7 +42,7 @@ pub(crate) fn finding(
         )),
         None => say!("pod {} is waiting for {}, which another pod on {} is using", name, pvc, node),
     };
-    Ok(held.finding(event, summary, remedy(&pvc, [node, &hostname(facts, node)?], pod, user.copied())))
+    Ok(held.finding(event, summary, remedy(&pvc, [node, &hostname(facts, node)?], pod, user)))
 }
 
 /// A driver that attaches nothing lets the node find out that the image is open elsewhere.

@@ -95,10 +95,7 @@ fn shut_out(facts: &Facts<'_>, at: &Use<'_>, latest: Option<Timestamp>) -> Resul
     let also: Vec<ObjectRef> = pods.iter().filter(shares_mount).map(ObjectRef::pod).collect();
     let delete = delete_pods(ns, also.iter().map(|pod| pod.name.as_str())).remounting().after_that();
     let why = say!("Ceph has blocklisted the client on {}, so all access to the mounted volume fails", name);
-    let remedy = match at
-        .volume
-        .filter(|it| it.spec.csi.volume_attributes.get("mounter").is_some_and(|mounter| mounter == "fuse"))
-    {
+    let remedy = match at.volume.filter(|_| at.attribute("mounter") == Some("fuse")) {
         Some(volume) => remount_fuse(name, volume, delete),
         None => remount_kernel(name, delete),
     };
@@ -166,10 +163,9 @@ struct Server<'s> {
 /// Whether the mount was served by a program in the pod of the CSI plugin that has ended since.
 fn ended(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Option<Reason>, Gap> {
     let driver = at.driver_name();
-    let mounter = at.volume.and_then(|volume| volume.spec.csi.volume_attributes.get("mounter"));
     // Only a mount whose program has ended says so: a kernel that was shut out says `shutdown`.
     let is_without_server = ["not connected", "file exists"].iter().any(|words| said.to_lowercase().contains(words));
-    let program = match mounter.map(String::as_str) {
+    let program = match at.attribute("mounter") {
         Some("fuse") => "ceph-fuse",
         Some("rbd-nbd") => "rbd-nbd",
         None if family(driver) == Some("cephfs") && is_without_server => "ceph-fuse",

@@ -7,13 +7,14 @@ use super::volume_fault::{Reason, Use};
 use crate::check::{Evidence, Remedy};
 use crate::cluster::csi::fault::Fault;
 use crate::cluster::rook::images::running;
+use crate::cure::ceph_commands::set_option;
 use crate::cure::commands::{ceph, ceph_call};
 use crate::facts::{Cluster, Facts, Gap, Settled, both, optional};
 use crate::objects::ceph::{FsDump, FsEntry, HealthCheck, Mds, Setting};
 use crate::operation::CephChange;
 use crate::products::ceph_csi::family;
 use crate::say;
-use crate::shell::{Command, Effect, quoted};
+use crate::shell::{Effect, quoted};
 use crate::state::State;
 
 /// Stray directories are split since (pull request 33479 of Ceph).
@@ -44,11 +45,11 @@ pub(crate) fn is_confirmed(facts: &Facts<'_>, fault: Fault, said: &str, at: &Use
 
 fn too_large(facts: &Facts<'_>, said: &str, at: &Use<'_>) -> Result<Reason, Gap> {
     let cluster = facts.cluster()?;
-    let name = at.volume.and_then(|volume| volume.spec.csi.volume_attributes.get("fsName"));
+    let name = at.attribute("fsName");
     let mut maps = optional(facts.fs_dump())?.into_iter().flat_map(|dump| &dump.filesystems).map(|entry| &entry.mdsmap);
-    let Some(map) = maps.find(|map| name.is_none_or(|name| map.fs_name == *name) && map.max_file_size > 0) else {
+    let Some(map) = maps.find(|map| name.is_none_or(|name| map.fs_name == name) && map.max_file_size > 0) else {
         let why = say!("CephFS does not allow a larger file: max_file_size, 1 TiB by default");
-        let raise = format!("fs set {} max_file_size <bytes>", name.map_or("<filesystem>".to_owned(), |it| quoted(it)));
+        let raise = format!("fs set {} max_file_size <bytes>", name.map_or("<filesystem>".to_owned(), quoted));
         let remedy = Remedy::proved(say!(
             "Raise the filesystem's max_file_size with \"ceph fs set\": no data is changed. Or use a block volume (RBD) for files this large"
         ));
@@ -89,7 +90,7 @@ fn in_tebibytes(bytes: u64) -> String {
 
 /// A directory, or the one for what is deleted, has as many entries as it may have; if no pool is full.
 fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Option<Reason>, Gap> {
-    let filesystem = at.volume.and_then(|it| it.spec.csi.volume_attributes.get("fsName")).map(String::as_str);
+    let filesystem = at.attribute("fsName");
     let cluster = facts.cluster()?;
     let Some(health) = optional(facts.ceph_health())? else { return Ok(None) };
     let is_pool_full = match health.checks.get("POOL_FULL") {
@@ -112,7 +113,7 @@ fn no_entry_left(facts: &Facts<'_>, at: &Use<'_>, deletes: bool) -> Result<Optio
     if let Some(reason) = lowered_limit(facts, filesystem)? {
         return Ok(Some(reason));
     }
-    let more = set_mds_option(cluster, FRAGMENT_LIMIT, "200000").when("if the limit is lower now");
+    let more = set_option(cluster, "mds", FRAGMENT_LIMIT, "200000").when("if the limit is lower now");
     if !deletes {
         let why = say!(
             "one of its directories has more entries than CephFS allows (mds_bal_fragment_size_max); a full PVC is reported as quota exceeded"
@@ -205,12 +206,8 @@ fn snapshots(cluster: &Cluster) -> Reason {
     let remedy = Remedy::proved(say!(
         "Count the entries of its .snap directory. If they are at the limit, raise mds_max_snaps_per_dir in small steps, or let the schedule keep fewer"
     ))
-    .step(set_mds_option(cluster, "mds_max_snaps_per_dir", "150").when("if more than 100 are wanted, and the limit is lower now"));
+    .step(set_option(cluster, "mds", "mds_max_snaps_per_dir", "150").when("if more than 100 are wanted, and the limit is lower now"));
     Reason::inferred(why, remedy)
-}
-
-fn set_mds_option(cluster: &Cluster, name: &str, value: &str) -> Command {
-    ceph(cluster, CephChange::Config { section: "mds".into(), name: name.into(), value: Some(value.into()) })
 }
 
 #[cfg(test)]

@@ -4,9 +4,10 @@ use serde_json::{Value, json};
 
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, ObjectRef, Remedy, Text};
+use crate::checks::csi::edit;
 use crate::checks::csi::volume_files_slow::{on_root_mismatch, patch_template};
-use crate::checks::csi::{delete_pods, edit};
 use crate::cluster::csi::fault::Fault;
+use crate::cluster::kube::pods::delete;
 use crate::cluster::kube::quantity::doubled;
 use crate::cure::workloads::node_plugin::Change;
 use crate::objects::kube::{Claim, CsiDriver, PersistentVolume, Pod, VolumeMount};
@@ -79,7 +80,7 @@ impl Fault {
                 (why, remedy)
             }
             Self::OpenToGroup => (why, at.patched(fix, &on_root_mismatch())),
-            Self::ReadOnly | Self::CutOff => (why, at.remounted(fix)),
+            Self::ReadOnly | Self::CutOff => (why, Remedy::proved(fix).step(delete(at.pod).remounting())),
             Self::OtherOwner | Self::Damaged | Self::Locked | Self::OtherMount => (why, at.edited(fix)),
             _ => (why, Remedy::proved(fix)),
         };
@@ -91,6 +92,10 @@ impl Use<'_> {
     /// `rook-ceph.rbd.csi.ceph.com`; empty if the volume cannot be seen.
     pub fn driver_name(&self) -> &str {
         self.volume.map_or("", |volume| volume.spec.csi.driver.as_str())
+    }
+
+    pub fn attribute(&self, key: &str) -> Option<&str> {
+        self.volume?.spec.csi.volume_attributes.get(key).map(String::as_str)
     }
 
     /// Whether the pod's own specification keeps it from writing.
@@ -187,13 +192,12 @@ impl Use<'_> {
         let (ns, name) = (&self.claim.metadata.namespace, &self.claim.metadata.name);
         let (asked, has) = self.sizes();
         if self.is_to_grow() {
-            let delete = delete_pods(&self.pod.metadata.namespace, [self.pod.metadata.name.as_str()]).remounting();
             return (
                 say!("its volume is full: it has {}, and has not yet been expanded to the requested {}", has, asked),
                 Remedy::proved(say!(
                     "Fix what keeps the PVC from expanding. If only the filesystem resize is pending, that happens when a new pod mounts the volume: delete the pod"
                 ))
-                .step(delete.when("when only the filesystem resize is pending")),
+                .step(delete(self.pod).remounting().when("when only the filesystem resize is pending")),
             );
         }
         let remedy = Remedy::proved(fix);
@@ -211,11 +215,6 @@ impl Use<'_> {
     fn edited(&self, summary: Text) -> Remedy {
         let (ns, owner) = (&self.pod.metadata.namespace, self.pod.workload().filter(|(kind, _)| *kind != "Job"));
         Remedy::proved(summary).steps(owner.map(|(kind, name)| edit(kind, ns, name)))
-    }
-
-    fn remounted(&self, summary: Text) -> Remedy {
-        let metadata = &self.pod.metadata;
-        Remedy::proved(summary).step(delete_pods(&metadata.namespace, [metadata.name.as_str()]).remounting())
     }
 
     fn with_directory(&self, summary: Text) -> Remedy {

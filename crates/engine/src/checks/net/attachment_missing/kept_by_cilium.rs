@@ -28,10 +28,10 @@ pub(crate) fn explain(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Ga
     ))
     .step(Mutation::patch(Object::new("configmap", "kube-system", "cilium-config"), json!({"data": {EXCLUSIVE: "false"}})).into())
     .step(Mutation::Restart(Object::new("daemonset", "kube-system", "cilium")).into());
-    let remedy = multus_daemon_sets(facts)?.iter().fold(remedy, |remedy, set| {
+    let remedy = remedy.steps(multus_daemon_sets(facts)?.iter().map(|set| {
         let restart = Mutation::Restart(Object::new("daemonset", &set.metadata.namespace, &set.metadata.name));
-        remedy.step(Command::from(restart).when("when its agents are Ready"))
-    });
+        Command::from(restart).when("when its agents are Ready")
+    }));
     let remedy = remedy.steps(steps.into_iter().map(|step| step.or_when("when Multus is Ready again")));
     let seen = Evidence::field(&ObjectRef::of::<ConfigMap>(&config.metadata), "data.cni-exclusive", "true");
     Ok(finding.explained(summary, remedy).evidence([seen]))

@@ -21,6 +21,7 @@ use crate::objects::multus::{NetworkAttachment, NetworkAttachmentSpec, Plugin, R
 use crate::say;
 
 /// The fix for a NAD's default routes.
+#[derive(Default)]
 pub struct Repair {
     /// Its configuration without them; `None` if the original text cannot be edited.
     pub config: Option<String>,
@@ -53,14 +54,7 @@ impl Repair {
 pub fn repair(facts: &Facts<'_>, network: &StorageNetwork<'_>) -> Result<Repair, Gap> {
     let Some(nad) = network.attachment else {
         let reasons = vec![say!("there is no such NAD")];
-        return Ok(Repair {
-            config: None,
-            instead: Vec::new(),
-            reasons,
-            doubts: Vec::new(),
-            replaces_ipam: false,
-            may_be_used: true,
-        });
+        return Ok(Repair { reasons, may_be_used: true, ..Repair::default() });
     };
     let others = both(outside(facts, network).settled(), daemon_rows(facts).settled());
     let (held, (outside, rows)) = both(held(facts).settled(), others)?;

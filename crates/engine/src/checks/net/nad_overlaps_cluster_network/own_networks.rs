@@ -7,6 +7,7 @@ use ipnet::IpNet;
 
 use crate::check::{Evidence, ObjectRef, Text};
 use crate::cluster::mon::PREFIX;
+use crate::cluster::net::pod_cidrs;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, kinds, known};
 use crate::objects::kube::{ConfigMap, Node, Pod, Service};
@@ -105,12 +106,15 @@ fn pod_ranges(facts: &Facts<'_>, rows: &[&PodRow]) -> Result<Known, Gap> {
     let nodes = opened.seen.iter().filter_map(|(_, node)| *node);
     let own = nodes.flat_map(|node| {
         let object = ObjectRef::of::<Node>(&node.metadata);
-        let nets = node.spec.pod_cidrs.iter().filter_map(|text| text.parse::<IpNet>().ok());
         let lives = |net: &IpNet| {
             let here = rows.iter().filter(|row| row.node == node.metadata.name);
             here.filter_map(|row| row.ip.parse::<IpAddr>().ok()).any(|ip| net.contains(&ip))
         };
-        nets.filter(lives).map(|net| pod_range(&object, "spec.podCIDRs", net)).collect::<Vec<_>>()
+        pod_cidrs(node)
+            .into_iter()
+            .filter(lives)
+            .map(|net| pod_range(&object, "spec.podCIDRs", net))
+            .collect::<Vec<_>>()
     });
     Ok((own.collect(), opened.blind.into_iter().next()))
 }

@@ -12,7 +12,7 @@ use crate::cluster::node::node_access::Access;
 use crate::cluster::osd::osds::id_of;
 use crate::facts::inspect::network::{Seen, Way};
 use crate::facts::tables::PodRow;
-use crate::facts::{Each, Facts, Gap, both, optional};
+use crate::facts::{Facts, Gap, Unknown, both, optional};
 use crate::objects::ceph::OsdDump;
 use crate::objects::kube::{ConfigMap, Pod};
 
@@ -52,16 +52,15 @@ impl<'s> Origin<'s> {
     }
 }
 
+/// The targets, the pods that probed them, and what could not be read.
+type Probed<'s> = (Vec<Endpoint<'s>>, Vec<Origin<'s>>, Vec<Unknown>);
+
 fn key(address: SocketAddr) -> String {
     format!("{} {}", address.ip(), address.port())
 }
 
 /// Probes from one pod per node. Addresses come from the pods, because those in Ceph's maps may be stale.
-pub(crate) fn probe<'s>(
-    facts: &Facts<'s>,
-    suspects: &[&'s str],
-    clients: &BTreeSet<&str>,
-) -> Result<(Vec<Endpoint<'s>>, Each<(), Origin<'s>>), Gap> {
+pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], clients: &BTreeSet<&str>) -> Result<Probed<'s>, Gap> {
     let ((nodes, networks), (osds, mons)) =
         both(both(facts.nodes(), storage_networks(facts)), both(facts.osd_pods(), mons(facts)))?;
     let is_usable = |row: &&PodRow| has_network(row) && nodes.iter().any(|it| it.name == row.node && it.is_ready());
@@ -104,12 +103,10 @@ pub(crate) fn probe<'s>(
         let measure = reachable().map(|endpoint| key(endpoint.address)).collect();
         facts.probe(access.pod, &access.container.name, Vec::from_iter(connect), measure)
     })?;
-    let seen = results
-        .seen
-        .into_iter()
-        .map(|((access, is_client), seen)| ((), Origin { node: &access.pod.spec.node_name, access, seen, is_client }));
-    let origins = Each { seen: seen.collect(), blind: [results.blind, origins.blind, mon_pods.blind, unread].concat() };
-    Ok((endpoints, origins))
+    let seen = results.seen.into_iter();
+    let seen =
+        seen.map(|((access, is_client), seen)| Origin { node: &access.pod.spec.node_name, access, seen, is_client });
+    Ok((endpoints, seen.collect(), [results.blind, origins.blind, mon_pods.blind, unread].concat()))
 }
 
 fn of_osd<'s>(

@@ -5,7 +5,9 @@ use std::ops::RangeInclusive;
 
 use crate::check::Text;
 use crate::cluster::csi::csi_plugins::plugins;
+use crate::cluster::csi::events::current;
 use crate::cluster::mon::mons;
+use crate::cluster::names::grouped;
 use crate::cluster::osd::by_osd;
 use crate::cure::csi_errors::Cause;
 use crate::facts::tables::PodRow;
@@ -13,7 +15,6 @@ use crate::facts::{Facts, Gap, Settled, Unknown, Why, both};
 use crate::objects::ceph::Status;
 use crate::objects::kube::Pod;
 use crate::say;
-use crate::time;
 
 pub(crate) const MON_PORTS: &[RangeInclusive<u16>] = &[3300..=3300, 6789..=6789];
 pub(crate) const DAEMON_PORTS: &[RangeInclusive<u16>] = &[6800..=7568];
@@ -77,11 +78,7 @@ pub(crate) fn parties<'s>(facts: &Facts<'s>) -> Result<(Pods<'s>, Vec<Unknown>),
         let own = matches!(party, Party::Operator | Party::Controllers);
         facts.pod(if own { &cluster.operator_ns } else { &cluster.ns }, &row.name)
     })?;
-    let mut pods = Pods::new();
-    for ((party, _), pod) in opened.seen {
-        pods.entry(party).or_default().push(pod);
-    }
-    Ok((pods, opened.blind))
+    Ok((grouped(opened.seen.into_iter().map(|((party, _), pod)| (party, pod))), opened.blind))
 }
 
 /// Whether what this party needs the others for is seen not to work, while its pods run.
@@ -92,10 +89,8 @@ pub(crate) fn suffers(facts: &Facts<'_>, party: Party) -> Result<bool, Gap> {
         return Ok(status.details.get("error").is_some_and(|error| !starts(&error.message)));
     }
     if party == Party::Controllers {
-        let is_current = |seen| facts.now().duration_since(seen) <= time::POLL_REPEAT;
         let hangs = |message: &str| matches!(Cause::of(message), Cause::Unreachable | Cause::Hangs);
-        let mut events = facts.provision_events()?.iter();
-        return Ok(events.any(|it| it.last_seen().is_some_and(is_current) && hangs(&it.message)));
+        return Ok(current(facts, facts.provision_events()?).any(|it| hangs(&it.message)));
     }
     let status: &Status = match facts.ceph_status().settled()? {
         Ok(status) => status,

@@ -1,11 +1,12 @@
 //! Pods that got their address from another network plugin than Kube-OVN.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use ipnet::IpNet;
 
 use crate::action::{Mutation, Pods};
 use crate::check::Finding;
+use crate::cluster::names::grouped;
 use crate::facts::{Facts, Gap, Settled, Unknown, kinds, known};
 use crate::findings::recreate::{Addressed, address_of, readdressed};
 use crate::lang::listed;
@@ -28,8 +29,7 @@ pub(crate) fn findings(
     }
     let Some(subnets) = known(facts.subnets().settled()?, gaps) else { return Ok(Vec::new()) };
     let nets: Vec<IpNet> = subnets.iter().flat_map(Subnet::nets).collect();
-    let mut by_node: BTreeMap<&str, Vec<Addressed<'_>>> = BTreeMap::new();
-    pods.iter().for_each(|pod| by_node.entry(&pod.0.node).or_default().push(*pod));
+    let by_node = grouped(pods.iter().map(|pod| (pod.0.node.as_str(), *pod)));
     let is_inside = |pod: &Addressed<'_>| nets.iter().any(|net| net.contains(&pod.1));
     let (right, wrong): (Vec<_>, Vec<_>) = by_node.into_iter().partition(|(_, pods)| pods.iter().any(is_inside));
     // Where it is so on many nodes, these addresses are given out in another way.

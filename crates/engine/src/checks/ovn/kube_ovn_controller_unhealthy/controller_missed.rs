@@ -4,10 +4,10 @@
 use jiff::Timestamp;
 
 use super::miscounted::miscounted;
-use crate::action::{Mutation, Object};
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy};
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
 use crate::checks::ovn::leader_log;
+use crate::cluster::kube::pods::delete;
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, kinds};
 use crate::findings::sandbox::{Failure, Failures, failures};
 use crate::lang::listed;
@@ -76,7 +76,7 @@ fn refused(facts: &Facts<'_>, leader: &Pod, log: &Log, hung: &[&Failure<'_>]) ->
         "delete the kube-ovn-controller leader pod: another replica takes over, and {}. Running pods keep their addresses, and waiting pods start on their own",
         why
     ))
-    .step(Mutation::Restart(Object::pod(ns, name)).into());
+    .step(delete(leader));
     let first = all.first().and_then(|line| line.at);
     let since = all.first().map(|line| Evidence::log(ns, name, CONTROLLER, line));
     let finding = Finding::critical(ObjectRef::pod(leader), summary, remedy)
@@ -142,7 +142,7 @@ fn full_name(meta: &Meta) -> String {
 fn delete_command(pod: &Pod) -> Command {
     let Meta { namespace, name, .. } = &pod.metadata;
     match pod.metadata.controller() {
-        Some(_) => Mutation::Restart(Object::pod(namespace, name)).into(),
+        Some(_) => delete(pod),
         None => {
             Command::disrupts(format!("kubectl -n {namespace} get pod {name} -o yaml | kubectl replace --force -f -"))
         }

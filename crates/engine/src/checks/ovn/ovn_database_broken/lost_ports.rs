@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::recent;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::checks::ovn::kube_ovn_controller_unhealthy::CONTROLLER;
+use crate::checks::ovn::ovn_central_down::leads;
 use crate::cluster::kube::pods::{daemon_place, delete};
 use crate::facts::{Facts, Gap, Log, LogLine, Settled, Unknown};
 use crate::objects::kube::Pod;
@@ -29,9 +30,8 @@ pub(super) fn find<'s>(
     log: &'s Log,
 ) -> Result<(Option<Finding>, Vec<Unknown>), Gap> {
     let (mut suspects, mut unread) = suspects(facts, log)?;
-    let is_leader = |it: &&Pod| it.is_ready() && it.metadata.labels.get("ovn-nb-leader").is_some_and(|it| it == "true");
     // Without a leader the database is the fault, and a new pod would get no port either.
-    let Some(leader) = central.iter().find(is_leader).filter(|_| !suspects.is_empty()) else {
+    let Some(leader) = central.iter().find(|it| leads(it, "ovn-nb-leader")).filter(|_| !suspects.is_empty()) else {
         return Ok((None, unread));
     };
     match facts.ovn_ports(leader).settled()? {
