@@ -176,19 +176,20 @@ impl Capture<'_> {
         scope::namespaces(self.collected.tree(), &scope)
     }
 
+    async fn fetch(&self, fact: &Fact) -> Result<Reading, Why> {
+        tokio::time::timeout_at(self.deadline, self.live.fetch(fact)).await.unwrap_or(Err(Why::Deadline))
+    }
+
     /// Served resources, if reported.
     async fn discovery(&mut self) -> Option<BTreeSet<String>> {
-        match tokio::time::timeout_at(self.deadline, self.live.fetch(&Fact::Discovery))
-            .await
-            .unwrap_or(Err(Why::Deadline))
-        {
+        match self.fetch(&Fact::Discovery).await {
             Ok(Reading { answer: Answer::Kinds(kinds), .. }) => {
                 self.collected.note(entry(&Fact::Discovery), "ok");
                 Some(kinds)
             }
             Ok(_) => None,
             Err(why) => {
-                self.collected.note(entry(&Fact::Discovery), &crate::facts::manifest::word(&why));
+                self.collected.note(entry(&Fact::Discovery), &word(&why));
                 None
             }
         }
@@ -303,7 +304,7 @@ impl Capture<'_> {
 
     /// Records a list of pods across namespaces. Only the namespaces that have such a pod are read: others may be anyone's.
     async fn pods_selected_by(&mut self, fact: &Fact) -> Vec<Read> {
-        let read = tokio::time::timeout_at(self.deadline, self.live.fetch(fact)).await.unwrap_or(Err(Why::Deadline));
+        let read = self.fetch(fact).await;
         let read = read.and_then(|it| it.flaws.first().cloned().map_or(Ok(it), Err));
         self.collected.note(entry(fact), &read.as_ref().map_or_else(word, |_| "ok".to_owned()));
         let Ok(Reading { answer: Answer::Objects(pods), .. }) = read else { return Vec::new() };

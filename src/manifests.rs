@@ -55,35 +55,21 @@ pub struct Manifest {
 
 /// All objects, each after what it needs.
 pub fn objects(wanted: &Wanted) -> Vec<Manifest> {
-    let plain = |object| Manifest { about: Vec::new(), object };
     let mut all = Vec::new();
     all.extend(wanted.create_namespace.then(|| plain(namespace(wanted))));
-    all.push(plain(account(wanted)));
+    all.push(plain(account(&metadata(&wanted.into, NAME))));
     all.extend(roles(&read(wanted)).into_iter().map(plain));
-    all.push(Manifest {
-        about: vec![
-            "Only this one ConfigMap may be written. It must be there before: the right to create cannot be limited \
-             to a name, so it is not given."
-                .into(),
-        ],
-        object: role(
-            &wanted.into,
-            "report",
-            &json!([
-            {"apiGroups": [""], "resources": ["configmaps"], "resourceNames": [REPORT], "verbs": ["get", "update"]}]),
-        ),
-    });
-    all.push(plain(binding(wanted, &wanted.into, "report")));
+    let report = metadata(&wanted.into, &format!("{NAME}-report"));
+    let about = "Only this one ConfigMap may be written. It must be there before: the right to create cannot be limited \
+                 to a name, so it is not given.";
+    all.push(Manifest { about: vec![about.into()], object: config_map_role(&report, REPORT) });
+    all.push(plain(binding(&report, &wanted.into, NAME)));
+    let events = metadata(&wanted.places.cluster, &format!("{NAME}-events"));
     all.push(Manifest {
         about: vec!["Events for the CephCluster are created in its namespace.".into()],
-        object: role(
-            &wanted.places.cluster,
-            "events",
-            &json!([
-            {"apiGroups": [""], "resources": ["events"], "verbs": ["create"]}]),
-        ),
+        object: role(&events, &json!([{"apiGroups": [""], "resources": ["events"], "verbs": ["create"]}])),
     });
-    all.push(plain(binding(wanted, &wanted.places.cluster, "events")));
+    all.push(plain(binding(&events, &wanted.into, NAME)));
     all.push(Manifest {
         about: vec!["Empty here, so that applying it again takes nothing away: the data is written by publish.".into()],
         object: store::empty(&wanted.into, REPORT),
@@ -91,6 +77,10 @@ pub fn objects(wanted: &Wanted) -> Vec<Manifest> {
     all.push(policy::policy(wanted, &metadata(&wanted.into, NAME)));
     all.push(pod::cron_job(wanted));
     all
+}
+
+fn plain(object: Value) -> Manifest {
+    Manifest { about: Vec::new(), object }
 }
 
 fn read(wanted: &Wanted) -> WantedRoles {
@@ -121,20 +111,25 @@ fn namespace(wanted: &Wanted) -> Value {
     json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": wanted.into, "labels": labels}})
 }
 
-fn account(wanted: &Wanted) -> Value {
+fn account(metadata: &Value) -> Value {
     // Only the pod that says so gets the token.
-    json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata(&wanted.into, NAME),
-        "automountServiceAccountToken": false})
+    json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata, "automountServiceAccountToken": false})
 }
 
-fn role(ns: &str, what: &str, rules: &Value) -> Value {
-    json!({"apiVersion": format!("{RBAC}/v1"), "kind": "Role", "metadata": metadata(ns, &format!("{NAME}-{what}")),
-        "rules": rules})
+fn role(metadata: &Value, rules: &Value) -> Value {
+    json!({"apiVersion": format!("{RBAC}/v1"), "kind": "Role", "metadata": metadata, "rules": rules})
 }
 
-fn binding(wanted: &Wanted, ns: &str, what: &str) -> Value {
-    let name = format!("{NAME}-{what}");
-    json!({"apiVersion": format!("{RBAC}/v1"), "kind": "RoleBinding", "metadata": metadata(ns, &name),
-        "roleRef": {"apiGroup": RBAC, "kind": "Role", "name": name},
-        "subjects": [{"kind": "ServiceAccount", "namespace": wanted.into, "name": NAME}]})
+/// A role that may update one ConfigMap.
+fn config_map_role(metadata: &Value, name: &str) -> Value {
+    let rule =
+        json!({"apiGroups": [""], "resources": ["configmaps"], "resourceNames": [name], "verbs": ["get", "update"]});
+    role(metadata, &json!([rule]))
+}
+
+/// Binds the role that has this metadata to a ServiceAccount.
+fn binding(metadata: &Value, ns: &str, account: &str) -> Value {
+    json!({"apiVersion": format!("{RBAC}/v1"), "kind": "RoleBinding", "metadata": metadata,
+        "roleRef": {"apiGroup": RBAC, "kind": "Role", "name": metadata["name"]},
+        "subjects": [{"kind": "ServiceAccount", "namespace": ns, "name": account}]})
 }

@@ -65,11 +65,13 @@ use rookdoctor_knowledge::action::Replaced;
 use rookdoctor_knowledge::action::{self, Precondition};
 
 use crate::check::{Check, Finding, ObjectRef, Severity, Text};
-use crate::diagnosis::{Diagnosis, Outcome};
+use crate::diagnosis::{Diagnosis, Outcome, Status};
 use crate::exit::Exit;
+use crate::facts::Gap;
 use crate::report::{FailOn, Report};
 use crate::say;
 use crate::shell::{Command, lines};
+use crate::trace::Asking;
 
 pub use files::Spot;
 pub use formats::{Document, junit, sarif};
@@ -115,6 +117,19 @@ impl Step {
     fn new(text: Text, commands: impl IntoIterator<Item = Command>) -> Self {
         let declared: Vec<Command> = commands.into_iter().collect();
         Self { text, commands: lines(&declared), declared }
+    }
+}
+
+/// Why a question got no answer, in short.
+fn words(gap: Gap) -> Text {
+    Asking::default().ask::<()>(Err(gap)).err().unwrap_or_else(|| say!("unknown"))
+}
+
+/// What could not be read, and why.
+fn unread(gap: Gap) -> Text {
+    match gap {
+        Gap::Unknown(unknown) => say!("{}: {}", unknown.fact.text(), unknown.why.text()),
+        gap => words(gap),
     }
 }
 
@@ -165,6 +180,11 @@ impl Reason {
         Self { check: None, severity: Severity::Warning, object, spot, summary }
     }
 
+    /// The same, as a fault that this check would report.
+    fn of_check(self, check: &Check) -> Self {
+        Self { check: Some((check.code, check.name)), ..self }
+    }
+
     /// Something would break, as this check would then report it.
     fn of(check: &Check, object: Option<&ObjectRef>, summary: Text) -> Self {
         Self {
@@ -187,6 +207,21 @@ pub enum May {
 impl Answer {
     fn new(about: About) -> Self {
         Self { about, ..Self::default() }
+    }
+
+    /// Adds the answer to a part of the question.
+    fn add(&mut self, part: Self) {
+        self.reasons.extend(part.reasons);
+        self.blind.extend(part.blind);
+        self.notes.extend(part.notes);
+        self.before.extend(part.before);
+        self.after.extend(part.after);
+    }
+
+    /// Adds why checks had no answer.
+    fn add_unknown(&mut self, diagnosis: &Diagnosis) {
+        let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
+        self.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
     }
 
     /// Adds the degraded states that no warning reports: routine work excuses a finding, but not the next step.

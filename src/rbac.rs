@@ -94,10 +94,14 @@ pub fn permissions(role: Role, places: &Places, reach: Reach) -> BTreeSet<Permis
         Role::Fix => table::fix(places),
         Role::Probe => table::probe(places),
     };
-    let all = match reach {
-        Reach::Cluster => all,
-        Reach::Namespaces => within(&all, places),
-    };
+    match reach {
+        Reach::Cluster => minimal(&all),
+        Reach::Namespaces => minimal(&within(&all, places)),
+    }
+}
+
+/// Without those that another one covers.
+fn minimal(all: &BTreeSet<Permission>) -> BTreeSet<Permission> {
     all.iter().filter(|one| !all.iter().any(|other| other != *one && covers(other, one))).cloned().collect()
 }
 

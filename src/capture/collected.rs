@@ -13,11 +13,11 @@ use crate::facts::bundle::{Bundle, file_name, log_path, socket_path};
 use crate::facts::live::{Line, Lines, Resource};
 use crate::facts::manifest::{self, MANIFEST, Manifest, SCHEMA, scoped};
 use crate::facts::query::is_ceph_command;
-use crate::facts::{Fact, Why, file_errors, kinds};
+use crate::facts::{Fact, Kind, Why, file_errors, kinds};
 use crate::redact;
 
 /// How much is kept, in bytes.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Budget {
     pub all: u64,
     pub logs: u64,
@@ -33,6 +33,7 @@ pub struct Counts {
     pub bytes: u64,
 }
 
+#[derive(Default)]
 pub struct Collected {
     tree: Tree,
     coverage: BTreeMap<String, String>,
@@ -47,16 +48,7 @@ pub struct Collected {
 
 impl Collected {
     pub fn new(budget: Budget) -> Self {
-        Self {
-            tree: Tree::default(),
-            coverage: BTreeMap::new(),
-            objects: BTreeMap::new(),
-            counts: Counts::default(),
-            log_bytes: 0,
-            budget,
-            withheld: Withheld::default(),
-            time: None,
-        }
+        Self { budget, ..Self::default() }
     }
 
     pub fn tree(&self) -> &Tree {
@@ -81,10 +73,9 @@ impl Collected {
     pub fn keep(&mut self, read: &Read, got: Result<Got, Why>) {
         let kept = got.and_then(|got| match (read, got) {
             (Read::List { of, ns }, Got::Lines(lines)) => self.list(of, ns.as_deref(), lines),
-            (Read::Fact(Fact::Object { kind, ns, .. }), Got::Line(line)) => match line {
-                Some(line) => self.object(&kind.resource(), kind.group, kind.plural, ns, line),
-                None => Ok(()),
-            },
+            (Read::Fact(Fact::Object { kind, ns, .. }), Got::Line(line)) => {
+                line.map_or(Ok(()), |line| self.object(*kind, ns, line))
+            }
             (Read::Fact(fact), Got::Text(text)) => {
                 let text = self.withheld.output(fact, text);
                 self.text(read, text)
@@ -156,12 +147,12 @@ impl Collected {
         Ok(())
     }
 
-    fn object(&mut self, resource: &str, group: &str, plural: &str, ns: &str, mut line: Line) -> Result<(), Why> {
-        self.withhold(resource, &mut line);
-        if resource == kinds::NAMESPACE.plural {
+    fn object(&mut self, kind: Kind, ns: &str, mut line: Line) -> Result<(), Why> {
+        self.withhold(&kind.resource(), &mut line);
+        if kind == kinds::NAMESPACE {
             return self.namespace(&line);
         }
-        let path = format!("{}/{}.yaml", base(group, plural, (!ns.is_empty()).then_some(ns)), line.name);
+        let path = format!("{}/{}.yaml", base(kind.group, kind.plural, (!ns.is_empty()).then_some(ns)), line.name);
         self.put(path.clone(), line.json.into_bytes())?;
         self.objects.insert(path, 1);
         Ok(())

@@ -51,7 +51,7 @@ enum Form {
 impl Place {
     /// Sees that the place is free and can be written, before anything is read. `-` is standard output.
     pub fn open(path: &Path, overwrite: bool) -> Result<Self, PackError> {
-        let failed = |source| PackError::Write { path: path.display().to_string(), source };
+        let failed = failed(path);
         let begun = if path.as_os_str() == "-" {
             Begun::Stdout
         } else {
@@ -114,17 +114,16 @@ impl Place {
     /// Writes everything and moves it into its place; returns its size in bytes. Looks at `stop` between files.
     pub fn fill(self, tree: &Tree, at: Timestamp, stop: &AtomicBool) -> Result<u64, PackError> {
         let Self { path, overwrite, begun } = self;
-        let failed = |source| PackError::Write { path: path.display().to_string(), source };
-        let top = top(&path);
+        let (packing, failed) = (Packing { tree, path: &path, at, stop }, failed(&path));
         match begun {
             Begun::Stdout => {
                 let mut out = Counted { inner: io::stdout().lock(), bytes: 0 };
-                archive(&mut out, tree, &top, at, Form::Gz, stop, &failed)?;
+                packing.archive(&mut out, Form::Gz)?;
                 out.flush().map_err(failed)?;
                 Ok(out.bytes)
             }
             Begun::File(mut file, form) => {
-                archive(file.as_file_mut(), tree, &top, at, form, stop, &failed)?;
+                packing.archive(file.as_file_mut(), form)?;
                 let size = file.as_file().metadata().map_err(failed)?.len();
                 let moved = if overwrite { file.persist(&path) } else { file.persist_noclobber(&path) };
                 match moved {
@@ -136,7 +135,7 @@ impl Place {
                 }
             }
             Begun::Folder(directory) => {
-                let size = unpacked(directory.path(), tree, stop, &failed)?;
+                let size = packing.unpacked(directory.path())?;
                 take_place(directory, &path, overwrite).map_err(failed)?;
                 Ok(size)
             }
@@ -162,66 +161,62 @@ fn top(path: &Path) -> String {
     if stem.is_empty() || stem == "-" { "rookdoctor".to_owned() } else { stem.to_owned() }
 }
 
-fn archive(
-    out: impl Write,
-    tree: &Tree,
-    top: &str,
+/// A tree on its way to a path.
+struct Packing<'p> {
+    tree: &'p Tree,
+    path: &'p Path,
     at: Timestamp,
-    form: Form,
-    stop: &AtomicBool,
-    failed: &impl Fn(io::Error) -> PackError,
-) -> Result<(), PackError> {
-    let out = BufWriter::new(out);
-    match form {
-        Form::Tar => tar(out, tree, top, at, stop, failed)?.flush().map_err(failed),
-        Form::Gz => {
-            let packed = tar(GzEncoder::new(out, Compression::default()), tree, top, at, stop, failed)?;
-            packed.finish().and_then(|mut out| out.flush()).map_err(failed)
+    stop: &'p AtomicBool,
+}
+
+impl Packing<'_> {
+    fn archive(&self, out: impl Write, form: Form) -> Result<(), PackError> {
+        let out = BufWriter::new(out);
+        let ended = match form {
+            Form::Tar => self.tar(out)?.flush(),
+            Form::Gz => self.tar(GzEncoder::new(out, Compression::default()))?.finish().and_then(|mut out| out.flush()),
+        };
+        ended.map_err(failed(self.path))
+    }
+
+    /// The files in their order, so that the same cluster gives the same archive.
+    fn tar<W: Write>(&self, out: W) -> Result<W, PackError> {
+        let (mut archive, top) = (tar::Builder::new(out), top(self.path));
+        for (path, file) in self.tree.below("") {
+            let content = self.content(file)?;
+            let mut header = tar::Header::new_gnu();
+            // Without a type, some readers take a long name that is cut after a slash for a directory.
+            header.set_entry_type(tar::EntryType::Regular);
+            header.set_size(file.size());
+            header.set_mode(0o600);
+            header.set_mtime(self.at.as_second().try_into().unwrap_or_default());
+            archive.append_data(&mut header, format!("{top}/{path}"), content).map_err(failed(self.path))?;
+        }
+        archive.into_inner().map_err(failed(self.path))
+    }
+
+    /// The bytes of a file, unless there is no need for them any more.
+    fn content(&self, file: &File) -> Result<impl Read, PackError> {
+        if self.stop.load(Ordering::Relaxed) {
+            Err(PackError::Stopped)
+        } else {
+            file.stored().map_err(failed(self.path))
         }
     }
-}
 
-/// The files in their order, so that the same cluster gives the same archive.
-fn tar<W: Write>(
-    out: W,
-    tree: &Tree,
-    top: &str,
-    at: Timestamp,
-    stop: &AtomicBool,
-    failed: &impl Fn(io::Error) -> PackError,
-) -> Result<W, PackError> {
-    let mut archive = tar::Builder::new(out);
-    for (path, file) in tree.below("") {
-        let content = content(file, stop).map_err(failed)?.ok_or(PackError::Stopped)?;
-        let mut header = tar::Header::new_gnu();
-        // Without a type, some readers take a long name that is cut after a slash for a directory.
-        header.set_entry_type(tar::EntryType::Regular);
-        header.set_size(file.size());
-        header.set_mode(0o600);
-        header.set_mtime(at.as_second().try_into().unwrap_or_default());
-        archive.append_data(&mut header, format!("{top}/{path}"), content).map_err(failed)?;
+    fn unpacked(&self, directory: &Path) -> Result<u64, PackError> {
+        let mut size = 0;
+        for (path, file) in self.tree.below("") {
+            let mut content = self.content(file)?;
+            let mut out = create_private(&directory.join(path)).map_err(failed(self.path))?;
+            size += io::copy(&mut content, &mut out).map_err(failed(self.path))?;
+        }
+        Ok(size)
     }
-    archive.into_inner().map_err(failed)
 }
 
-/// The bytes of a file; none if there is no need for them any more.
-fn content(file: &File, stop: &AtomicBool) -> io::Result<Option<impl Read>> {
-    (!stop.load(Ordering::Relaxed)).then(|| file.stored()).transpose()
-}
-
-fn unpacked(
-    directory: &Path,
-    tree: &Tree,
-    stop: &AtomicBool,
-    failed: &impl Fn(io::Error) -> PackError,
-) -> Result<u64, PackError> {
-    let mut size = 0;
-    for (path, file) in tree.below("") {
-        let mut content = content(file, stop).map_err(failed)?.ok_or(PackError::Stopped)?;
-        let mut out = create_private(&directory.join(path)).map_err(failed)?;
-        size += io::copy(&mut content, &mut out).map_err(failed)?;
-    }
-    Ok(size)
+fn failed(path: &Path) -> impl Fn(io::Error) -> PackError + Copy {
+    move |source| PackError::Write { path: path.display().to_string(), source }
 }
 
 /// Writes a file that only its owner can read.

@@ -126,15 +126,18 @@ impl Reader<'_> {
     }
 
     async fn relevance(&self, ns: Option<&str>) -> Relevance {
-        let facts = events::KINDS.map(|kind| Fact::List { kind, ns: ns.map(str::to_owned), select: Select::all() });
+        let lists = join_all(events::KINDS.map(|kind| self.seen(kind, ns))).await;
         let mut relevance = Relevance::new();
-        for (kind, read) in events::KINDS.into_iter().zip(join_all(facts.iter().map(|it| self.source.fetch(it))).await)
-        {
-            if let Ok(Answer::Objects(objects)) = read.map(|it| it.answer) {
-                objects.iter().for_each(|it| relevance.add(kind, it));
-            }
+        for (kind, objects) in events::KINDS.into_iter().zip(lists) {
+            objects.iter().for_each(|it| relevance.add(kind, it));
         }
         relevance
+    }
+
+    /// The objects of a kind; none if they cannot be read.
+    async fn seen(&self, kind: Kind, ns: Option<&str>) -> Vec<Value> {
+        let read = self.source.fetch(&Fact::List { kind, ns: ns.map(str::to_owned), select: Select::all() }).await;
+        if let Ok(Answer::Objects(objects)) = read.map(|it| it.answer) { objects } else { Vec::new() }
     }
 
     pub async fn log(&self, ns: &str, pod: &str, container: &str, previous: bool) -> anyhow::Result<String> {
@@ -207,9 +210,10 @@ impl Reader<'_> {
     /// A capture has pods, ConfigMaps and logs only where Rook, CSI or the network run.
     pub async fn check_namespace(&self, ns: &str) -> anyhow::Result<()> {
         let has_one = async |kind| {
-            let read = self.source.fetch(&Fact::List { kind, ns: Some(ns.into()), select: Select::all() }).await;
-            let Ok(Answer::Objects(objects)) = read.map(|it| it.answer) else { return false };
-            objects.iter().any(|it| kind == kinds::CEPH_CLUSTER || scope::is_system_workload(it))
+            self.seen(kind, Some(ns))
+                .await
+                .iter()
+                .any(|it| kind == kinds::CEPH_CLUSTER || scope::is_system_workload(it))
         };
         let is_system = ns == "kube-system"
             || has_one(kinds::CEPH_CLUSTER).await

@@ -32,17 +32,11 @@ pub(super) async fn must_stand(live: &Live, cluster: &Cluster, undo: &Plan) -> O
 /// How it went, in a word and a sentence.
 pub(super) type Went = (Word, String);
 
-impl<'w> Work<'w> {
-    fn applying<'a>(&self, id: &'a str, begun: &'a Begun, from: usize) -> Applying<'a>
-    where
-        'w: 'a,
-    {
-        let Guard { live, pace, stop, progress, .. } = self.guard;
-        Applying { live, cluster: self.cluster, journal: self.book, id, begun, from, pace: *pace, stop, tell: progress }
-    }
-
+impl Work<'_> {
     async fn carry_out(&mut self, id: &str, begun: &Begun, from: usize, goal: Option<&Goal>) -> io::Result<Ended> {
-        let applying = self.applying(id, begun, from);
+        let Guard { live, pace, stop, progress, .. } = self.guard;
+        let (cluster, journal) = (self.cluster, self.book);
+        let applying = Applying { live, cluster, journal, id, begun, from, pace: *pace, stop, tell: progress };
         applying.carry_out_towards(goal, &mut self.lease).await
     }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::{Manifest, RBAC, Wanted, namespace, pod, policy};
+use super::{Manifest, Wanted, account, binding, config_map_role, namespace, plain, pod, policy};
 use crate::check::Check;
 use crate::fix::reach::Reach;
 use crate::guard::book;
@@ -27,14 +27,12 @@ pub struct Guarded {
 
 /// All objects, each after what it needs.
 pub fn objects(wanted: &Wanted, guarded: &Guarded) -> Vec<Manifest> {
-    let plain = |object| Manifest { about: Vec::new(), object };
     let (into, ns) = (&wanted.into, &wanted.places.cluster);
     let subject = Subject::ServiceAccount { ns: into.clone(), name: NAME.into() };
     let reaches: Vec<_> = guarded.checks.iter().filter_map(|check| check.cures.map(Reach::of)).collect();
     let permissions = table::guard(&wanted.places, &reaches, guarded.dry_run);
     let mut all: Vec<Manifest> = wanted.create_namespace.then(|| plain(namespace(wanted))).into_iter().collect();
-    all.push(plain(json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata(into, NAME),
-        "automountServiceAccountToken": false})));
+    all.push(plain(account(&metadata(into, NAME))));
     all.extend(granting(NAME, "guard", &permissions, &[subject]).into_iter().map(plain));
     if !guarded.dry_run {
         all.extend(journal(into, ns));
@@ -46,19 +44,12 @@ pub fn objects(wanted: &Wanted, guarded: &Guarded) -> Vec<Manifest> {
 
 /// The journal, and the permission to write it.
 fn journal(into: &str, ns: &str) -> [Manifest; 3] {
-    let name = format!("{NAME}-journal");
-    let rules = json!([{"apiGroups": [""], "resources": ["configmaps"], "resourceNames": [book::NAME],
-        "verbs": ["get", "update"]}]);
-    let role =
-        json!({"apiVersion": format!("{RBAC}/v1"), "kind": "Role", "metadata": metadata(ns, &name), "rules": rules});
-    let binding = json!({"apiVersion": format!("{RBAC}/v1"), "kind": "RoleBinding", "metadata": metadata(ns, &name),
-        "roleRef": {"apiGroup": RBAC, "kind": "Role", "name": name},
-        "subjects": [{"kind": "ServiceAccount", "namespace": into, "name": NAME}]});
+    let metadata = metadata(ns, &format!("{NAME}-journal"));
     let about =
         "The journal: what was done, for `fix history`. Empty here, so that applying it again takes nothing away.";
     [
-        Manifest { about: Vec::new(), object: role },
-        Manifest { about: Vec::new(), object: binding },
+        plain(config_map_role(&metadata, book::NAME)),
+        plain(binding(&metadata, into, NAME)),
         Manifest { about: vec![about.into()], object: book::empty(ns) },
     ]
 }

@@ -5,7 +5,7 @@ use super::files::{Files, Manifest};
 use super::installation::DRIVERS_CHART;
 use super::order::{Start, dotted_minor, order};
 use super::pin::Pin;
-use super::{Answer, Reason, ceph_bugs, key_rotation};
+use super::{Answer, Reason, ceph_bugs, key_rotation, words};
 use crate::check::{ObjectRef, Severity, Text};
 use crate::checks::img::upgrade_blocked;
 use crate::checks::opr::version_unsupported;
@@ -20,7 +20,6 @@ use crate::products::charts::{Chart, default_ceph, has_exact_default};
 use crate::products::rook::{MOVES, NEWEST, is_holder, must_be_newest};
 use crate::products::version::{Minor, Version, dotted, minor, parse_version};
 use crate::say;
-use crate::trace::Asking;
 
 pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, scope: &Scope, answer: &mut Answer) {
     let pins = Vec::from_iter(files.pins.iter().cloned().chain(files.manifests.iter().filter_map(Pin::of_deployment)));
@@ -55,7 +54,7 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
         if let Some((from, to)) = from.zip(to).filter(|(from, to)| (from.0, from.1) != to.minor()) {
             match ask(kept, cluster, scope.timeout, |facts| start(facts, object, from, to.minor())).await {
                 Ok(start) => of_rook(files, start, to, answer),
-                Err(gap) => answer.blind.extend(Asking::default().ask::<()>(Err(gap)).err()),
+                Err(gap) => answer.blind.push(words(gap)),
             }
         }
         if let Some((chart, rook)) = chart.zip(rook).filter(|(chart, rook)| chart.minor() > (rook.0, rook.1)) {
@@ -79,7 +78,7 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
         let change = key_rotation::Change { manifest, object, target, chart };
         match ask(kept, cluster, scope.timeout, |facts| change.faults(facts)).await {
             Ok(faults) => answer.reasons.extend(faults),
-            Err(gap) => answer.blind.extend(Asking::default().ask::<()>(Err(gap)).err()),
+            Err(gap) => answer.blind.push(words(gap)),
         }
     }
     for manifest in new {
@@ -87,10 +86,9 @@ pub(super) async fn check(files: &Files, before: &[Diagnosis], kept: &Kept<'_>, 
         // Both charts are released together.
         let rook = pins.iter().find(|it| it.chart == Chart::Operator).or(chart).map(|it| it.version);
         let is_own = manifest.object["spec"]["external"]["enable"] != true;
-        Target::of(manifest, None, chart)
-            .filter(|_| is_own)
-            .iter()
-            .for_each(|it| it.add_bugs(files, manifest, rook, answer));
+        if let Some(target) = Target::of(manifest, None, chart).filter(|_| is_own) {
+            target.add_bugs(files, manifest, rook, answer);
+        }
         answer.notes.extend(unpinned(manifest, chart));
         answer.notes.extend(key_rotation::unchecked(manifest).filter(|_| before.is_empty()));
     }
@@ -193,16 +191,14 @@ impl<'p> Target<'p> {
                 );
                 chart.reason(check, severity, summary)
             }
-            None => {
-                Reason { check: Some((check.code, check.name)), severity, ..Reason::at(manifest, Self::IMAGE, effect) }
-            }
+            None => Reason { severity, ..Reason::at(manifest, Self::IMAGE, effect).of_check(check) },
         });
     }
 }
 
 /// For a CephCluster without an image, where nothing can be compared with it.
 fn unpinned(manifest: &Manifest, chart: Option<&Pin>) -> Option<Text> {
-    let is_default = manifest.is_generated() && manifest.text_at("/spec/cephVersion/image").is_empty();
+    let is_default = manifest.is_generated() && manifest.text_at(Target::IMAGE).is_empty();
     is_default.then(|| match chart.and_then(|it| Some((it, default_ceph(it.version)?))) {
         Some((chart, ceph)) => say!(
             "{}: without {}, this chart installs Ceph {}. On a cluster with an older Ceph that starts a major upgrade, which cannot be undone",

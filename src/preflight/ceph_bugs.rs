@@ -13,9 +13,8 @@ use crate::say;
 /// `rook` is `None` if no file shows the operator's version.
 pub(super) fn of_manifest(files: &Files, cluster: &Manifest, ceph: Version, rook: Option<Version>) -> Vec<Reason> {
     let reason = |check: &Check, severity, pointer: &str, summary| Reason {
-        check: Some((check.code, check.name)),
         severity,
-        ..Reason::at(cluster, pointer, summary)
+        ..Reason::at(cluster, pointer, summary).of_check(check)
     };
     let of_kind = |kind| {
         let all = files.manifests.iter().chain(&files.chart_defaults);

@@ -4,14 +4,16 @@ use super::fields::is_open;
 use super::files::{Files, Manifest};
 use super::{Answer, Reason};
 use crate::checks::opr::{ceph_option_unknown, version_unsupported};
+use crate::products::ceph::NEWEST;
 use crate::products::ceph_options::{Unlisted, unlisted};
+use crate::products::rook::first_to_run;
 use crate::products::version::{Version, image_version, parse_version};
 use crate::say;
 
 const IMAGE: &str = "/spec/cephVersion/image";
 
 pub(super) fn check(files: &Files, rook: Option<&str>, answer: &mut Answer) {
-    for cluster in files.manifests.iter().filter(|it| it.kind() == "CephCluster") {
+    for cluster in files.of_kind("CephCluster") {
         let ceph = image_version(cluster.text_at(IMAGE));
         if answer.reasons.iter().all(|it| it.spot != Some(cluster.spot(IMAGE))) {
             answer.reasons.extend(ceph.and_then(|ceph| unsupported(cluster, ceph, rook?)));
@@ -35,8 +37,7 @@ pub(super) fn check(files: &Files, rook: Option<&str>, answer: &mut Answer) {
                 }
                 None => continue,
             };
-            let check = Some((ceph_option_unknown::CHECK.code, ceph_option_unknown::CHECK.name));
-            answer.reasons.push(Reason { check, ..Reason::at(cluster, &pointer, summary) });
+            answer.reasons.push(Reason::at(cluster, &pointer, summary).of_check(&ceph_option_unknown::CHECK));
         }
     }
 }
@@ -44,18 +45,15 @@ pub(super) fn check(files: &Files, rook: Option<&str>, answer: &mut Answer) {
 /// `supportedVersions` in Rook's `pkg/operator/ceph/version/version.go`.
 fn unsupported(cluster: &Manifest, (major, minor, _): Version, rook: &str) -> Option<Reason> {
     let (_, (oldest, _)) = version_unsupported::needs(rook)?;
-    let newest = match parse_version(rook)? {
-        rook if rook >= (1, 18, 8) => 20,
-        rook if rook >= (1, 15, 0) => 19,
-        _ => 18,
-    };
+    let running = parse_version(rook)?;
+    let is_too_new = first_to_run(major).map_or(major > NEWEST.0, |first| running < first);
     let (image, is_allowed) =
         (cluster.text_at(IMAGE), cluster.object["spec"]["cephVersion"]["allowUnsupported"] == true);
     let summary = if major < oldest {
         say!("Rook {} rejects Ceph older than {}, and the CephCluster specifies {}", rook, oldest, image)
     } else if is_allowed {
         return None;
-    } else if major > newest {
+    } else if is_too_new {
         say!(
             "Rook {} does not support Ceph {}, and rejects it without allowUnsupported: upgrade Rook first",
             rook,
@@ -66,8 +64,5 @@ fn unsupported(cluster: &Manifest, (major, minor, _): Version, rook: &str) -> Op
             say!("{} is a development version or a release candidate: stable versions are {}.2.x", image, major)
         })?
     };
-    Some(Reason {
-        check: Some((version_unsupported::CHECK.code, version_unsupported::CHECK.name)),
-        ..Reason::at(cluster, IMAGE, summary)
-    })
+    Some(Reason::at(cluster, IMAGE, summary).of_check(&version_unsupported::CHECK))
 }

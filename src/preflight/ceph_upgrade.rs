@@ -7,7 +7,7 @@ use crate::check::{ObjectRef, Severity, Text};
 use crate::checks::ceph::{insecure_auth, object_user_denied};
 use crate::checks::img::known_bad_version;
 use crate::cluster::rook::images::running;
-use crate::diagnosis::{Scope, Status, diagnose};
+use crate::diagnosis::{Scope, diagnose};
 use crate::facts::kinds;
 use crate::facts::overlay::{Kept, Overlay};
 use crate::objects::rook::CephCluster;
@@ -66,15 +66,8 @@ pub(super) async fn known_bad(
     answer: &mut Answer,
 ) {
     answer.reasons.extend(unsigned_headers(cluster, target).into_iter().chain(old_operator(cluster, rook, target)));
-    let mut versions: serde_json::Map<String, Value> = cluster
-        .status
-        .ceph
-        .versions
-        .get("overall")
-        .into_iter()
-        .flatten()
-        .map(|(text, _)| (text.clone(), Value::Null))
-        .collect();
+    let overall = cluster.status.ceph.versions.get("overall").into_iter().flatten();
+    let mut versions: serde_json::Map<String, Value> = overall.map(|(text, _)| (text.clone(), Value::Null)).collect();
     versions.insert(format!("ceph version {}", dotted(target)), 1.into());
     let (ns, name) = (&cluster.metadata.namespace, &cluster.metadata.name);
     let object =
@@ -85,7 +78,6 @@ pub(super) async fn known_bad(
         let is_off = |detail: Option<&str>| detail == Some("module-rook") && rook.is_some_and(switches_module_off);
         let found = diagnosis.findings.iter().filter(|placed| !is_off(placed.finding.detail.as_deref()));
         answer.reasons.extend(found.map(|placed| Reason::found(placed.check, &placed.finding)));
-        let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
-        answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
+        answer.add_unknown(&diagnosis);
     }
 }

@@ -95,7 +95,11 @@ pub(super) fn is_top_level(key: &str) -> bool {
 }
 
 pub(super) fn is_top_level_of(chart: Chart, key: &str) -> bool {
-    sections(chart).iter().any(|(of, known)| of.is_empty() && words(known).any(|it| it == key))
+    has_key(chart, "", key)
+}
+
+fn has_key(chart: Chart, section: &str, key: &str) -> bool {
+    sections(chart).iter().any(|(of, known)| of.split(' ').any(|it| it == section) && words(known).any(|it| it == key))
 }
 
 pub(super) fn faults(release: &Release) -> Vec<Reason> {
@@ -120,11 +124,7 @@ pub(super) fn faults(release: &Release) -> Vec<Reason> {
 fn ignored(values: &Manifest, chart: Chart, section: &str, key: &str, known: &'static [&'static str]) -> Reason {
     let pointer = format!("{section}/{}", key.replace('/', "~1"));
     let (path, at) = (dotted(&pointer), |summary| Reason::at(values, &pointer, summary));
-    let has = |chart: &Chart| {
-        sections(*chart)
-            .iter()
-            .any(|(of, known)| of.split(' ').any(|it| it == section) && words(known).any(|it| it == key))
-    };
+    let has = |chart: &Chart| has_key(*chart, section, key);
     if let Some(warning) = super::destructive::instead_of_correction(values, &pointer, key) {
         warning
     } else if let Some(near) = words(known).find(|it| is_typo_of(key, it)) {

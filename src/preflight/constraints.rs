@@ -7,8 +7,7 @@ use serde_json::Value;
 
 use super::alone::pools;
 use super::files::{Files, Manifest};
-use super::install::unread;
-use super::{Answer, Reason};
+use super::{Answer, Reason, unread};
 use crate::checks::ceph::pool_unplaceable::CHECK;
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Facts, Gap, Source};
@@ -17,8 +16,7 @@ use crate::say;
 pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], timeout: Duration, answer: &mut Answer) {
     // Values that were not read may replace the chart's defaults.
     for manifest in files.manifests.iter().chain(files.chart_defaults.iter().filter(|_| files.unread.is_empty())) {
-        let planned =
-            files.manifests.iter().find(|it| it.kind() == "CephCluster" && it.namespace() == manifest.namespace());
+        let planned = files.cluster_in(manifest.namespace());
         let live = clusters.iter().find(|(_, it)| it.ns == manifest.namespace());
         for (pointer, pool) in pools(manifest).iter().filter_map(|it| Some((it, manifest.object.pointer(it)?))) {
             let domain = pool["failureDomain"].as_str().unwrap_or("host");
@@ -28,7 +26,7 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
                     match ask(*source, cluster, timeout, |facts| in_crush_map(facts, pool, domain)).await {
                         Ok(count) => count.max(listed),
                         Err(gap) => {
-                            answer.blind.extend(unread(gap).filter(|it| !answer.blind.contains(it)));
+                            answer.blind.push(unread(gap));
                             None
                         }
                     }
@@ -44,9 +42,7 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
                     domain,
                     count
                 );
-                answer
-                    .reasons
-                    .push(Reason { check: Some((CHECK.code, CHECK.name)), ..Reason::at(manifest, pointer, summary) });
+                answer.reasons.push(Reason::at(manifest, pointer, summary).of_check(&CHECK));
             }
         }
     }

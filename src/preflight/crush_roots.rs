@@ -45,5 +45,5 @@ pub(super) fn overlap(files: &Files) -> Option<Reason> {
         "some pools have a deviceClass, but pools of {} have none: their CRUSH roots overlap, so the PG autoscaler will not scale them",
         listed(owners)
     );
-    Some(Reason { check: Some((CHECK.code, CHECK.name)), ..Reason::at(first.owner, &first.pointer, summary) })
+    Some(Reason::at(first.owner, &first.pointer, summary).of_check(&CHECK))
 }

@@ -15,7 +15,7 @@ const FIELDS: [(&str, Test); 3] =
     [("deviceFilter", name_filter), ("devicePathFilter", path_filter), ("devices/*/name", device_name)];
 
 pub(super) fn check(files: &Files, answer: &mut Answer) {
-    for cluster in files.manifests.iter().filter(|it| it.kind() == "CephCluster") {
+    for cluster in files.of_kind("CephCluster") {
         for (field, test) in FIELDS {
             let pointers =
                 ["/spec/storage", "/spec/storage/nodes/*"].map(|it| cluster.matching(&format!("{it}/{field}")));

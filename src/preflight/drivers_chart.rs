@@ -54,7 +54,7 @@ fn created_by(release: &Release) -> Option<Vec<Driver>> {
 /// StorageClasses and VolumeSnapshotClasses that no driver would serve.
 pub(super) fn unserved(files: &Files) -> Vec<Reason> {
     let Some(drivers) = &files.drivers else { return Vec::new() };
-    let resources = files.manifests.iter().filter(|it| it.kind() == "Driver").map(Manifest::name);
+    let resources = files.of_kind("Driver").map(Manifest::name);
     let names: Vec<&str> = drivers.iter().map(|it| it.name.as_str()).chain(resources).collect();
     let fault = |class: &Manifest| {
         let pointer = match class.kind() {

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use super::yaml_lines::escaped;
 use crate::lookup;
 use crate::objects::address::is_masked_name;
 use crate::products::rook_fields::RELEASES;
@@ -77,7 +78,7 @@ struct Search {
 
 impl Search {
     fn field(&mut self, name: &str, value: &Value, schema: &Value, above: &str) {
-        let pointer = format!("{above}/{}", name.replace('~', "~0").replace('/', "~1"));
+        let pointer = format!("{above}/{}", escaped(name));
         let mut stray = |fault| self.found.push(Stray { pointer: pointer.clone(), name: name.to_owned(), fault });
         if let Some(known) = schema.pointer("/properties").and_then(|known| known.get(name)) {
             let releases = known.get(RELEASES).and_then(Value::as_str);

@@ -163,6 +163,15 @@ impl Files {
         files
     }
 
+    pub(super) fn of_kind(&self, kind: &'static str) -> impl Iterator<Item = &Manifest> + Clone {
+        self.manifests.iter().filter(move |it| it.kind() == kind)
+    }
+
+    /// The CephCluster of a namespace.
+    pub(super) fn cluster_in(&self, ns: &str) -> Option<&Manifest> {
+        self.of_kind("CephCluster").find(|it| it.namespace() == ns)
+    }
+
     /// Records a file that cannot be applied.
     pub(super) fn reject(&mut self, path: &Path, error: &anyhow::Error) {
         let file = Manifest::generated(Value::Null, Spot { file: path.display().to_string(), line: 1 });
@@ -247,7 +256,6 @@ impl Files {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Evidence;
 
     const TEXT: &str = "# remark\n---\napiVersion: k8s.cni.cncf.io/v1\nkind: NetworkAttachmentDefinition\nmetadata:\n  name: a\n\
         spec:\n  config: |\n    {\"type\": \"macvlan\",\n     \"ipam\": {\"type\": \"host-local\",\n       \"routes\": []}}\n---\n\
@@ -263,10 +271,8 @@ mod tests {
         assert_eq!(nad.spot("/metadata/name").to_string(), "x.yaml:6");
         assert_eq!(nad.spot("/spec/config/nowhere").line, 8);
         assert_eq!((namespace.spot("").line, namespace.spot("/metadata/name").line), (16, 18));
-        let evidence =
-            |field: &str| Evidence { from: String::new(), field: field.into(), at: None, excerpt: String::new() };
-        assert_eq!(nad.spot_of(&evidence("spec.config ipam.routes")).line, 11);
-        assert_eq!(nad.spot_of(&evidence("spec.config ipam.gateway")).line, 10);
+        assert_eq!(nad.spot_of("spec.config ipam.routes").line, 11);
+        assert_eq!(nad.spot_of("spec.config ipam.gateway").line, 10);
         assert_eq!(files.unread.len(), 1, "{:?}", files.unread);
     }
 

@@ -1,5 +1,7 @@
 //! The answer for programs: JSON and YAML, SARIF for the lines of a pull request, JUnit for the list of a build.
 
+use std::collections::BTreeSet;
+
 use quick_junit::{NonSuccessKind, Report as Suites, TestCase, TestCaseStatus, TestSuite};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -125,9 +127,7 @@ pub fn sarif(answer: &Answer) -> Value {
             "partialFingerprints": {"finding/v1": format!("{}/{}", rule(reason), clean(&reason.object, SENTENCE))},
         })
     });
-    let mut rules: Vec<&str> = answer.reasons.iter().map(rule).collect();
-    rules.sort_unstable();
-    rules.dedup();
+    let rules: BTreeSet<&str> = answer.reasons.iter().map(rule).collect();
     let notes = answer.blind.iter().map(|text| json!({"level": "warning", "message": {"text": english(text)}}));
     document(vec![json!({
         "tool": {"driver": {
@@ -147,6 +147,11 @@ pub fn sarif(answer: &Answer) -> Value {
 /// A case for each reason; one that passes where there is none.
 pub fn junit(answer: &Answer, fail_on: FailOn) -> anyhow::Result<String> {
     let mut suite = TestSuite::new("preflight");
+    let mut add = |name: String, status| {
+        let mut case = TestCase::new(name, status);
+        case.set_classname("rookdoctor.preflight");
+        suite.add_test_case(case);
+    };
     for reason in &answer.reasons {
         let place = reason.spot.as_ref().map_or_else(|| reason.object.clone(), ToString::to_string);
         let mut status = TestCaseStatus::success();
@@ -154,9 +159,7 @@ pub fn junit(answer: &Answer, fail_on: FailOn) -> anyhow::Result<String> {
             status = TestCaseStatus::non_success(NonSuccessKind::Failure);
             status.set_message(english(&reason.summary)).set_type(reason.severity.word());
         }
-        let mut case = TestCase::new(format!("{} {}", rule(reason), clean(&place, SENTENCE)), status);
-        case.set_classname("rookdoctor.preflight");
-        suite.add_test_case(case);
+        add(format!("{} {}", rule(reason), clean(&place, SENTENCE)), status);
     }
     if answer.reasons.is_empty() {
         let mut status = TestCaseStatus::success();
@@ -164,9 +167,7 @@ pub fn junit(answer: &Answer, fail_on: FailOn) -> anyhow::Result<String> {
             status = TestCaseStatus::non_success(NonSuccessKind::Error);
             status.set_message(answer.blind.iter().map(english).collect::<Vec<_>>().join("; ")).set_type("unknown");
         }
-        let mut case = TestCase::new(about(answer), status);
-        case.set_classname("rookdoctor.preflight");
-        suite.add_test_case(case);
+        add(about(answer).to_owned(), status);
     }
     let mut suites = Suites::new("kubectl-rookdoctor");
     suites.add_test_suite(suite);

@@ -18,8 +18,7 @@ pub(super) fn check(files: &Files, diagnoses: &[Diagnosis], answer: &mut Answer)
         store.object["spec"]["gateway"]["hostNetwork"].as_bool().unwrap_or(inherited)
             && store.items("/spec/gateway/externalRgwEndpoints").is_empty()
     };
-    let stores: Vec<_> =
-        files.manifests.iter().filter(|it| it.kind() == "CephObjectStore").filter(is_on_host).collect();
+    let stores: Vec<_> = files.of_kind("CephObjectStore").filter(is_on_host).collect();
     for (at, store) in stores.iter().enumerate() {
         // Stores in other namespaces may be for other Kubernetes clusters.
         for other in stores[..at].iter().filter(|it| it.namespace() == store.namespace() && it.name() != store.name()) {

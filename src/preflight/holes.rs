@@ -6,6 +6,7 @@ use serde_json::Value;
 use super::fields::{at, is_open};
 use super::files::{Files, Manifest};
 use super::manifests::name;
+use super::yaml_lines::escaped;
 use crate::check::{Finding, Text};
 use crate::cluster::rook::images::tag;
 use crate::facts::{Kind, kinds};
@@ -107,12 +108,10 @@ const ADDRESSES: &[&str] = &[
 ];
 
 fn in_network(manifest: &Manifest, holes: &mut Vec<Hole>) {
-    let config = manifest.object.pointer("/spec/config").and_then(Value::as_str).unwrap_or_default();
+    let config = manifest.text_at("/spec/config");
     let mut add = |field: String, text: &str| {
-        let evidence = crate::check::Evidence { from: String::new(), field, at: None, excerpt: String::new() };
-        let last = last_key(&evidence.field);
-        let place = format!("{} {last}", manifest.spot_of(&evidence));
-        holes.push(Hole { object: name(manifest), field: evidence.field, place, text: text.to_owned(), is_out: false });
+        let place = format!("{} {}", manifest.spot_of(&field), last_key(&field));
+        holes.push(Hole { object: name(manifest), field, place, text: text.to_owned(), is_out: false });
     };
     match serde_json::from_str::<Value>(config) {
         Ok(config) => texts(&config, "", &mut |pointer, text| {
@@ -136,7 +135,7 @@ fn texts(value: &Value, pointer: &str, take: &mut dyn FnMut(&str, &str)) {
             items.iter().enumerate().for_each(|(at, item)| texts(item, &format!("{pointer}/{at}"), take));
         }
         Value::Object(fields) => fields.iter().for_each(|(name, value)| {
-            texts(value, &format!("{pointer}/{}", name.replace('~', "~0").replace('/', "~1")), take);
+            texts(value, &format!("{pointer}/{}", escaped(name)), take);
         }),
         _ => {}
     }

@@ -6,6 +6,7 @@ use crate::clean::{SENTENCE, clean};
 use crate::lang::{Lang, listed};
 use crate::page::{Ink, Page};
 use crate::report::human::Look;
+use crate::report::human::format::severity;
 use crate::say;
 
 /// The whole screen.
@@ -83,13 +84,9 @@ fn steps(page: &mut Page, title: &Text, steps: &[Step], lang: Lang) {
 }
 
 fn draw(page: &mut Page, reason: &Reason, lang: Lang) {
-    let (ink, mark) = match reason.severity {
-        Severity::Critical => (Ink::Critical, "✖ "),
-        Severity::Warning => (Ink::Warning, "▲ "),
-        Severity::Info => (Ink::Info, "i "),
-    };
+    let (ink, mark) = severity(reason.severity);
     let place = reason.spot.as_ref().map_or_else(|| reason.object.clone(), ToString::to_string);
     let check = reason.check.map(|(code, name)| format!("  {code} {name}")).unwrap_or_default();
-    page.hang_unwrapped(&[(ink, mark), (Ink::Bold, &clean(&place, SENTENCE))], Ink::Dim, &check);
+    page.hang_unwrapped(&[(ink, &format!("{mark} ")), (Ink::Bold, &clean(&place, SENTENCE))], Ink::Dim, &check);
     page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &told(&reason.summary, lang));
 }

@@ -3,9 +3,10 @@
 use serde_json::json;
 
 use super::disks::{LSBLK, disks};
+use super::order::dotted_minor;
 use super::planned::HOST_PORTS;
-use super::{About, Answer, Reason, Step};
-use crate::check::{Check, ObjectRef, Severity, Text};
+use super::{About, Answer, Reason, Step, unread};
+use crate::check::{Check, ObjectRef, Severity};
 use crate::checks::csi::host_port_conflict;
 use crate::checks::csi::host_port_conflict::ports::takers;
 use crate::checks::mon::mon_unschedulable;
@@ -13,7 +14,7 @@ use crate::checks::net::{multus_daemon_down, multus_init_crash, multus_unauthori
 use crate::checks::node::{cluster_dns_failing, cni_not_ready, node_not_ready};
 use crate::checks::opr::{deletion_blocked, version_unsupported};
 use crate::cluster::csi::csi_plugins::is_ceph_driver;
-use crate::diagnosis::{Scope, Status, ask, diagnose};
+use crate::diagnosis::{Scope, ask, diagnose};
 use crate::facts::overlay::{Kept, Overlay};
 use crate::facts::{Cluster, Facts, Gap, Select, Source, kinds};
 use crate::lang::listed;
@@ -38,14 +39,6 @@ static GROUND: &[&Check] = &[
 /// Rook's default.
 const MONS: usize = 3;
 
-/// What could not be read, and why.
-pub(super) fn unread(gap: Gap) -> Option<Text> {
-    match gap {
-        Gap::Unknown(unknown) => Some(say!("{}: {}", unknown.fact.text(), unknown.why.text())),
-        gap => Asking::default().ask::<()>(Err(gap)).err(),
-    }
-}
-
 /// Asks about a CephCluster that is not there yet.
 pub async fn ask_install(source: &dyn Source, scope: &Scope) -> Answer {
     let kept = Kept::new(source);
@@ -59,17 +52,12 @@ pub async fn ask_install(source: &dyn Source, scope: &Scope) -> Answer {
     let mut answer = Answer::new(About::Install);
     for diagnosis in diagnose(&laid, GROUND, &scope, &|_, _| {}).await {
         answer.reasons.extend(diagnosis.findings.iter().map(|placed| Reason::found(placed.check, &placed.finding)));
-        let unknown = diagnosis.outcomes.iter().filter(|outcome| outcome.status == Status::Unknown);
-        answer.blind.extend(unknown.filter_map(|outcome| outcome.reason.clone()));
+        answer.add_unknown(&diagnosis);
     }
     let cluster = Cluster { ns, name, operator_ns, external: false, without_rook: false };
     match ask(&kept, &cluster, scope.timeout, |facts| ground(facts, &cluster)).await {
-        Ok(ground) => {
-            answer.reasons.extend(ground.reasons);
-            answer.blind.extend(ground.blind);
-            answer.notes.extend(ground.notes);
-        }
-        Err(gap) => answer.blind.extend(unread(gap)),
+        Ok(ground) => answer.add(ground),
+        Err(gap) => answer.blind.push(unread(gap)),
     }
     match ask(&laid, &cluster, scope.timeout, |facts| taken(facts, &cluster)).await {
         Ok(taken) if taken.is_empty() => {}
@@ -78,7 +66,7 @@ pub async fn ask_install(source: &dyn Source, scope: &Scope) -> Answer {
             let reason = Reason::of(&host_port_conflict::CHECK, Some(&ObjectRef::cluster(&cluster)), summary);
             answer.reasons.push(Reason { severity: Severity::Info, ..reason });
         }
-        Err(gap) => answer.blind.extend(unread(gap)),
+        Err(gap) => answer.blind.push(unread(gap)),
     }
     answer.before.push(on_hosts());
     answer.sorted()
@@ -189,16 +177,11 @@ fn of_nodes(nodes: &[Node], cluster: &Cluster, answer: &mut Answer) {
     let versions = versions.filter(|version| !version.is_empty());
     let Some(oldest) = versions.min_by_key(|version| minor(version)) else { return };
     match version_unsupported::newest_for(oldest) {
-        Some((major, minor)) => {
-            answer.notes.push(say!(
-                "the newest Rook version this tool knows for Kubernetes {} is {}",
-                oldest,
-                format!("{major}.{minor}")
-            ));
+        Some(rook) => {
+            let rook = dotted_minor(rook);
+            answer.notes.push(say!("the newest Rook version this tool knows for Kubernetes {} is {}", oldest, rook));
             let kubelets = nodes.iter().map(|it| (&*it.metadata.name, &*it.status.node_info.kubelet_version));
-            answer
-                .notes
-                .extend(version_unsupported::too_new(&format!("{major}.{minor}"), kubelets).map(|(_, text)| text));
+            answer.notes.extend(version_unsupported::too_new(&rook, kubelets).map(|(_, text)| text));
         }
         None => {
             let summary = say!("Kubernetes {} is too old for every Rook version this tool knows", oldest);

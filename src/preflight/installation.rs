@@ -1,7 +1,7 @@
 //! How Rook was installed (manifests, Helm, GitOps), and the steps that upgrade it in the same way.
 
 use rookdoctor_knowledge::action::{Mutation, Object, Upgrade};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::Step;
 use crate::check::Text;
@@ -10,7 +10,7 @@ use crate::facts::Cluster;
 use crate::objects::kube::{Deployment, Meta};
 use crate::objects::rook::CephCluster;
 use crate::operation::Edit;
-use crate::products::gitops;
+use crate::products::gitops::{Owner, Tool};
 use crate::products::version;
 use crate::products::{ceph_csi, rook};
 use crate::say;
@@ -44,11 +44,9 @@ enum Manager<'m> {
 }
 
 fn manager(meta: &Meta) -> Manager<'_> {
-    let mut annotations = meta.annotations.clone();
-    annotations.remove(RELEASE_NAME);
-    let without_helm: Value = json!({"metadata": {"labels": meta.labels, "annotations": annotations}});
-    match (gitops::owner(&without_helm), meta.annotations.get(RELEASE_NAME)) {
-        (Some(tool), _) => Manager::GitOps(tool),
+    let marks = Meta { labels: meta.labels.clone(), annotations: meta.annotations.clone(), ..Meta::default() };
+    match (Owner::of(&marks).filter(|it| it.tool != Tool::Helm), meta.annotations.get(RELEASE_NAME)) {
+        (Some(tool), _) => Manager::GitOps(tool.to_string()),
         (None, Some(release)) => {
             Manager::Helm { release, ns: meta.annotations.get(RELEASE_NAMESPACE).unwrap_or(&meta.namespace) }
         }

@@ -36,9 +36,8 @@ impl Change<'_> {
             ("csi", self.old_clients(facts)?),
             ("allowedCiphers", self.lockout(facts)?),
         ];
-        let check = Some((insecure_auth::CHECK.code, insecure_auth::CHECK.name));
         let reason = |(key, summary): (&str, Option<Text>)| {
-            Some(Reason { check, ..Reason::at(self.manifest, &format!("{CEPHX}/{key}"), summary?) })
+            Some(Reason::at(self.manifest, &format!("{CEPHX}/{key}"), summary?).of_check(&insecure_auth::CHECK))
         };
         Ok(all.into_iter().filter_map(reason).collect())
     }

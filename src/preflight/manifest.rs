@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::yaml_lines;
-use crate::check::{Evidence, ObjectRef};
+use super::yaml_lines::{self, escaped};
+use crate::check::ObjectRef;
 use crate::facts::{Kind, kinds};
 
 /// A position in a file.
@@ -78,8 +78,8 @@ impl Manifest {
     }
 
     /// The line that evidence refers to: `spec.config ipam.routes` is inside a field's text.
-    pub fn spot_of(&self, evidence: &Evidence) -> Spot {
-        let (field, within) = evidence.field.split_once(' ').unwrap_or((&evidence.field, ""));
+    pub fn spot_of(&self, field: &str) -> Spot {
+        let (field, within) = field.split_once(' ').unwrap_or((field, ""));
         let spot = self.spot(&format!("/{}", field.replace('.', "/")));
         if spot.file != self.file {
             return spot;
@@ -126,9 +126,7 @@ impl Manifest {
         pattern.split('/').skip(1).fold(vec![String::new()], |found, wanted| {
             let below = found.iter().flat_map(|pointer| {
                 let keys: Vec<String> = match self.object.pointer(pointer) {
-                    Some(Value::Object(fields)) => {
-                        fields.keys().map(|it| it.replace('~', "~0").replace('/', "~1")).collect()
-                    }
+                    Some(Value::Object(fields)) => fields.keys().map(|it| escaped(it)).collect(),
                     Some(Value::Array(items)) => (0..items.len()).map(|it| it.to_string()).collect(),
                     _ => Vec::new(),
                 };

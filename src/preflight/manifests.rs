@@ -141,15 +141,9 @@ fn reason(check: &Check, finding: &Finding, files: &Files) -> Reason {
     let manifest = files.manifests.iter().find(object);
     let quoted = finding.evidence.iter().find_map(|evidence| {
         let is_it = |manifest: &&Manifest| name(manifest) == evidence.from && !evidence.field.is_empty();
-        files.manifests.iter().find(is_it).map(|manifest| manifest.spot_of(evidence))
+        files.manifests.iter().find(is_it).map(|manifest| manifest.spot_of(&evidence.field))
     });
-    Reason {
-        check: Some((check.code, check.name)),
-        severity: finding.severity,
-        object: finding.objects.first().map(ToString::to_string).unwrap_or_default(),
-        spot: quoted.or_else(|| manifest.map(|manifest| manifest.spot(""))),
-        summary: finding.summary.sentence(),
-    }
+    Reason { spot: quoted.or_else(|| manifest.map(|manifest| manifest.spot(""))), ..Reason::found(check, finding) }
 }
 
 /// As evidence names its source.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use rookdoctor_engine::degraded::{Degradation, Kind};
 use rookdoctor_knowledge::action::Mutation;
 
-use super::{About, Answer, Reason, Step};
+use super::{About, Answer, Reason, Step, words};
 use crate::check::{Check, ObjectRef, Place, Severity, Text};
 use crate::checks;
 use crate::checks::ceph::{
@@ -96,9 +96,7 @@ pub async fn ask_nodes(
             Ok(Trace::Loss(loss)) => {
                 is_anywhere = true;
                 let report = Report::for_verdict(&diagnosis, source.now(), suppressions, Lang::English);
-                let ready = readiness(&diagnosis, &report, nodes);
-                answer.reasons.extend(ready.reasons);
-                answer.blind.extend(ready.blind);
+                answer.add(readiness(&diagnosis, &report, nodes));
                 lost(cluster, &loss, &mut answer);
                 let there = ask(&kept, cluster, scope.timeout, |facts| there(facts, nodes)).await;
                 let osds = there.as_ref().map(|there| there.osds.clone()).unwrap_or_default();
@@ -124,10 +122,6 @@ pub async fn ask_nodes(
         answer.blind.push(say!("there is no CephCluster"));
     }
     Ok(answer.sorted())
-}
-
-fn words(gap: Gap) -> Text {
-    Asking::default().ask::<()>(Err(gap)).err().unwrap_or_else(|| say!("unknown"))
 }
 
 /// What speaks against it in the diagnosis. A problem on these nodes themselves may be why they have to go down.

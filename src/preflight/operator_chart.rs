@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::Reason;
 use super::files::{Files, Manifest};
 use super::releases::Release;
-use crate::check::{Check, Severity};
+use crate::check::Severity;
 use crate::checks::csi::csi_addons_port_conflict;
 use crate::checks::opr::operator_down;
 use crate::products::version::{Version, parse_version};
@@ -56,16 +56,12 @@ pub(super) fn check(release: &Release, files: &mut Files) {
     files.reasons.extend(super::alone::resources(&values, "/resources"));
     if is_on(&values, "/scaleDownOperator") {
         let summary = say!("scaleDownOperator is true: the operator will not run, and nothing is reconciled");
-        files.reasons.push(of(&operator_down::CHECK, Reason::at(&values, "/scaleDownOperator", summary)));
+        files.reasons.push(Reason::at(&values, "/scaleDownOperator", summary).of_check(&operator_down::CHECK));
     }
     files.left.push(say!(
         "{}: of the operator's values, only key names, memory and CSI-Addons ports were checked",
         values.spot("")
     ));
-}
-
-fn of(check: &Check, reason: Reason) -> Reason {
-    Reason { check: Some((check.code, check.name)), ..reason }
 }
 
 fn is_on(values: &Manifest, pointer: &str) -> bool {
@@ -102,8 +98,6 @@ fn csi_addons_ports(values: &Manifest, version: Option<Version>) -> Option<Reaso
         "with enforceHostNetwork and without the ceph-csi-operator, the CSI-Addons sidecars compete for one port: set csi.csiAddonsRBDProvisionerPort and csi.csiAddonsCephFSProvisionerPort to free ports (Rook 1.16.5 or later)"
     );
     let severity = if has_csi_operator.is_some() { Severity::Warning } else { Severity::Info };
-    Some(Reason {
-        severity,
-        ..of(&csi_addons_port_conflict::CHECK, Reason::at(values, "/csi/csiAddons/enabled", summary))
-    })
+    let reason = Reason::at(values, "/csi/csiAddons/enabled", summary).of_check(&csi_addons_port_conflict::CHECK);
+    Some(Reason { severity, ..reason })
 }

@@ -62,7 +62,7 @@ impl Pin {
     }
 
     pub fn reason(&self, check: &Check, severity: Severity, summary: Text) -> Reason {
-        Reason { check: Some((check.code, check.name)), severity, ..Reason::at(&self.place, "", summary) }
+        Reason { severity, ..Reason::at(&self.place, "", summary).of_check(check) }
     }
 
     /// The value of the cluster chart that names the image.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use regex::Regex;
 
+use super::order::dotted_minor;
 use crate::check::{Answered, Check, Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::csi::host_port_conflict;
 use crate::checks::csi::host_port_conflict::ports::takers;
@@ -183,7 +184,7 @@ fn ceph_release(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::passed());
     };
     let object = ObjectRef::of::<CephCluster>(&cluster.metadata);
-    let least = format!("{}.{}", needed.0, needed.1);
+    let least = dotted_minor(needed);
     let summary = say!("Rook {} rejects Ceph older than {}, and the CephCluster specifies {}", rook, least, image);
     let evidence = Evidence::field(&object, "spec.cephVersion.image", image);
     Ok(Answered::judged(vec![

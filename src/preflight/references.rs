@@ -4,13 +4,12 @@ use std::time::Duration;
 
 use super::fields::is_open;
 use super::files::{Files, Manifest};
-use super::install::unread;
 use super::spelling::is_typo_of;
-use super::{Answer, Reason};
+use super::{Answer, Reason, unread};
 use crate::check::Referent;
 use crate::diagnosis::ask;
 use crate::facts::{Cluster, Source};
-use crate::references::{self};
+use crate::references;
 use crate::say;
 
 const BUCKET_TYPES: &str = "osd host chassis rack row pdu pod room datacenter zone region root";
@@ -18,7 +17,7 @@ const BUCKET_TYPES: &str = "osd host chassis rack row pdu pod room datacenter zo
 pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], timeout: Duration, answer: &mut Answer) {
     for (kind, manifest) in files.manifests.iter().filter_map(|it| Some((it.known()?, it))) {
         let ns = references::cluster_of(&manifest.object).unwrap_or(manifest.namespace());
-        let planned = files.manifests.iter().find(|it| it.kind() == "CephCluster" && it.namespace() == ns);
+        let planned = files.cluster_in(ns);
         for (path, target, name) in references::of(kind, &manifest.object) {
             let mut names = declared(files, target, ns);
             // A changed CephCluster may bring new hosts and disks.
@@ -31,7 +30,7 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
                     Ok(Vec::from_iter(target.existing(facts, ns, name)?.into_iter().map(str::to_owned)))
                 })
                 .await
-                .map_err(|gap| answer.blind.extend(unread(gap).filter(|it| !answer.blind.contains(it))))
+                .map_err(|gap| answer.blind.push(unread(gap)))
                 .ok(),
                 None => None,
             };
@@ -65,10 +64,9 @@ pub(super) async fn check(files: &Files, clusters: &[(&dyn Source, &Cluster)], t
 
 /// A CephFilesystem lists all of its pools.
 fn is_pool_of_filesystem(class: &Manifest, target: Referent, files: &Files, ns: &str) -> bool {
-    let is_its = |it: &&Manifest| {
-        it.kind() == "CephFilesystem" && it.namespace() == ns && it.name() == class.text_at("/parameters/fsName")
-    };
-    target == Referent::Pool && files.manifests.iter().find(is_its).is_some_and(|it| !data_pools(it).is_empty())
+    let is_its = |it: &&Manifest| it.namespace() == ns && it.name() == class.text_at("/parameters/fsName");
+    target == Referent::Pool
+        && files.of_kind("CephFilesystem").find(is_its).is_some_and(|it| !data_pools(it).is_empty())
 }
 
 fn declared(files: &Files, target: Referent, ns: &str) -> Vec<String> {

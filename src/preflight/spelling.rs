@@ -33,7 +33,7 @@ pub(super) async fn spelling(files: &Files, cluster: Option<&dyn Source>, rook: 
             let definition = if let Some(source) = cluster { served(manifest, source, answer).await } else { None };
             definitions.insert(key.clone(), definition);
         }
-        let version = manifest.object["apiVersion"].as_str().and_then(|it| it.rsplit('/').next()).unwrap_or_default();
+        let version = manifest.text_at("/apiVersion").rsplit('/').next().unwrap_or_default();
         let told = definitions.get(&key).and_then(Option::as_ref).and_then(|it| schema(it, version));
         let known = known_schema(manifest);
         let faults = match (told, &known) {
@@ -121,7 +121,7 @@ type Definitions = BTreeMap<(String, String), Option<Value>>;
 fn given(files: &Files) -> Definitions {
     let definitions = files.manifests.iter().filter(|it| it.known() == Some(kinds::DEFINITION));
     let keyed = definitions.map(|it| {
-        let text = |field: &str| it.object.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
+        let text = |field: &str| it.text_at(field).to_owned();
         ((text("/spec/group"), text("/spec/names/kind")), Some(it.object.clone()))
     });
     keyed.collect()

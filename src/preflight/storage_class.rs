@@ -27,25 +27,26 @@ const PARAMETERS: &str = "clusterID pool dataPool fsName imageFormat imageFeatur
 
 pub(super) fn faults(files: &Files) -> Vec<Reason> {
     let mut reasons = Vec::new();
-    for class in files.manifests.iter().filter(|it| it.kind() == "StorageClass") {
+    for class in files.of_kind("StorageClass") {
         let Some(family) = family(class.text_at("/provisioner")).filter(|it| ["rbd", "cephfs"].contains(it)) else {
             continue;
         };
         let parameters = class.object["parameters"].as_object().into_iter().flatten();
         reasons.extend(parameters.filter_map(|(key, value)| parameter(class, family, key, value)));
-        let own = if family == "rbd" { image_features(class).or_else(|| striping(class)) } else { mounter(class) };
+        let own = match family {
+            "rbd" => image_features(class).or_else(|| striping(class)),
+            _ => not_among(class, "/parameters/mounter", ["kernel", "fuse"]),
+        };
         let faults = [missing(class, family), policy(class), own, erasure_coded(class, files)];
         reasons.extend(faults.into_iter().flatten());
     }
-    reasons.extend(
-        files.manifests.iter().filter(|it| it.kind() == "CephCluster").flat_map(|it| misspelled_classes(it, files)),
-    );
+    reasons.extend(files.of_kind("CephCluster").flat_map(|it| misspelled_classes(it, files)));
     reasons
 }
 
 /// The PVCs of mons and OSDs. Their class may be defined elsewhere, so only a typo of one among the files is a mistake.
 fn misspelled_classes(cluster: &Manifest, files: &Files) -> Vec<Reason> {
-    let names = || files.manifests.iter().filter(|it| it.kind() == "StorageClass").map(Manifest::name);
+    let names = || files.of_kind("StorageClass").map(Manifest::name);
     let templates = ["/spec/mon/volumeClaimTemplate", "/spec/storage/storageClassDeviceSets/*/volumeClaimTemplates/*"];
     let pointers = templates.iter().flat_map(|it| cluster.matching(&format!("{it}/spec/storageClassName")));
     let reason = |pointer: String| {
@@ -103,14 +104,14 @@ fn parameter(class: &Manifest, family: &str, key: &str, value: &Value) -> Option
 }
 
 fn policy(class: &Manifest) -> Option<Reason> {
-    let fields =
-        [("reclaimPolicy", ["Delete", "Retain"]), ("volumeBindingMode", ["Immediate", "WaitForFirstConsumer"])];
-    fields.into_iter().find_map(|(field, allowed)| {
-        let value =
-            class.object[field].as_str().filter(|it| !it.is_empty() && !allowed.contains(it) && !is_open(it))?;
-        let summary = say!("{} of {} is {}, but only {} are allowed", field, class.kind(), value, listed(allowed));
-        Some(Reason::at(class, &format!("/{field}"), summary))
-    })
+    not_among(class, "/reclaimPolicy", ["Delete", "Retain"])
+        .or_else(|| not_among(class, "/volumeBindingMode", ["Immediate", "WaitForFirstConsumer"]))
+}
+
+fn not_among(class: &Manifest, pointer: &str, allowed: [&str; 2]) -> Option<Reason> {
+    let (value, field) = (class.text_at(pointer), pointer.rsplit('/').next()?);
+    let summary = say!("{} of {} is {}, but only {} are allowed", field, class.kind(), value, listed(allowed));
+    (!value.is_empty() && !is_open(value) && !allowed.contains(&value)).then(|| Reason::at(class, pointer, summary))
 }
 
 /// ceph-csi takes only some of RBD's features, and none without the one that it builds on.
@@ -146,18 +147,11 @@ fn striping(class: &Manifest) -> Option<Reason> {
     (!is_valid).then(|| Reason::at(class, SIZE, say!("objectSize must be a number of bytes that is a power of two")))
 }
 
-fn mounter(class: &Manifest) -> Option<Reason> {
-    const POINTER: &str = "/parameters/mounter";
-    let (value, allowed) = (class.text_at(POINTER), ["kernel", "fuse"]);
-    let summary = say!("{} of {} is {}, but only {} are allowed", "mounter", class.kind(), value, listed(allowed));
-    (!value.is_empty() && !is_open(value) && !allowed.contains(&value)).then(|| Reason::at(class, POINTER, summary))
-}
-
 /// An erasure coded pool has no omap, where RBD keeps an image's metadata.
 fn erasure_coded(class: &Manifest, files: &Files) -> Option<Reason> {
     let name = class.text_at("/parameters/pool");
-    let is_it = |it: &&Manifest| it.kind() == "CephBlockPool" && it.name() == name;
-    let chunks = files.manifests.iter().find(is_it)?.object["spec"]["erasureCoded"]["dataChunks"].as_u64()?;
+    let pool = files.of_kind("CephBlockPool").find(|it| it.name() == name)?;
+    let chunks = pool.object["spec"]["erasureCoded"]["dataChunks"].as_u64()?;
     let summary = say!("pool {} is erasure coded: make it the dataPool, and name a replicated pool here", name);
     (chunks > 0).then(|| Reason::at(class, "/parameters/pool", summary))
 }

@@ -5,9 +5,9 @@ use rookdoctor_knowledge::action::{self, Precondition};
 
 use super::aim::Aim;
 use super::ceph_upgrade::{blocker, known_bad};
-use super::installation::Installation;
+use super::installation::{DRIVERS_CHART, Installation};
 use super::order::{Stage, Start, dotted_minor, order};
-use super::{About, Answer, Reason, Step};
+use super::{About, Answer, Reason, Step, words};
 use crate::check::{Check, ObjectRef, Severity, Text};
 use crate::checks::ceph::{insecure_auth, mds_down, mgr_down, pgs_damaged, pgs_degraded, pgs_unavailable, pool_full};
 use crate::checks::img::toolbox_stale::toolbox;
@@ -81,27 +81,15 @@ pub async fn ask_upgrade(source: &dyn Source, scope: &Scope, aim: &Aim, suppress
         answer.add_degraded(&diagnosis, |_| true);
         answer.add_outstanding(&diagnosis, &report);
         match ask(&kept, cluster, scope.timeout, |facts| way(facts, aim)).await {
-            Ok(way) => {
-                answer.reasons.extend(way.reasons);
-                answer.blind.extend(way.blind);
-                answer.notes.extend(way.notes);
-                answer.before.extend(way.before);
-                answer.after.extend(way.after);
-            }
-            Err(gap) => answer.blind.extend(Asking::default().ask::<()>(Err(gap)).err()),
+            Ok(way) => answer.add(way),
+            Err(gap) => answer.blind.push(words(gap)),
         }
         let harm = Precondition::OperatorCanStart.harm();
         match ask(&kept, cluster, scope.timeout, operator_can_start).await {
             Ok(Some(true)) => {}
             Ok(Some(false)) => {
-                let object = ObjectRef::cluster(cluster).to_string();
-                answer.reasons.push(Reason {
-                    check: None,
-                    severity: Severity::Critical,
-                    object,
-                    spot: None,
-                    summary: harm,
-                });
+                let (object, severity) = (ObjectRef::cluster(cluster).to_string(), Severity::Critical);
+                answer.reasons.push(Reason { check: None, severity, object, spot: None, summary: harm });
             }
             Ok(None) | Err(_) => answer.blind.push(say!("it cannot be ruled out that {}", harm)),
         }
@@ -128,7 +116,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
     let cluster = facts.cluster()?;
     let whole = asking.ask(facts.whole(kinds::CEPH_CLUSTER, &cluster.ns, &cluster.name));
     let toolbox = if aim.ceph.is_some() { asking.ask(toolbox(facts)) } else { Ok(None) };
-    let needs_drivers = aim.rook.as_deref().and_then(minor).is_some_and(|to| to >= (1, 20));
+    let needs_drivers = aim.rook.as_deref().and_then(minor).is_some_and(|to| to >= DRIVERS_CHART);
     let drivers = match needs_drivers.then(|| facts.list::<Driver>(Some(&cluster.operator_ns), Select::all())) {
         None | Some(Err(Gap::NotInstalled(_))) => Ok(&[][..]),
         Some(read) => asking.ask(read),
@@ -202,7 +190,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
             (Ok(nodes), Some((least, _))) => {
                 let old = nodes.iter().find(|node| is_older(&node.version, least));
                 answer.reasons.extend(old.map(|node| {
-                    let least = format!("{}.{}", least.0, least.1);
+                    let least = dotted_minor(least);
                     let summary = say!(
                         "Rook {} needs Kubernetes {} or later, and {} runs {}",
                         target,
@@ -234,7 +222,7 @@ fn way(facts: &Facts<'_>, aim: &Aim) -> Result<Answer, Gap> {
                     "no OSD is ever OK to stop, as pools need every replica (size equals min_size): {}",
                     listed(stuck.iter().take(6))
                 );
-                answer.reasons.push(Reason::of(&upgrade_blocked::CHECK, Some(&ObjectRef::cluster(cluster)), summary));
+                answer.reasons.push(way.reason(&upgrade_blocked::CHECK, summary));
             }
         }
         Err(why) if !cluster.external => answer.blind.push(say!("whether every OSD is OK to stop: {}", why)),

@@ -36,6 +36,11 @@ pub(super) fn parse(text: &str) -> Result<Parsed, Box<serde_saphyr::Error>> {
     Ok(Parsed { documents: documents.into_iter().map(flat).collect(), repeated_key })
 }
 
+/// A key as a part of a JSON pointer.
+pub(super) fn escaped(key: &str) -> String {
+    key.replace('~', "~0").replace('/', "~1")
+}
+
 /// YAML with the line of each part.
 enum Node {
     Leaf(Value),
@@ -65,7 +70,7 @@ impl Node {
             Self::Map(fields) => {
                 let mut map = Map::new();
                 for (key, value) in fields {
-                    let name = key.value.replace('~', "~0").replace('/', "~1");
+                    let name = escaped(&key.value);
                     let value = value.value.flat(&format!("{pointer}/{name}"), line(&key), lines);
                     map.insert(key.value, value);
                 }

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::links::Failure;
 use super::{Answer, Link, Network, Party, State};
 use crate::check::{Check, Finding, Severity};
-use crate::clean::{EXCERPT, SENTENCE, clean};
+use crate::clean::{EXCERPT, clean, sentence};
 use crate::diagnosis::{id, places};
 use crate::report::{ApiVersion, Step};
 
@@ -58,31 +58,27 @@ struct FindingOutput {
     steps: Vec<Step>,
 }
 
-fn cleaned(text: &str) -> String {
-    clean(text, SENTENCE)
-}
-
 impl Document {
     pub fn new(answer: &Answer) -> Self {
         Self {
             api_version: ApiVersion::V1,
             kind: "Probe",
-            cluster: cleaned(&answer.cluster),
+            cluster: sentence(&answer.cluster),
             exit_code: answer.exit().code(),
             ways: answer.links.iter().map(way).collect(),
             findings: answer.findings.iter().map(|(check, finding)| told(check, finding)).collect(),
-            unknowns: answer.blind.iter().map(|text| cleaned(&text.english())).collect(),
-            notes: answer.notes.iter().map(|text| cleaned(&text.english())).collect(),
+            unknowns: answer.blind.iter().map(|text| sentence(text.english())).collect(),
+            notes: answer.notes.iter().map(|text| sentence(text.english())).collect(),
         }
     }
 }
 
 fn way(link: &Link) -> Way {
     Way {
-        from: cleaned(&link.from),
+        from: sentence(&link.from),
         party: link.party,
-        interface: cleaned(&link.interface),
-        to: cleaned(&link.to),
+        interface: sentence(&link.interface),
+        to: sentence(&link.to),
         network: link.network,
         state: link.state(),
         round_trip_milliseconds: link.round_trip,
@@ -90,7 +86,7 @@ fn way(link: &Link) -> Way {
         packets_lost: link.lost,
         mtu: link.mtu,
         fits: link.fits,
-        failures: link.fails.iter().map(|it| Failure { error: cleaned(&it.error), ..it.clone() }).collect(),
+        failures: link.fails.iter().map(|it| Failure { error: sentence(&it.error), ..it.clone() }).collect(),
     }
 }
 
@@ -100,15 +96,15 @@ fn told(check: &'static Check, finding: &Finding) -> FindingOutput {
         .iter()
         .map(|it| clean(&format!("{} {}: {}", it.from, it.field, crate::clean::quote(&it.excerpt)), 2 * EXCERPT));
     FindingOutput {
-        id: cleaned(&id(check, finding)),
+        id: sentence(id(check, finding)),
         code: check.code,
         name: check.name,
         severity: finding.severity,
-        places: places(finding).iter().map(|place| cleaned(place)).collect(),
-        summary: cleaned(&finding.summary.english()),
+        places: places(finding).iter().map(sentence).collect(),
+        summary: sentence(finding.summary.english()),
         evidence: evidence.collect(),
-        remedy: cleaned(&finding.remedy.summary.english()),
-        commands: finding.remedy.commands().clone(),
+        remedy: sentence(finding.remedy.summary.english()),
+        commands: finding.remedy.commands(),
         steps: finding.remedy.steps.iter().map(Step::from).collect(),
     }
 }

@@ -23,8 +23,8 @@ pub fn judge(cluster: &Cluster, places: &Places, seen: &[Option<Seen>], links: &
     // One cable fails in both directions, and on each network that it carries.
     let mut silent = BTreeSet::new();
     ways.retain(|(node, links)| links.first().is_none_or(|link| link.state() != State::Silent || silent.insert(*node)));
-    let ways = ways.into_iter();
-    let mut found: Vec<Found> = ways.filter_map(|(node, links)| of_ways(cluster, places, node, &links)).collect();
+    let mut found: Vec<Found> =
+        ways.into_iter().filter_map(|(node, links)| of_ways(cluster, places, node, &links)).collect();
     found.extend(beside(places, seen));
     found.sort_by_key(|(_, finding)| Reverse(finding.severity));
     found
@@ -187,22 +187,7 @@ mod tests {
     use super::*;
 
     fn link(from: &str, to: &str) -> Link {
-        Link {
-            party: Party::Host,
-            from: from.to_owned(),
-            to: to.to_owned(),
-            network: Network::Public,
-            interface: String::new(),
-            answers: 0,
-            fails: Vec::new(),
-            round_trip: None,
-            sent: 0,
-            lost: 0,
-            mtu: 0,
-            fits: None,
-            loses_large: false,
-            may_be_narrow: false,
-        }
+        Link::new(Party::Host, from, to, Network::Public)
     }
 
     #[test]

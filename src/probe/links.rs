@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Asker, LOSS, Network, Party, Places, ROUND_TRIP, Seen, Target};
+use super::{LOSS, Network, Party, Places, ROUND_TRIP, Seen, Target};
 
 /// The way from one place to the daemons of a node, on one network.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,6 +71,26 @@ impl State {
 const FEW: u64 = 3;
 
 impl Link {
+    /// A path of which nothing is known yet.
+    pub(super) fn new(party: Party, from: &str, to: &str, network: Network) -> Self {
+        Self {
+            party,
+            from: from.to_owned(),
+            to: to.to_owned(),
+            network,
+            interface: String::new(),
+            answers: 0,
+            fails: Vec::new(),
+            round_trip: None,
+            sent: 0,
+            lost: 0,
+            mtu: 0,
+            fits: None,
+            loses_large: false,
+            may_be_narrow: false,
+        }
+    }
+
     /// From where: `worker-1`, and `worker-1 (host)` for the host's network beside the daemons' own.
     pub fn place(&self) -> String {
         match self.party {
@@ -107,7 +127,8 @@ pub fn links(places: &Places, seen: &[Option<Seen>]) -> Vec<Link> {
             // The pod can return anything: only the requested targets count.
             let Some(target) = targets.get(&way.to).filter(|_| way.error != "not tried") else { continue };
             let key = (asker.party, asker.node.as_str(), target.network, target.at.as_str());
-            let link = links.entry(key).or_insert_with(|| new(asker, target));
+            let link =
+                links.entry(key).or_insert_with(|| Link::new(asker.party, &asker.node, &target.at, target.network));
             if let Some(interface) = seen.interface(&way.from) {
                 link.interface.clone_from(&interface.name);
                 link.mtu = interface.mtu;
@@ -139,23 +160,4 @@ pub fn links(places: &Places, seen: &[Option<Seen>]) -> Vec<Link> {
         Link { may_be_narrow: link.party == Party::Host || is_uniform, ..link }
     };
     links.into_values().map(judged).collect()
-}
-
-fn new(asker: &Asker, target: &Target) -> Link {
-    Link {
-        party: asker.party,
-        from: asker.node.clone(),
-        to: target.at.clone(),
-        network: target.network,
-        interface: String::new(),
-        answers: 0,
-        fails: Vec::new(),
-        round_trip: None,
-        sent: 0,
-        lost: 0,
-        mtu: 0,
-        fits: None,
-        loses_large: false,
-        may_be_narrow: false,
-    }
 }

@@ -41,13 +41,12 @@ pub struct Places {
 /// Pods that run, and the addresses that Ceph has for its daemons; where Ceph does not answer, those that Kubernetes has.
 pub fn places(facts: &Facts<'_>) -> Result<Places, Gap> {
     let (askers, targets) = both(askers(facts), targets(facts))?;
-    let (targets, gaps, stopped) = targets;
     let nodes: BTreeSet<String> = askers.iter().map(|asker| asker.node.clone()).collect();
     let nodes = Vec::from_iter(nodes);
     let chosen: BTreeSet<&String> = spread(&nodes, NODES).collect();
     let sampled = (chosen.len() < nodes.len()).then_some(nodes.len());
     let askers = askers.into_iter().filter(|asker| chosen.contains(&asker.node)).collect();
-    Ok(Places { askers, targets, sampled, blind: gaps, stopped })
+    Ok(Places { askers, sampled, ..targets })
 }
 
 /// So many of them, evenly chosen.
@@ -117,9 +116,7 @@ fn driver_container<'s>(plugin: &Plugin<'s>) -> Option<&'s str> {
 }
 
 /// The targets, what could not be read, and the daemons that are down.
-type Targets = (Vec<Target>, Vec<Unknown>, BTreeSet<String>);
-
-fn targets(facts: &Facts<'_>) -> Result<Targets, Gap> {
+fn targets(facts: &Facts<'_>) -> Result<Places, Gap> {
     let ceph = both(facts.quorum_status().settled(), facts.osd_dump().settled());
     let pods = both(mons(facts).settled(), both(facts.osd_pods().settled(), storage_networks(facts)));
     let ((map, dump), (mons, (osds, networks))) = both(ceph, pods)?;
@@ -169,7 +166,7 @@ fn targets(facts: &Facts<'_>) -> Result<Targets, Gap> {
         Ok(dump) => targets.extend(of_dump(dump, &nodes_by_osd(osds))),
         Err(_) => targets.extend(of_pods(facts, osds, &networks)?),
     }
-    Ok((targets, gaps, stopped))
+    Ok(Places { targets, blind: gaps, stopped, ..Places::default() })
 }
 
 /// `a=10.0.0.1:6789,b=…`, as Rook keeps it.
@@ -236,6 +233,7 @@ fn of_pods(facts: &Facts<'_>, rows: &[PodRow], networks: &[StorageNetwork<'_>]) 
 }
 
 /// This source's targets to try and to measure: one daemon per node and network, varying by source.
+#[derive(Default)]
 pub(super) struct Task<'t> {
     pub connect: Vec<&'t Target>,
     pub measure: Vec<&'t Target>,
@@ -243,7 +241,7 @@ pub(super) struct Task<'t> {
 
 impl Places {
     pub(super) fn task(&self, turn: usize) -> Task<'_> {
-        let Some(asker) = self.askers.get(turn) else { return Task { connect: Vec::new(), measure: Vec::new() } };
+        let Some(asker) = self.askers.get(turn) else { return Task::default() };
         let mut groups: BTreeMap<(&str, Network), Vec<&Target>> = BTreeMap::new();
         let is_own = |target: &&Target| {
             let is_here = asker.is_on_host && target.at == asker.node && self.are_hosts();
@@ -258,7 +256,7 @@ impl Places {
             let first = turn * MEASURED % groups.len();
             groups.rotate_left(first);
         }
-        let mut task = Task { connect: Vec::new(), measure: Vec::new() };
+        let mut task = Task::default();
         for group in groups.iter().take(2 * MEASURED) {
             let able: Vec<&Target> = group.iter().copied().filter(|target| target.is_v2).collect();
             task.measure.extend(able.get(turn % able.len().max(1)).copied());

@@ -29,13 +29,7 @@ pub(crate) const STORAGE: [Kind; 3] = [kinds::VOLUME_SNAPSHOT, kinds::CLAIM, kin
 pub(crate) fn storage_permissions(ns: &str, kinds: impl IntoIterator<Item = Kind>) -> BTreeSet<Permission> {
     let of = |kind: Kind| {
         let verbs = ["get", "list", "create", "delete"].into_iter().chain((kind == kinds::CLAIM).then_some("patch"));
-        verbs.map(move |verb| Permission {
-            verb,
-            group: kind.group.to_owned(),
-            plural: kind.plural.to_owned(),
-            part: "",
-            ns: ns.to_owned(),
-        })
+        verbs.map(move |verb| permission(verb, kind, ns))
     };
     kinds.into_iter().flat_map(of).collect()
 }
@@ -55,14 +49,11 @@ async fn created_kinds(live: &Live, ns: &str) -> Vec<Kind> {
 
 /// Permissions needed in addition to exec in these pods.
 pub fn permissions(ns: &str) -> Vec<Permission> {
-    let of = |kind: Kind, verb| Permission {
-        verb,
-        group: kind.group.to_owned(),
-        plural: kind.plural.to_owned(),
-        part: "",
-        ns: ns.to_owned(),
-    };
-    OURS.into_iter().flat_map(|kind| ["list", "create", "delete"].map(|verb| of(kind, verb))).collect()
+    OURS.into_iter().flat_map(|kind| ["list", "create", "delete"].map(|verb| permission(verb, kind, ns))).collect()
+}
+
+fn permission(verb: &'static str, kind: Kind, ns: &str) -> Permission {
+    Permission { verb, group: kind.group.to_owned(), plural: kind.plural.to_owned(), part: "", ns: ns.to_owned() }
 }
 
 fn create<'w>(kind: Kind, ns: &'w str, object: &'w Value) -> Write<'w> {

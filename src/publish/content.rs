@@ -61,10 +61,8 @@ const STEPS: &[Step] = &[
         report.checks.iter_mut().for_each(|check| check.blind.clear());
     }),
     ("consequences", |report| {
-        let roots = std::mem::take(&mut report.root_causes);
-        report.findings.retain(|finding| roots.contains(&finding.id));
+        keep_roots(report, usize::MAX);
         report.findings.iter_mut().for_each(|finding| finding.consequences.clear());
-        report.root_causes = roots;
     }),
     ("objects and commands of root causes", |report| {
         for finding in &mut report.findings {
@@ -75,6 +73,12 @@ const STEPS: &[Step] = &[
         }
     }),
 ];
+
+/// Removes all findings but the first root causes.
+fn keep_roots(report: &mut Report, most: usize) {
+    report.root_causes.truncate(most);
+    report.findings.retain(|finding| report.root_causes.contains(&finding.id));
+}
 
 fn for_consequences(report: &mut Report, act: impl Fn(&mut Finding)) {
     let roots = &report.root_causes;
@@ -106,11 +110,7 @@ fn report(document: &Document) -> anyhow::Result<(String, Vec<&'static str>)> {
         anyhow::ensure!(most > 0, "it is too large, even without its findings");
         most /= 2;
         cut = true;
-        for report in &mut reports {
-            report.root_causes.truncate(most);
-            let roots = &report.root_causes;
-            report.findings.retain(|finding| roots.contains(&finding.id));
-        }
+        reports.iter_mut().for_each(|report| keep_roots(report, most));
     }
 }
 
@@ -119,9 +119,7 @@ fn brief(document: &Document) -> (Document, bool) {
     let mut reports = document.reports().to_vec();
     let mut is_whole = true;
     for report in reports.iter_mut().filter(|report| report.findings.len() > MANY) {
-        report.root_causes.truncate(FIRST);
-        let roots = &report.root_causes;
-        report.findings.retain(|finding| roots.contains(&finding.id));
+        keep_roots(report, FIRST);
         is_whole = false;
     }
     (Document::new(reports), is_whole)
@@ -133,10 +131,7 @@ fn cut(text: &str) -> Cow<'_, str> {
     if text.len() <= SUMMARY_AT_MOST {
         return Cow::Borrowed(text);
     }
-    let mut end = SUMMARY_AT_MOST - MARK.len();
-    while !text.is_char_boundary(end) {
-        end -= 1;
-    }
+    let end = text.floor_char_boundary(SUMMARY_AT_MOST - MARK.len());
     let end = text[..end].rfind('\n').unwrap_or(end);
     Cow::Owned(format!("{}{MARK}", &text[..end]))
 }

@@ -167,10 +167,7 @@ fn cut(text: &str, at_most: usize) -> String {
     if text.len() <= at_most {
         return text.to_owned();
     }
-    let mut end = at_most - '…'.len_utf8();
-    while !text.is_char_boundary(end) {
-        end -= 1;
-    }
+    let end = text.floor_char_boundary(at_most - '…'.len_utf8());
     format!("{}…", &text[..end])
 }
 

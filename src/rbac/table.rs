@@ -53,7 +53,7 @@ const OPENED: &[(Kind, Where)] = &[
 ];
 
 /// Changes made by fixes, as verbs per kind. An object is read again before it is patched.
-const CHANGED: &[(Kind, &str, &[&str], Where)] = &[
+const CHANGED: &[Change] = &[
     (kinds::POD, "", &["delete"], Where::All),
     (kinds::POD, "eviction", &["create"], Where::All),
     // Whether a pod would come back unchanged.
@@ -121,15 +121,17 @@ pub(super) fn logs() -> BTreeSet<Permission> {
 
 /// Changes by plans, beyond the usual reads.
 pub(super) fn fix(places: &Places) -> BTreeSet<Permission> {
+    beyond_reads(CHANGED.iter().flat_map(|change| of_change(change, places)), places)
+}
+
+fn beyond_reads(all: impl Iterator<Item = Permission>, places: &Places) -> BTreeSet<Permission> {
     let read = read(places);
-    let mut all = BTreeSet::new();
-    for (kind, part, verbs, place) in CHANGED {
-        for ns in namespaces(*place, places) {
-            all.extend(verbs.iter().map(|&verb| Permission { part, ..of_kind(verb, *kind, ns) }));
-        }
-    }
-    all.retain(|one| !read.iter().any(|other| super::covers(other, one)));
-    all
+    all.filter(|one| !read.iter().any(|other| super::covers(other, one))).collect()
+}
+
+fn of_change(&(kind, part, verbs, place): &Change, places: &Places) -> Vec<Permission> {
+    let within = |ns| verbs.iter().map(move |&verb| Permission { part, ..of_kind(verb, kind, ns) });
+    namespaces(place, places).into_iter().flat_map(within).collect()
 }
 
 /// Permissions for a guard over fixes of this scope: to read, to watch and, unless it is read-only, to make these fixes'
@@ -143,11 +145,7 @@ pub fn guard(places: &Places, reaches: &[Reached], dry_run: bool) -> BTreeSet<Pe
     if reaches.iter().any(|reach| reach.asks_ceph()) {
         all.extend(exec(places));
     }
-    let mut allow = |(kind, part, verbs, place): &Change| {
-        for ns in namespaces(*place, places) {
-            all.extend(verbs.iter().map(|&verb| Permission { part, ..of_kind(verb, *kind, ns) }));
-        }
-    };
+    let mut allow = |change: &Change| all.extend(of_change(change, places));
     allow(&(kinds::EVENT, "", &["create"], Where::OfCluster));
     for reach in reaches {
         if let Reached::OnePod { at, .. } = reach {
@@ -168,17 +166,15 @@ pub fn guard(places: &Places, reaches: &[Reached], dry_run: bool) -> BTreeSet<Pe
             Reached::Attended(_) => {}
         }
     }
-    all.iter().filter(|one| !all.iter().any(|other| other != *one && super::covers(other, one))).cloned().collect()
+    super::minimal(&all)
 }
 
 /// Permissions for what `probe --create` creates and removes, beyond the usual reads.
 pub(super) fn probe(places: &Places) -> BTreeSet<Permission> {
-    let read = read(places);
     let snapshot_classes =
         Permission { plural: "volumesnapshotclasses".into(), ..of_kind("list", kinds::VOLUME_SNAPSHOT, "") };
     let storage = pods::storage_permissions(&places.cluster, pods::STORAGE).into_iter().chain([snapshot_classes]);
-    let all = pods::permissions(&places.cluster).into_iter().chain(storage);
-    all.filter(|one| !read.iter().any(|other| super::covers(other, one))).collect()
+    beyond_reads(pods::permissions(&places.cluster).into_iter().chain(storage), places)
 }
 
 fn namespaces(place: Where, places: &Places) -> Vec<&str> {

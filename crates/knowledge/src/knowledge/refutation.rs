@@ -1,13 +1,12 @@
 //! Evidence that rules out a fact despite its message.
 
-use std::str::FromStr;
-
-use serde::{Deserialize, Deserializer, de::Error};
+use serde::Deserialize;
 
 use super::Condition;
 
 /// An item of `refuted_by`. What cannot be read refutes nothing.
-#[derive(Debug, PartialEq)]
+#[derive(Debug, PartialEq, Deserialize)]
+#[serde(try_from = "String")]
 pub enum Refutation {
     /// `OSDs up`: Ceph counts every OSD as up.
     OsdsUp,
@@ -27,20 +26,14 @@ pub enum Scope {
     Cluster,
 }
 
-impl FromStr for Refutation {
-    type Err = String;
+impl TryFrom<String> for Refutation {
+    type Error = String;
 
-    fn from_str(text: &str) -> Result<Self, String> {
+    fn try_from(text: String) -> Result<Self, String> {
         match text.split(' ').collect::<Vec<_>>()[..] {
             ["OSDs", "up"] => Ok(Self::OsdsUp),
             ["Pods", ns, labels, "ready"] => Ok(Self::PodsReady { ns: ns.to_owned(), labels: labels.to_owned() }),
             _ => text.parse().map(Self::Field),
         }
-    }
-}
-
-impl<'de> Deserialize<'de> for Refutation {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        String::deserialize(deserializer)?.parse().map_err(D::Error::custom)
     }
 }
