@@ -233,11 +233,6 @@ pub struct Invocation {
 }
 
 /// Reads the command line; the first argument is the program's own name.
-pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Error> {
-    parse_invocation(args).map(|it| it.cli)
-}
-
-/// As [`parse`], with all flags.
 pub fn parse_invocation(args: impl IntoIterator<Item = OsString>) -> Result<Invocation, clap::Error> {
     let mut args: Vec<OsString> = args.into_iter().collect();
     let mut command = help::shortened(Cli::command().bin_name(program(args.first())), language::of_help(&args));
@@ -290,7 +285,9 @@ mod tests {
     use super::*;
 
     fn read(line: &str) -> Result<Cli, String> {
-        parse(line.split_whitespace().map(OsString::from)).map_err(|error| error.to_string())
+        parse_invocation(line.split_whitespace().map(OsString::from))
+            .map(|it| it.cli)
+            .map_err(|error| error.to_string())
     }
 
     #[test]

@@ -40,20 +40,13 @@ use crate::report::json;
 use crate::screen::Screen;
 
 /// Runs the command that the command line names; without one, diagnoses.
-pub fn run(cli: &Cli, screen: &Screen) -> Result<Exit, Failed> {
-    dispatch(cli, None, screen)
-}
-
-/// As [`run`], with all flags.
 pub fn run_invocation(Invocation { cli, baseline, top }: &Invocation, screen: &Screen) -> Result<Exit, Failed> {
     if let Some(flags) = top {
         return top::run(cli, flags, screen);
     }
-    dispatch(cli, baseline.as_deref().map(Baseline::open).transpose()?, screen)
-}
-
-fn dispatch(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Result<Exit, Failed> {
+    let baseline = baseline.as_deref().map(Baseline::open).transpose()?;
     load_site_facts(cli)?;
+    let (format, lang) = (cli.output.output, cli.output.language(screen));
     match &cli.command {
         None | Some(Command::Diagnose) => return diagnose::run(cli, baseline, screen),
         Some(Command::Why { object }) => return why::run(cli, object, screen),
@@ -70,22 +63,18 @@ fn dispatch(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Result<Ex
         Some(Command::Publish(flags)) => return publish::run(cli, flags, screen),
         Some(Command::Rbac(flags)) => return rbac::run(cli, flags, screen),
         Some(Command::Diff(flags)) => return diff::run(cli, flags, screen),
-        Some(Command::Explain { check }) => {
-            explain::run(check, cli.output.output, cli.output.language(screen), screen)?
-        }
+        Some(Command::Explain { check }) => explain::run(check, format, lang, screen)?,
         Some(Command::ExplainMessage { line }) => {
-            return explain::message::run(line, cli.output.output, cli.output.language(screen), screen);
+            return explain::message::run(line, format, lang, screen);
         }
-        Some(Command::Checks { pages }) => {
-            checks::run(pages.as_deref(), cli.output.output, cli.output.language(screen), screen)?
-        }
-        Some(Command::Suppress(flags)) => suppress::run(flags, cli.output.output, screen)?,
-        Some(Command::Examples) => examples::run(cli.output.output, cli.output.language(screen), screen)?,
-        Some(Command::Schema { of }) => schema::run(*of, cli.output.output, screen)?,
+        Some(Command::Checks { pages }) => checks::run(pages.as_deref(), format, lang, screen)?,
+        Some(Command::Suppress(flags)) => suppress::run(flags, format, screen)?,
+        Some(Command::Examples) => examples::run(format, lang, screen)?,
+        Some(Command::Schema { of }) => schema::run(*of, format, screen)?,
         Some(Command::Completion { shell }) => screen.write(&shell.script()?)?,
         Some(Command::Complete { words }) => screen.write(&crate::completion::answer(words)?)?,
         Some(Command::Man) => screen.write(&crate::completion::man()?)?,
-        Some(Command::Version) => version::run(cli.output.output, screen)?,
+        Some(Command::Version) => version::run(format, screen)?,
     }
     Ok(Exit::Healthy)
 }
@@ -118,6 +107,16 @@ fn print<T: Serialize>(
         Format::Markdown | Format::Html | Format::Junit | Format::Prometheus | Format::Sarif => {
             anyhow::bail!("this is not printed in that format")
         }
+    }
+    Ok(())
+}
+
+/// Prints one value of a stream for programs: a line of JSON, or a YAML document.
+fn print_record(screen: &Screen, format: Format, value: &impl Serialize) -> anyhow::Result<()> {
+    let value = &screen.aimed(value);
+    match format {
+        Format::Yaml => screen.write(&format!("---\n{}", json::yaml(value)?))?,
+        _ => screen.write(&(serde_json::to_string(value)? + "\n"))?,
     }
     Ok(())
 }

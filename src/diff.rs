@@ -13,7 +13,7 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use self::look::{Look, SeenCheck, SeenFinding};
-use self::state::{Known, Things};
+use self::state::Things;
 use crate::check::Severity;
 use crate::exit::Exit;
 use crate::report::{ApiVersion, CheckStatus, FailOn};
@@ -132,7 +132,7 @@ pub struct Change {
 pub fn compare(old: Vec<Look>, new: Vec<Look>, fail_on: FailOn) -> Document {
     let (pairs, unpaired) = pairs(old, new);
     let items: Vec<Difference> = pairs.iter().map(|(old, new)| difference(old, new)).collect();
-    let ended = items.iter().fold(Exit::Healthy, |worst, item| worst.worse(item.exit()));
+    let ended = Exit::worst(items.iter().map(Difference::exit));
     let ended = if unpaired.is_empty() { ended } else { ended.worse(Exit::Unknown) };
     let exit = match (fail_on, ended) {
         (FailOn::Never, _) | (FailOn::Critical, Exit::Warning) => Exit::Healthy,
@@ -143,8 +143,7 @@ pub fn compare(old: Vec<Look>, new: Vec<Look>, fail_on: FailOn) -> Document {
 
 impl Document {
     pub fn exit(&self) -> Exit {
-        let all = [Exit::Critical, Exit::Warning, Exit::Unknown];
-        all.into_iter().find(|exit| exit.code() == self.exit_code).unwrap_or(Exit::Healthy)
+        Exit::of_verdict(self.exit_code)
     }
 }
 
@@ -287,13 +286,13 @@ fn states(difference: &mut Difference, old: &Look, new: &Look) {
     };
     for ((area, before), (_, now)) in before.areas().into_iter().zip(now.areas()) {
         match (before, now) {
-            (Known::Seen(before), Known::Seen(now)) => difference.changes.extend(changes(area, before, now)),
+            (Ok(before), Ok(now)) => difference.changes.extend(changes(area, before, now)),
             (before, now) => {
-                let why = [(old, before), (new, now)].into_iter().filter_map(|(look, known)| match known {
-                    Known::Seen(_) => None,
-                    Known::Not(why) => Some(format!("{area}: {}: {why}", look.from)),
-                });
-                difference.not_compared.extend(why);
+                for (look, known) in [(old, before), (new, now)] {
+                    difference
+                        .not_compared
+                        .extend(known.as_ref().err().map(|why| format!("{area}: {}: {why}", look.from)));
+                }
             }
         }
     }

@@ -27,6 +27,18 @@ impl Exit {
         self as u8
     }
 
+    /// The verdict that a document states as its `exitCode`.
+    pub(crate) fn of_verdict(code: u8) -> Self {
+        [Self::Critical, Self::Warning, Self::Unknown]
+            .into_iter()
+            .find(|exit| exit.code() == code)
+            .unwrap_or(Self::Healthy)
+    }
+
+    pub(crate) fn worst(all: impl IntoIterator<Item = Self>) -> Self {
+        all.into_iter().fold(Self::Healthy, Self::worse)
+    }
+
     /// The worse of two, for several clusters: critical, warning, unknown, healthy.
     pub fn worse(self, other: Self) -> Self {
         let order = [Self::Critical, Self::Warning, Self::Unknown];

@@ -136,7 +136,17 @@ impl Page {
         self.hang_below(first, &[(Ink::Plain, &" ".repeat(indent))], ink, text);
     }
 
-    /// The same on one line, however long.
+    /// The same after a mark.
+    pub(crate) fn marked(&mut self, mark: (Ink, &str), ink: Ink, text: &str) {
+        self.hang(&[mark, (Ink::Plain, " ")], ink, text);
+    }
+
+    /// The same after a mark and, in its colour, the code of a check.
+    pub(crate) fn coded(&mut self, mark: (Ink, &str), code: &str, ink: Ink, text: &str) {
+        self.hang(&[mark, (Ink::Plain, " "), (mark.0, code), (Ink::Plain, " ")], ink, text);
+    }
+
+    /// Like [`Self::hang`], on one line, however long.
     pub fn hang_unwrapped(&mut self, first: &[(Ink, &str)], ink: Ink, text: &str) {
         for (ink, piece) in first {
             self.text.push_str(&ink.paint(piece));
@@ -154,6 +164,13 @@ impl Page {
             }
             self.text.push_str(&ink.paint(line));
             self.blank();
+        }
+    }
+
+    /// A table with a dim header, and these inks for its further lines.
+    pub(crate) fn table(&mut self, table: &comfy_table::Table, inks: impl Iterator<Item = Ink>) {
+        for (line, ink) in table.lines().zip(std::iter::once(Ink::Dim).chain(inks)) {
+            self.line("", ink, line.trim_end());
         }
     }
 

@@ -43,7 +43,7 @@ use serde::{Deserialize, Serialize};
 pub use self::explanation::{Alternative, Reason, RecentChange, RuledOut};
 pub use self::step::{Declaration, Location, Step};
 
-use crate::check::{Activity, Confidence, FixKind, ObjectRef, Severity};
+use crate::check::{Activity, Area, Confidence, FixKind, ObjectRef, Severity};
 use crate::clean::{known, sentence};
 use crate::exit::Exit;
 use crate::lang::{Lang, Text};
@@ -63,32 +63,24 @@ pub enum Document {
 
 impl Document {
     pub fn new(mut reports: Vec<Report>) -> Self {
-        suppressed::settle(&mut reports);
-        if reports.len() == 1 {
-            return Self::One(Box::new(reports.remove(0)));
-        }
-        let exit = reports.iter().fold(Exit::Healthy, |worst, report| worst.worse(report.exit()));
-        Self::Several(List {
-            api_version: ApiVersion::V1,
-            kind: ListKind::DiagnosisList,
-            exit_code: exit.code(),
-            items: reports,
-            of_contexts: false,
-        })
+        if reports.len() == 1 { Self::One(Box::new(reports.remove(0))) } else { Self::list(reports, false) }
     }
 
     /// The reports of several Kubernetes clusters; a list, however many there are.
     pub fn of_contexts(reports: Vec<Report>) -> Self {
-        match Self::new(reports) {
-            Self::One(report) => Self::Several(List {
-                api_version: ApiVersion::V1,
-                kind: ListKind::DiagnosisList,
-                exit_code: report.exit_code,
-                items: vec![*report],
-                of_contexts: true,
-            }),
-            Self::Several(list) => Self::Several(List { of_contexts: true, ..list }),
-        }
+        Self::list(reports, true)
+    }
+
+    fn list(mut items: Vec<Report>, of_contexts: bool) -> Self {
+        suppressed::settle(&mut items);
+        let exit_code = Exit::worst(items.iter().map(Report::exit)).code();
+        Self::Several(List {
+            api_version: ApiVersion::V1,
+            kind: ListKind::DiagnosisList,
+            exit_code,
+            items,
+            of_contexts,
+        })
     }
 
     pub fn is_of_contexts(&self) -> bool {
@@ -104,7 +96,7 @@ impl Document {
 
     /// The worst of all clusters.
     pub fn exit(&self) -> Exit {
-        self.reports().iter().fold(Exit::Healthy, |worst, report| worst.worse(report.exit()))
+        Exit::worst(self.reports().iter().map(Report::exit))
     }
 }
 
@@ -508,10 +500,21 @@ impl Finding {
 
 impl Report {
     pub fn exit(&self) -> Exit {
-        [Exit::Critical, Exit::Warning, Exit::Unknown]
-            .into_iter()
-            .find(|exit| exit.code() == self.exit_code)
-            .unwrap_or(Exit::Healthy)
+        Exit::of_verdict(self.exit_code)
+    }
+
+    /// `namespace/name` of the CephCluster.
+    pub(crate) fn cluster_name(&self) -> Option<String> {
+        self.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name))
+    }
+
+    /// The root causes, best first.
+    pub(crate) fn roots(&self) -> impl Iterator<Item = &Finding> {
+        self.root_causes.iter().filter_map(|id| self.finding(id))
+    }
+
+    fn checks_of(&self, area: Area) -> Vec<&Check> {
+        self.checks.iter().filter(|check| human::area_of(&check.code) == Some(area)).collect()
     }
 
     /// The findings about requests that still wait.

@@ -145,6 +145,11 @@ impl Link {
         clean(&self.said.told(lang), SENTENCE)
     }
 
+    /// As findings name it.
+    fn subject(&self) -> Subject {
+        Subject::known(&self.name, self.names.clone(), self.at.clone())
+    }
+
     /// An object that findings about it may name.
     fn object(mut self, ns: &str, name: &str) -> Self {
         self.names.push(((!ns.is_empty()).then(|| ns.to_owned()), name.to_owned()));
@@ -199,8 +204,7 @@ impl Volume {
         for link in
             self.links.iter_mut().filter(|it| worst <= State::Unknown && [Part::Claim, Part::Bucket].contains(&it.part))
         {
-            let subject = Subject::known(&link.name, link.names.clone(), link.at.clone());
-            if let Some(finding) = Answer::new(report, &subject).about.first() {
+            if let Some(finding) = Answer::new(report, &link.subject()).about.first() {
                 (link.state, link.said) = (State::NotWell(finding.severity), say!("{} {}", finding.code, finding.name));
             }
         }
@@ -226,10 +230,7 @@ impl Volume {
     pub fn answer<'r>(&self, report: &'r Report) -> Option<Answer<'r>> {
         let mut broken: Vec<&Link> = self.links.iter().filter(|link| link.state > State::Unknown).collect();
         broken.sort_by_key(|link| std::cmp::Reverse(link.state));
-        let answers = broken
-            .into_iter()
-            .map(|link| Answer::new(report, &Subject::known(&link.name, link.names.clone(), link.at.clone())));
-        answers.into_iter().find(|answer| !answer.about.is_empty())
+        broken.into_iter().map(|link| Answer::new(report, &link.subject())).find(|answer| !answer.about.is_empty())
     }
 }
 

@@ -97,7 +97,7 @@ impl Wanted {
 }
 
 /// The query target, as findings name it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Subject {
     /// As it was typed.
     pub title: String,
@@ -140,19 +140,7 @@ impl Subject {
 
     /// A subject known to exist: its objects and the locations of its damage.
     pub(crate) fn known(title: &str, names: Vec<(Option<String>, String)>, at: BTreeSet<String>) -> Self {
-        Self {
-            title: title.to_owned(),
-            is_there: Some(true),
-            names,
-            at,
-            own: BTreeSet::new(),
-            path: Path::default(),
-            warning: None,
-            errors: Vec::new(),
-            lifecycle: None,
-            load: Vec::new(),
-            conclusion: None,
-        }
+        Self { title: title.to_owned(), is_there: Some(true), names, at, ..Self::default() }
     }
 
     /// Its namespace and name, if it is a PVC.

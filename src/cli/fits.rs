@@ -2,7 +2,7 @@
 
 use clap::ValueEnum;
 
-use super::{Capture, Choice, Cli, Command, Connection, Format, Preflight, Rbac, Source};
+use super::{Capture, Choice, Cli, Command, Format, Preflight, Rbac, Source};
 use crate::report::FailOn;
 
 /// Flags that cannot mean anything together, wherever they stand: before or after the command.
@@ -17,36 +17,21 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
             (None, None) => return Some("say what to serve: BUNDLE, or --example NAME".into()),
             _ => {}
         }
-        if let Some(live) = connection_flag(&source.connection) {
+        if let Some(live) = source.connection.given_flags().next() {
             return Some(format!("`serve` serves a bundle, {live} connects to a live cluster"));
         }
     }
     if source.bundle.is_some() && choice.example.is_some() {
         return Some("--bundle and --example both say what to diagnose: give one of them".into());
     }
-    if let (Some(recorded), Some(live)) = (recorded, connection_flag(&source.connection)) {
+    if let (Some(recorded), Some(live)) = (recorded, source.connection.given_flags().next()) {
         return Some(format!("{recorded} reads a bundle, {live} connects to a live cluster: give one of them"));
     }
     if let Some(message) = repeated_or_several(cli, recorded) {
         return Some(message);
     }
-    if let (Some(recorded), Some(Command::Capture(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a bundle, `capture` reads a live cluster"));
-    }
-    if let (Some(recorded), Some(Command::Manifests(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a bundle, `manifests` is for a live cluster"));
-    }
-    if let (Some(recorded), Some(Command::Probe(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a bundle, `probe` runs inside the pods of a live cluster"));
-    }
-    if let (Some(recorded), Some(Command::Publish(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a bundle, `publish` writes to a live cluster"));
-    }
-    if let (Some(recorded), Some(Command::Guard(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a bundle, `guard` fixes a live cluster"));
-    }
-    if let (Some(recorded), Some(Command::Rbac(_))) = (recorded, &cli.command) {
-        return Some(format!("{recorded} reads a bundle, `rbac` is for a live cluster"));
+    if let Some((recorded, reason)) = recorded.zip(cli.command.as_ref().and_then(needs_live_cluster)) {
+        return Some(format!("{recorded} reads a bundle, {reason}"));
     }
     if let Some(Command::Rbac(Rbac { namespace_only: true, .. })) = &cli.command
         && source.all_namespaces
@@ -67,7 +52,7 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
         );
     }
     if let (Some(Command::Preflight(Preflight { alone: true, .. })), Some(flag)) =
-        (&cli.command, recorded.or_else(|| connection_flag(&source.connection)))
+        (&cli.command, recorded.or_else(|| source.connection.given_flags().next()))
     {
         return Some(format!("--alone asks no cluster, {flag} names one: give one of them"));
     }
@@ -81,9 +66,9 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
         return Some("--verbose and --quiet contradict each other".into());
     }
     let diagnoses = matches!(cli.command, None | Some(Command::Diagnose));
-    let belongs = formats(name).contains(&output.output);
-    if !belongs {
-        return Some(format!("-o {} belongs to `diagnose`; this command has no use for it", output.output.word()));
+    if !formats(name).contains(&output.output) {
+        let format = output.output.to_possible_value().unwrap_or_default();
+        return Some(format!("-o {} belongs to `diagnose`; this command has no use for it", format.get_name()));
     }
     let answers = matches!(cli.command, Some(Command::Preflight(_)));
     if output.output_file.is_some() && !diagnoses && !answers {
@@ -121,6 +106,19 @@ pub(super) fn contradiction(cli: &Cli, name: Option<&str>) -> Option<String> {
     Some(format!("{flag} belongs to `diagnose`; this command has no use for it"))
 }
 
+/// Why a command has no use for a bundle.
+fn needs_live_cluster(command: &Command) -> Option<&'static str> {
+    match command {
+        Command::Capture(_) => Some("`capture` reads a live cluster"),
+        Command::Manifests(_) => Some("`manifests` is for a live cluster"),
+        Command::Probe(_) => Some("`probe` runs inside the pods of a live cluster"),
+        Command::Publish(_) => Some("`publish` writes to a live cluster"),
+        Command::Guard(_) => Some("`guard` fixes a live cluster"),
+        Command::Rbac(_) => Some("`rbac` is for a live cluster"),
+        _ => None,
+    }
+}
+
 /// What looking again and looking at several clusters cannot mean.
 fn repeated_or_several(cli: &Cli, recorded: Option<&str>) -> Option<String> {
     let Cli { source: Source { connection, .. }, choice, command, .. } = cli;
@@ -154,33 +152,6 @@ pub(crate) fn formats(command: Option<&str>) -> &'static [Format] {
         Some("completion" | "complete" | "man" | "mcp") => &[Format::Human],
         Some(_) => &[Format::Human, Format::Json, Format::Yaml],
     }
-}
-
-fn connection_flag(connection: &Connection) -> Option<&'static str> {
-    let Connection { kubeconfig, context, cluster, user, server, certificate_authority, tls_server_name, .. } =
-        connection;
-    [
-        (kubeconfig.is_some(), "--kubeconfig"),
-        (context.is_some(), "--context"),
-        (!connection.contexts.is_empty(), "--contexts"),
-        (cluster.is_some(), "--cluster"),
-        (user.is_some(), "--user"),
-        (server.is_some(), "--server"),
-        (certificate_authority.is_some(), "--certificate-authority"),
-        (tls_server_name.is_some(), "--tls-server-name"),
-        (connection.insecure_skip_tls_verify, "--insecure-skip-tls-verify"),
-        (connection.client_certificate.is_some(), "--client-certificate"),
-        (connection.client_key.is_some(), "--client-key"),
-        (connection.token.is_some(), "--token"),
-        (connection.username.is_some(), "--username"),
-        (connection.password.is_some(), "--password"),
-        (connection.as_user.is_some(), "--as"),
-        (connection.as_uid.is_some(), "--as-uid"),
-        (!connection.as_group.is_empty(), "--as-group"),
-        (connection.request_timeout.is_some(), "--request-timeout"),
-    ]
-    .into_iter()
-    .find_map(|(given, flag)| given.then_some(flag))
 }
 
 pub(super) fn diagnosis_flags(choice: &Choice) -> impl Iterator<Item = &'static str> {

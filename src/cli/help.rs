@@ -151,7 +151,7 @@ mod tests {
             for line in *lines {
                 let line = line.split(" | ").next().unwrap_or_default();
                 let words = std::iter::once("x").chain(line.split_whitespace()).map(|word| word.trim_matches('\''));
-                let read = super::super::parse(words.map(OsString::from));
+                let read = super::super::parse_invocation(words.map(OsString::from));
                 assert!(read.is_ok(), "{name}: {line}: {:?}", read.err().map(|error| error.to_string()));
             }
         }

@@ -10,6 +10,7 @@ use super::time::{NO_LIMIT, duration};
 use crate::facts::live::Options;
 use crate::lang::Lang;
 use crate::report::FailOn;
+use crate::report::human::Look;
 use crate::screen::{Color, Screen};
 use crate::shell::Aim;
 
@@ -190,21 +191,37 @@ impl Connection {
         Self { context, ..self.clone() }
     }
 
-    /// The first flag that would be wrong for another context: an address, a user or credentials.
-    pub(crate) fn flag_of_one_cluster(&self) -> Option<&'static str> {
-        let flags = [
+    /// The names of the flags that were given.
+    pub(super) fn given_flags(&self) -> impl Iterator<Item = &'static str> {
+        [
+            (self.kubeconfig.is_some(), "--kubeconfig"),
+            (self.context.is_some(), "--context"),
+            (!self.contexts.is_empty(), "--contexts"),
             (self.cluster.is_some(), "--cluster"),
             (self.user.is_some(), "--user"),
             (self.server.is_some(), "--server"),
             (self.certificate_authority.is_some(), "--certificate-authority"),
             (self.tls_server_name.is_some(), "--tls-server-name"),
+            (self.insecure_skip_tls_verify, "--insecure-skip-tls-verify"),
             (self.client_certificate.is_some(), "--client-certificate"),
             (self.client_key.is_some(), "--client-key"),
             (self.token.is_some(), "--token"),
             (self.username.is_some(), "--username"),
             (self.password.is_some(), "--password"),
-        ];
-        flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
+            (self.as_user.is_some(), "--as"),
+            (self.as_uid.is_some(), "--as-uid"),
+            (!self.as_group.is_empty(), "--as-group"),
+            (self.request_timeout.is_some(), "--request-timeout"),
+        ]
+        .into_iter()
+        .filter_map(|(given, flag)| given.then_some(flag))
+    }
+
+    /// The first flag that would be wrong for another context: an address, a user or credentials.
+    pub(crate) fn flag_of_one_cluster(&self) -> Option<&'static str> {
+        let of_any = ["--kubeconfig", "--context", "--contexts", "--insecure-skip-tls-verify", "--request-timeout"];
+        let of_impersonation = ["--as", "--as-uid", "--as-group"];
+        self.given_flags().find(|flag| !of_any.contains(flag) && !of_impersonation.contains(flag))
     }
 }
 
@@ -295,6 +312,10 @@ pub enum Format {
 }
 
 impl Output {
+    pub(crate) fn look(&self, screen: &Screen) -> Look {
+        Look { width: screen.width, verbose: self.verbose, quiet: self.quiet }
+    }
+
     /// What the output is told in: programs get English.
     pub fn language(&self, screen: &Screen) -> Lang {
         match self.output {
@@ -302,21 +323,6 @@ impl Output {
                 self.lang.unwrap_or_else(|| Lang::of_environment(screen.unicode()))
             }
             _ => Lang::English,
-        }
-    }
-}
-
-impl Format {
-    pub(super) fn word(self) -> &'static str {
-        match self {
-            Self::Human => "human",
-            Self::Json => "json",
-            Self::Yaml => "yaml",
-            Self::Markdown => "markdown",
-            Self::Html => "html",
-            Self::Junit => "junit",
-            Self::Prometheus => "prometheus",
-            Self::Sarif => "sarif",
         }
     }
 }

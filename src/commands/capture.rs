@@ -14,7 +14,7 @@ use jiff::Timestamp;
 use serde::Serialize;
 use tokio::runtime::Runtime;
 
-use super::opening::{connected, interruptible, scope};
+use super::opening::{connected, interruptible, runtime, scope};
 use super::progress::Progress;
 use crate::anonymize;
 use crate::capture::pack::{PackError, Place, write_private};
@@ -25,7 +25,7 @@ use crate::exit::{Exit, Failed};
 use crate::facts::kinds;
 use crate::facts::live::Options;
 use crate::report::ApiVersion;
-use crate::report::words::bytes;
+use crate::report::words::{bytes, first_few};
 use crate::screen::Screen;
 
 /// How many missing things one line names.
@@ -81,7 +81,7 @@ pub(super) fn run(cli: &Cli, flags: &Capture, screen: &Screen) -> Result<Exit, F
             "an archive is nothing for a terminal: send it to a file or a pipe"
         )));
     }
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+    let runtime = runtime()?;
     let progress = Progress::start(screen);
     let done = record(cli, flags, &runtime, &progress);
     // Requests that never end must not hold the end back.
@@ -285,9 +285,7 @@ fn by_reason(missing: &[Missing]) -> BTreeMap<&str, Vec<&str>> {
 }
 
 fn named(what: &[&str]) -> String {
-    let more = what.len().saturating_sub(NAMED);
-    let names = what.iter().take(NAMED).copied().collect::<Vec<_>>().join(", ");
-    if more == 0 { names } else { format!("{names} and {more} more") }
+    first_few(what, NAMED).english()
 }
 
 fn shortly(missing: &[Missing]) -> String {

@@ -11,9 +11,9 @@ use serde::Serialize;
 use crate::check::{Area, Check};
 use crate::cli::Format;
 use crate::exit::Failed;
-use crate::lang::page::{Block, blocks};
 use crate::lang::{Lang, phrase};
 use crate::page::{Ink, Page};
+use crate::report::title::finds;
 use crate::say;
 use crate::screen::Screen;
 
@@ -37,12 +37,6 @@ pub(super) fn of_area(area: Area, format: Format, lang: Lang, screen: &Screen) -
     super::print(screen, format, &entries, |entries| human(entries, lang, screen.width))
 }
 
-/// The first paragraph of its page.
-fn finds(check: &Check, lang: Lang) -> String {
-    let paragraph = |block| if let Block::Paragraph(text) = block { Some(text) } else { None };
-    blocks(check.docs, lang).into_iter().find_map(paragraph).unwrap_or_default()
-}
-
 pub(super) fn run(pages: Option<&Path>, format: Format, lang: Lang, screen: &Screen) -> Result<(), Failed> {
     if let Some(directory) = pages {
         let count = pages::write(directory).map_err(Failed::usage)?;
@@ -60,7 +54,7 @@ fn entry(check: &Check, lang: Lang) -> Entry {
         code: check.code,
         name: check.name,
         area: check.area.prefix(),
-        finds: finds(check, lang),
+        finds: finds(check, lang).unwrap_or_default(),
         reads: reads(check),
         can_fix: check.cures.is_some(),
     }

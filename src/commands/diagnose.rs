@@ -13,7 +13,7 @@ use futures::future::BoxFuture;
 
 use self::wait::Waiting;
 use super::baseline::Baseline;
-use super::opening::{Target, interruptible, open_all, target, to_diagnose};
+use super::opening::{Target, interruptible, open_all, target, to_diagnose, with_progress};
 use super::output;
 use super::progress::Progress;
 use super::question::Question;
@@ -21,7 +21,7 @@ use crate::cli::{Cli, Format};
 use crate::exit::{Exit, Failed};
 use crate::overview;
 use crate::report::html::html;
-use crate::report::human::{Look, render, summary};
+use crate::report::human::{render, summary};
 use crate::report::junit::junit;
 use crate::report::markdown::markdown;
 use crate::report::prometheus::prometheus;
@@ -46,15 +46,8 @@ pub(super) fn run(cli: &Cli, baseline: Option<Baseline>, screen: &Screen) -> Res
     question.is_illustrated =
         matches!(cli.output.output, Format::Human | Format::Markdown | Format::Html) && !cli.output.quiet;
     question.lang = cli.output.language(screen);
-    let progress = Progress::start(screen);
-    let asked = asking(cli, question, progress.clone(), *screen);
-    let asked = asked.inspect_err(|_| progress.clear())?;
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let document = runtime.block_on(interruptible(asked));
-    // Requests that never end must not hold the answer back.
-    runtime.shutdown_background();
-    progress.clear();
-    let document = document?;
+    let document =
+        with_progress(screen, async |progress| interruptible(asking(cli, question, progress, *screen)?).await)?;
     deliver(cli, screen, &document)?;
     Ok(document.exit())
 }
@@ -75,7 +68,7 @@ fn deliver(cli: &Cli, screen: &Screen, document: &Document) -> Result<(), Failed
 }
 
 pub(super) fn human(cli: &Cli, screen: &Screen, document: &Document) -> String {
-    let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
+    let look = cli.output.look(screen);
     let mut pages: Vec<String> = document.reports().iter().map(|it| it.aim.aimed(&render(it, look))).collect();
     if look.quiet {
         return pages.concat();

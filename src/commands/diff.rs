@@ -9,7 +9,7 @@ use futures::future::{join, join_all};
 use rookdoctor_engine::configuration::Configuration;
 use serde_json::Value;
 
-use super::opening::{Target, open, or_interrupt, recording, target};
+use super::opening::{Recording, Target, open, or_interrupt, target, with_progress};
 use super::progress::Progress;
 use super::question::{Diagnosed, Question};
 use crate::cli::{Cli, Diff};
@@ -33,12 +33,8 @@ const API_GROUP: &str = "rookdoctor.dev/";
 
 pub(super) fn run(cli: &Cli, flags: &Diff, screen: &Screen) -> Result<Exit, Failed> {
     let question = Question::of(cli)?;
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let progress = Progress::start(screen);
-    let looks = runtime.block_on(or_interrupt(both_sides(cli, flags, &question, &progress)));
-    runtime.shutdown_background();
-    progress.clear();
-    let (old, new) = looks?;
+    let (old, new) =
+        with_progress(screen, async |progress| or_interrupt(both_sides(cli, flags, &question, &progress)).await)?;
     let document = compare(old, new, cli.choice.fail_on.unwrap_or(FailOn::Warning));
     let human = |document: &Document| render(document, screen.width, cli.output.verbose);
     super::print(screen, cli.output.output, &document, human)?;
@@ -67,7 +63,7 @@ async fn side(cli: &Cli, path: Option<&Path>, question: &Question, progress: &Pr
                 let look = |report| Look { from: from.clone(), report, state: state.clone() };
                 return Ok(reports.into_iter().map(look).collect());
             }
-            None => recording(Some(path), None)?.map_or_else(|| target(cli), |it| Ok(Target::Recorded(it)))?,
+            None => Target::Recorded(Recording::at(path)),
         },
     };
     looks(target, path, question, progress).await

@@ -8,7 +8,7 @@ use serde::Serialize;
 use tokio::sync::watch;
 
 use super::diagnose::replace;
-use super::opening::{Target, open, scope, to_diagnose};
+use super::opening::{Target, complete, open, scope, to_diagnose};
 use crate::clean::{SENTENCE, clean};
 use crate::cli::{Cli, Format, Guard as Flags};
 use crate::diagnosis::Scope;
@@ -18,7 +18,7 @@ use crate::fix::apply::{News, Pace};
 use crate::guard::metrics::metrics;
 use crate::guard::watch::{Guard, Standing};
 use crate::guard::{Told, allowed};
-use crate::report::{ApiVersion, json};
+use crate::report::ApiVersion;
 use crate::screen::Screen;
 
 /// The time of one look; `--timeout` is that of the whole guard.
@@ -36,8 +36,7 @@ struct Line<'t> {
 
 pub(super) fn run(cli: &Cli, flags: &Flags, screen: &Screen) -> Result<Exit, Failed> {
     let checks = allowed(&flags.allow).map_err(Failed::usage)?;
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let ended = runtime.block_on(async {
+    complete(async {
         let options = Options { timeout: Some(LOOK), ..to_diagnose(cli) };
         let opened = open(Target::Live(Box::new(options)), LOOK).await?;
         let Some(live) = opened.live() else {
@@ -72,9 +71,7 @@ pub(super) fn run(cli: &Cli, flags: &Flags, screen: &Screen) -> Result<Exit, Fai
         [listening, pushing, ending].iter().for_each(tokio::task::JoinHandle::abort);
         ended.map_err(|why| Failed::usage(anyhow::anyhow!(why)))?;
         Ok(if is_over { Exit::Healthy } else { Exit::Interrupted })
-    });
-    runtime.shutdown_background();
-    ended
+    })
 }
 
 /// The first interruption ends it after the step that is under way; the second at once.
@@ -107,18 +104,16 @@ async fn interrupted() -> bool {
 fn tell(cli: &Cli, screen: &Screen, told: &Told) {
     let text = clean(&told.text, SENTENCE);
     let line = Line { api_version: ApiVersion::V1, kind: "Guard", told: &Told { text: text.clone(), ..told.clone() } };
-    let line = screen.aimed(&line);
     let written = match cli.output.output {
-        Format::Json => serde_json::to_string(&line).map(|line| screen.write(&(line + "\n"))).map_err(Into::into),
-        Format::Yaml => json::yaml(&line).map(|line| screen.write(&format!("---\n{line}"))),
+        format @ (Format::Json | Format::Yaml) => super::print_record(screen, format, &line),
         _ if cli.output.quiet => return,
         _ => {
             let finding = told.finding.as_ref().map(|finding| format!("{}: ", clean(finding, SENTENCE)));
             let (at, word) = (told.at.strftime("%Y-%m-%dT%H:%M:%SZ"), told.what.word());
-            Ok(screen.show(&format!("{at} {word:<8} {}{text}\n", finding.unwrap_or_default())))
+            screen.show(&format!("{at} {word:<8} {}{text}\n", finding.unwrap_or_default())).map_err(Into::into)
         }
     };
-    if let Err(error) = written.and_then(|written| written.map_err(anyhow::Error::from)) {
+    if let Err(error) = written {
         screen.complain(&format!("{error:#}"));
     }
 }

@@ -48,7 +48,11 @@ pub(super) fn run(cli: &Cli, flags: &Manifests, screen: &Screen) -> Result<Exit,
         Some(guarded) => (guard::objects(&wanted, guarded), about_guard(&wanted, guarded)),
         None => (objects(&wanted), about(&wanted)),
     };
-    let about: Vec<String> = about.into_iter().chain(chosen).collect();
+    let image = format!(
+        "The image is {}: built from .ci/Containerfile; use --image for the one in your registry.",
+        wanted.image
+    );
+    let about: Vec<String> = about.into_iter().chain([image]).chain(chosen).collect();
     if let Some(directory) = &flags.kustomize {
         write(directory, &about, &manifests, screen).map_err(Failed::usage)?;
         return Ok(Exit::Healthy);
@@ -124,10 +128,6 @@ fn about_guard(wanted: &Wanted, guarded: &Guarded) -> Vec<String> {
             asks.join(", ")
         ));
     }
-    about.push(format!(
-        "The image is {}: built from .ci/Containerfile; use --image for the one in your registry.",
-        wanted.image
-    ));
     about
 }
 
@@ -177,9 +177,5 @@ fn about(wanted: &Wanted) -> Vec<String> {
                   are missed (--app-logs adds them)."
             .into(),
     });
-    about.push(format!(
-        "The image is {}: built from .ci/Containerfile; use --image for the one in your registry.",
-        wanted.image
-    ));
     about
 }

@@ -279,12 +279,10 @@ fn target_of(tool: Tool, cli: &Cli, arguments: &Arguments) -> Result<Target, Fai
 }
 
 /// Answers a tool that needs no diagnosis.
-async fn read(tool: Tool, cli: &Cli, mut scope: Scope, arguments: &Arguments) -> Result<Value, Failed> {
+async fn read(tool: Tool, cli: &Cli, scope: Scope, arguments: &Arguments) -> Result<Value, Failed> {
     let opened = open(target_of(tool, cli, arguments)?, scope.timeout).await?;
-    if let Some(why) = opened.unconnected() {
-        return Err(Failed::unseen(anyhow::anyhow!("{why}")));
-    }
-    scope.fallback_namespace = opened.namespace.clone().unwrap_or(scope.fallback_namespace);
+    opened.require_connection()?;
+    let scope = opened.scoped(scope);
     let scrubber = &opened.redaction.as_ref().ok_or_else(|| anyhow::anyhow!("the source is not redacted"))?.scrubber;
     let reader = Reader { source: opened.source(), scrubber, live: opened.live(), bundle: opened.bundle() };
     let answer = match tool {

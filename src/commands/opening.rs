@@ -9,6 +9,7 @@ use anyhow::Context;
 use futures::FutureExt;
 use futures::future::{BoxFuture, join_all};
 use jiff::Timestamp;
+use tokio::runtime::Runtime;
 
 use super::progress::Progress;
 use crate::cli::{Cli, Command, Source as SourceFlags};
@@ -45,6 +46,11 @@ pub(super) struct Recording {
 }
 
 impl Recording {
+    pub fn at(path: &Path) -> Self {
+        let (name, path) = (path.display().to_string(), path.to_owned());
+        Self { name, open: Box::new(move |deadline| recordings::open_until(&path, deadline).map_err(Failed::unseen)) }
+    }
+
     /// The one cluster in it.
     pub fn one(self) -> Result<Recorded, Failed> {
         recordings::one(&self.name, (self.open)(None)?).map_err(Failed::unseen)
@@ -71,6 +77,16 @@ enum Reached {
 }
 
 impl Opened {
+    fn new(cluster: Reached, context: Option<String>) -> Self {
+        let kind = if matches!(cluster, Reached::Recorded(_)) { SourceKind::Bundle } else { SourceKind::Live };
+        Self { cluster, kind, context, namespace: None, notes: Vec::new(), redaction: None }
+    }
+
+    fn of_live(live: Live) -> Self {
+        let (context, namespace) = (Some(live.context().to_owned()), Some(live.default_namespace().to_owned()));
+        Self { namespace, ..Self::new(Reached::Live(Box::new(live)), context) }
+    }
+
     pub fn source(&self) -> &dyn Source {
         if self.redaction.is_some() { self } else { self.unredacted() }
     }
@@ -90,10 +106,7 @@ impl Opened {
 
     /// The same connection with nothing remembered; none if there is no connection.
     pub fn reopened(&self) -> Option<Self> {
-        let (Reached::Live(live), None) = (&self.cluster, &self.redaction) else { return None };
-        let (context, namespace) = (self.context.clone(), self.namespace.clone());
-        let cluster = Reached::Live(Box::new(live.reopened()));
-        Some(Self { cluster, kind: self.kind, context, namespace, notes: Vec::new(), redaction: None })
+        self.live().filter(|_| self.redaction.is_none()).map(|live| Self::of_live(live.reopened()))
     }
 
     /// Why there is no connection, if there is none.
@@ -102,6 +115,16 @@ impl Opened {
             Reached::Not(unconnected) => Some(&unconnected.why),
             Reached::Live(_) | Reached::Recorded(_) => None,
         }
+    }
+
+    /// An error if there is no connection.
+    pub fn require_connection(&self) -> Result<(), Failed> {
+        self.unconnected().map_or(Ok(()), |why| Err(Failed::unseen(anyhow::anyhow!("{why}"))))
+    }
+
+    /// The scope that falls back on the namespace of the context.
+    pub fn scoped(&self, scope: Scope) -> Scope {
+        Scope { fallback_namespace: self.namespace.clone().unwrap_or(scope.fallback_namespace), ..scope }
     }
 
     /// Whether looking again later may show something else.
@@ -115,16 +138,12 @@ impl Opened {
 
     /// The tool that wrote the bundle, if it is another tool.
     pub fn format(&self) -> Option<Format> {
-        match &self.cluster {
-            Reached::Recorded(bundle) => bundle.format(),
-            Reached::Live(_) | Reached::Not(_) => None,
-        }
+        self.bundle()?.format()
     }
 
     /// The parts that were read, if it was pasted.
     pub fn pieces(&self) -> Option<&Pieces> {
-        let Reached::Recorded(bundle) = &self.cluster else { return None };
-        let notes = bundle.tree().notes()?;
+        let notes = self.bundle()?.tree().notes()?;
         (notes.format == Format::Pieces).then_some(&notes.pieces)
     }
 
@@ -137,7 +156,7 @@ impl Opened {
     }
 
     async fn redacted(self, mut subject: Subject) -> Self {
-        subject.scope.fallback_namespace = self.namespace.clone().unwrap_or(subject.scope.fallback_namespace);
+        subject.scope = self.scoped(subject.scope);
         Self { redaction: Some(withheld::redaction(self.unredacted(), &subject).await), ..self }
     }
 }
@@ -191,12 +210,7 @@ pub(super) fn recording(bundle: Option<&Path>, example: Option<&str>) -> Result<
         let open = |_| recordings::of_archive(example.name, example.archive).map_err(Failed::from);
         return Ok(Some(Recording { name: name.to_owned(), open: Box::new(open) }));
     }
-    let Some(path) = bundle.map(Path::to_owned) else { return Ok(None) };
-    let name = path.display().to_string();
-    Ok(Some(Recording {
-        name,
-        open: Box::new(move |deadline| recordings::open_until(&path, deadline).map_err(Failed::unseen)),
-    }))
+    Ok(bundle.map(Recording::at))
 }
 
 fn no_example(name: &str) -> anyhow::Error {
@@ -217,8 +231,7 @@ pub(super) fn scope(flags: &SourceFlags) -> Scope {
 /// A bundle; if there are several, its name serves as the context.
 fn recorded(recorded: Recorded, is_one: bool) -> Opened {
     let (context, notes) = ((!is_one).then(|| recorded.name.clone()), recorded.notes());
-    let cluster = Reached::Recorded(Box::new(recorded.bundle));
-    Opened { cluster, kind: SourceKind::Bundle, context, namespace: None, notes, redaction: None }
+    Opened { notes, ..Opened::new(Reached::Recorded(Box::new(recorded.bundle)), context) }
 }
 
 /// Every cluster that is meant: a bundle may hold several.
@@ -246,23 +259,9 @@ pub(super) async fn open(target: Target, at_most: Duration) -> Result<Opened, Fa
         }
         Target::Live(options) => options,
     };
-    let unconnected = |why, may_pass| Opened {
-        kind: SourceKind::Live,
-        context: options.context.clone(),
-        namespace: None,
-        notes: Vec::new(),
-        redaction: None,
-        cluster: Reached::Not(Unconnected { why, may_pass }),
-    };
+    let unconnected = |why, may_pass| Opened::new(Reached::Not(Unconnected { why, may_pass }), options.context.clone());
     Ok(match tokio::time::timeout(at_most, connect_to_read(&options)).await {
-        Ok(Ok(live)) => Opened {
-            kind: SourceKind::Live,
-            context: Some(live.context().to_owned()),
-            namespace: Some(live.default_namespace().to_owned()),
-            cluster: Reached::Live(Box::new(live)),
-            notes: Vec::new(),
-            redaction: None,
-        },
+        Ok(Ok(live)) => Opened::of_live(live),
         Ok(Err(error)) => {
             let why = Why::Unreachable(format!("{}: {error}; {}", error.stage(), error.next_step()));
             unconnected(why, error.may_pass())
@@ -346,17 +345,35 @@ pub(super) async fn interruptible<T: Send + 'static>(
     }
 }
 
+pub(super) fn runtime() -> io::Result<Runtime> {
+    tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()
+}
+
+/// Runs a command's work to its end. Requests that never end do not hold the result back.
+pub(super) fn complete<T>(work: impl Future<Output = Result<T, Failed>>) -> Result<T, Failed> {
+    let runtime = runtime()?;
+    let done = runtime.block_on(work);
+    runtime.shutdown_background();
+    done
+}
+
+/// The same, and shows its progress.
+pub(super) fn with_progress<T>(
+    screen: &Screen,
+    work: impl AsyncFnOnce(Progress) -> Result<T, Failed>,
+) -> Result<T, Failed> {
+    let progress = Progress::start(screen);
+    let done = complete(work(progress.clone()));
+    progress.clear();
+    done
+}
+
 /// Runs a command's work to its end or to Ctrl-C, and shows its progress.
 pub(super) fn block_on<T: Send + 'static, W: Future<Output = Result<T, Failed>> + Send + 'static>(
     screen: &Screen,
     work: impl FnOnce(Progress) -> W,
 ) -> Result<T, Failed> {
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let progress = Progress::start(screen);
-    let done = runtime.block_on(interruptible(work(progress.clone())));
-    runtime.shutdown_background();
-    progress.clear();
-    done
+    with_progress(screen, async |progress| interruptible(work(progress)).await)
 }
 
 /// A cluster with no connection: every query gets the same answer, which the report shows.

@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 use super::diagnose::has_directory;
-use super::opening::{interruptible, open, scope, target};
+use super::opening::{complete, interruptible, open, scope, target};
 use super::output::{deliver, sarif_text};
 use super::question::suppressions;
 use crate::cli::{Cli, Format, Preflight};
@@ -14,7 +14,6 @@ use crate::preflight::files::{self, Files};
 use crate::preflight::install::ask_install;
 use crate::preflight::upgrade::ask_upgrade;
 use crate::preflight::{Answer, Document, junit, manifests, node, page, sarif};
-use crate::report::human::Look;
 use crate::report::{FailOn, json};
 use crate::screen::Screen;
 
@@ -51,10 +50,7 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
             [] => Ok(manifests::ask(&files, Some(opened.source()), &scope).await),
         }
     };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let answer = runtime.block_on(interruptible(work));
-    runtime.shutdown_background();
-    let answer = answer?;
+    let answer = complete(interruptible(work))?;
     let fail_on = cli.choice.fail_on.unwrap_or(FailOn::Warning);
     let exit = answer.exit(fail_on);
     deliver(cli, screen, &text(cli, screen, &answer, fail_on)?)?;
@@ -62,7 +58,7 @@ pub(super) fn run(cli: &Cli, flags: &Preflight, screen: &Screen) -> Result<Exit,
 }
 
 fn text(cli: &Cli, screen: &Screen, answer: &Answer, fail_on: FailOn) -> anyhow::Result<String> {
-    let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
+    let look = cli.output.look(screen);
     let document = || Document::new(answer, answer.exit(fail_on));
     match cli.output.output {
         Format::Json => json::json(&screen.aimed(&document())),

@@ -8,8 +8,7 @@ use std::time::{Duration, Instant};
 use futures::future::join_all;
 use tokio::time::Instant as Deadline;
 
-use super::opening::{Opened, interruptible, open, scope, target};
-use super::progress::Progress;
+use super::opening::{Opened, block_on, open, scope, target};
 use crate::cli::{Cli, Probe};
 use crate::diagnosis::{Scope, ask_each};
 use crate::exit::{Exit, Failed};
@@ -17,7 +16,6 @@ use crate::facts::live::Live;
 use crate::facts::{Cluster, Gap, Why};
 use crate::fix::apply::unseen;
 use crate::probe::{Answer, Document, LIMIT, Places, Seen, command, judge, links, page, places};
-use crate::report::human::Look;
 use crate::say;
 use crate::screen::Screen;
 
@@ -26,40 +24,29 @@ pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Fai
         return create::run(cli, flags, screen);
     }
     let (target, scope) = (target(cli)?, scope(&cli.source));
-    let progress = Progress::start(screen);
-    let told = progress.clone();
-    let work = async move {
+    let answer = block_on(screen, |progress| async move {
         let started = Instant::now();
         let opened = open(target, scope.timeout).await?;
         let (cluster, places) = find(&opened, scope.clone()).await?;
         let live = opened.live().ok_or_else(|| Failed::unseen(anyhow::anyhow!("a bundle has no network")))?;
-        told.say(&format!("asking from {} pods", places.askers.len()));
+        progress.say(&format!("asking from {} pods", places.askers.len()));
         let left = scope.timeout.saturating_sub(started.elapsed()).max(Duration::from_secs(1));
         Ok(prove(live, &cluster, &places, left).await)
-    };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let answer = runtime.block_on(interruptible(work));
-    runtime.shutdown_background();
-    progress.clear();
-    print(cli, screen, &answer?)
+    })?;
+    print(cli, screen, &answer)
 }
 
 fn print(cli: &Cli, screen: &Screen, answer: &Answer) -> Result<Exit, Failed> {
-    let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
+    let look = cli.output.look(screen);
     let human = |_: &Document| page(answer, cli.output.language(screen), look);
     super::print(screen, cli.output.output, &Document::new(answer), human)?;
     Ok(answer.exit())
 }
 
 /// The selected CephCluster, and where to probe from.
-async fn find(opened: &Opened, mut scope: Scope) -> Result<(Cluster, Places), Failed> {
-    if let Some(why) = opened.unconnected() {
-        return Err(Failed::unseen(anyhow::anyhow!("{why}")));
-    }
-    if let Some(namespace) = &opened.namespace {
-        scope.fallback_namespace.clone_from(namespace);
-    }
-    one(ask_each(opened.source(), &scope, places).await)
+async fn find(opened: &Opened, scope: Scope) -> Result<(Cluster, Places), Failed> {
+    opened.require_connection()?;
+    one(ask_each(opened.source(), &opened.scoped(scope), places).await)
 }
 
 /// Takes the per-CephCluster results; there must be exactly one.

@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use super::diagnose::{human, replace};
-use super::opening::{interruptible, open, target};
+use super::opening::{interruptible, open, runtime, target};
 use super::print;
 use super::progress::Progress;
 use super::question::Question;
@@ -21,7 +21,7 @@ const WRITE_AT_MOST: Duration = Duration::from_secs(45);
 pub(super) fn run(cli: &Cli, flags: &Publish, screen: &Screen) -> Result<Exit, Failed> {
     let mut question = Question::of(cli)?;
     let target = target(cli)?;
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+    let runtime = runtime()?;
     let progress = Progress::start(screen);
     let (place, told) = (flags.configmap.clone(), progress.clone());
     // The report's own status is not this run's exit status: by default the run succeeds once the report is published.

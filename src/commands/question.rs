@@ -88,11 +88,8 @@ impl Question {
 
     /// The same, but a CephCluster with a different name than requested is not an error.
     pub async fn ask_whatever_is_there(&self, opened: &Opened, started: Instant, progress: &Progress) -> Diagnosed {
-        let mut scope = self.scope.clone();
+        let mut scope = opened.scoped(self.scope.clone());
         scope.timeout = scope.timeout.saturating_sub(started.elapsed()).max(Duration::from_secs(1));
-        if let Some(namespace) = &opened.namespace {
-            scope.fallback_namespace.clone_from(namespace);
-        }
         if self.timeline {
             scope.also.push(Arc::new(timeline::wants));
         }

@@ -113,7 +113,7 @@ fn about(wanted: &Wanted) -> Vec<String> {
             } else {
                 format!(" --operator-namespace {}", places.operator)
             },
-            list_of(&blind::with_only(&granted, places, Reach::Namespaces))
+            blind::with_only(&granted, places, Reach::Namespaces).join(", ")
         ));
     } else {
         about.push(format!(
@@ -136,11 +136,7 @@ fn about(wanted: &Wanted) -> Vec<String> {
 pub(super) fn without(these: &[Role], those: &[Role], places: &Places, reach: Reach) -> String {
     let with = blind::with_only(those, places, reach);
     let lost = blind::with_only(these, places, reach).into_iter().filter(|code| !with.contains(code));
-    list_of(&lost.collect::<Vec<_>>())
-}
-
-fn list_of(codes: &[&str]) -> String {
-    codes.join(", ")
+    lost.collect::<Vec<_>>().join(", ")
 }
 
 pub(super) fn comment(paragraphs: &[String]) -> String {

@@ -8,7 +8,7 @@ use axum::Router;
 use axum::extract::Request;
 use tokio::net::TcpListener;
 
-use super::opening::{Recording, recording};
+use super::opening::{Recording, complete, recording};
 use crate::cli::{Cli, Serve};
 use crate::exit::{Exit, Failed};
 use crate::facts::bundle::Bundle;
@@ -24,9 +24,9 @@ pub(super) fn run(cli: &Cli, flags: &Serve, screen: &Screen) -> Result<Exit, Fai
     let example = cli.choice.example.as_deref();
     let recording = recording(path, example)?.context("nothing to serve")?;
     let name = context_name(example.unwrap_or(&path.map(file_name).unwrap_or_default()));
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     let serving = serve(recording, name, flags.clone(), *screen);
-    let ended = runtime.block_on(async {
+    // Neither a bundle that is still being read nor a client that listens holds it back.
+    complete(async {
         let mut interrupt = std::pin::pin!(tokio::signal::ctrl_c());
         // The first poll is what installs the handler: it must be there before anything can take long.
         let _ = futures::poll!(&mut interrupt);
@@ -34,10 +34,7 @@ pub(super) fn run(cli: &Cli, flags: &Serve, screen: &Screen) -> Result<Exit, Fai
             served = tokio::spawn(serving) => served.context("the server ended early")?,
             Ok(()) = &mut interrupt => Ok(Exit::Interrupted),
         }
-    });
-    // Neither a bundle that is still being read nor a client that listens holds it back.
-    runtime.shutdown_background();
-    ended
+    })
 }
 
 async fn serve(recording: Recording, name: String, flags: Serve, screen: Screen) -> Result<Exit, Failed> {

@@ -27,10 +27,7 @@ struct Item {
 }
 
 pub(super) fn run(flags: &Suppress, format: Format, screen: &Screen) -> Result<(), Failed> {
-    let (code, object) = match flags.finding.split_once('/') {
-        Some((code, object)) => (code, object),
-        None => (flags.finding.as_str(), "**"),
-    };
+    let (code, object) = flags.finding.split_once('/').unwrap_or((&flags.finding, "**"));
     let item = Item {
         code: code.to_owned(),
         object: object.to_owned(),

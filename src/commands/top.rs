@@ -9,7 +9,7 @@ use serde::Serialize;
 use tokio::time::{Instant, sleep_until};
 
 use super::keys;
-use super::opening::{Opened, interruptible, open, scope, target};
+use super::opening::{Opened, interruptible, open, scope, target, with_progress};
 use super::progress::Progress;
 use crate::cli::{Cli, Format, Top};
 use crate::diagnosis::{Scope, ask, ask_each};
@@ -35,17 +35,12 @@ pub(super) fn run(cli: &Cli, flags: &Top, screen: &Screen) -> Result<Exit, Faile
     cli.source.timeout = cli.source.timeout.saturating_add(Duration::from_secs(flags.budget.into()));
     // It has to restore the terminal, so it stays outside the task that Ctrl-C aborts.
     let quit = async move { if flags.watch { keys::quit().await } else { std::future::pending().await } };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let progress = Progress::start(&screen);
-    let exit = runtime.block_on(async {
+    with_progress(&screen, async |progress| {
         tokio::select! {
-            exit = interruptible(show(cli, flags, screen, progress.clone())) => exit,
+            exit = interruptible(show(cli, flags, screen, progress)) => exit,
             () = quit => Ok(Exit::Healthy),
         }
-    });
-    runtime.shutdown_background();
-    progress.clear();
-    exit
+    })
 }
 
 async fn show(
@@ -91,11 +86,8 @@ async fn show(
 
 /// The namespace of a CephCluster selects that cluster; any other, its PVCs and buckets.
 pub(super) async fn read(opened: &Opened, scope: Scope, mut request: Request) -> Result<Document, Failed> {
-    if let Some(why) = opened.unconnected() {
-        return Err(Failed::unseen(anyhow!("{why}")));
-    }
-    let fallback_namespace = opened.namespace.clone().unwrap_or(scope.fallback_namespace);
-    let (source, scope) = (opened.source(), Scope { namespace: None, fallback_namespace, ..scope });
+    opened.require_connection()?;
+    let (source, scope) = (opened.source(), Scope { namespace: None, ..opened.scoped(scope) });
     let mut clusters = Vec::from_iter(ask_each(source, &scope, |_| Ok(())).await.into_iter().filter_map(|(it, _)| it));
     if let Some(ns) = request.namespace.take_if(|ns| clusters.iter().any(|it| it.ns == *ns)) {
         clusters.retain(|it| it.ns == ns);

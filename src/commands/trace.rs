@@ -16,11 +16,10 @@ use crate::exit::{Exit, Failed};
 use crate::lang::Lang;
 use crate::lookup;
 use crate::preflight::node;
-use crate::report::human::Look;
 use crate::report::{ApiVersion, Report};
 use crate::screen::Screen;
 use crate::trace::human::{loss, volumes};
-use crate::trace::{Effect, Loss, Part, State, Trace, Volume, Wanted, trace, wants};
+use crate::trace::{Hit, Loss, Part, State, Trace, Volume, Wanted, trace, wants};
 use crate::why::human::why;
 
 #[derive(Serialize)]
@@ -68,7 +67,7 @@ struct Lost<'t> {
     down: bool,
     certain: bool,
     ends_quorum: bool,
-    volumes: Vec<Suffers<'t>>,
+    volumes: &'t [Hit],
     /// Those that would be below min_size.
     pools: &'t [String],
     /// Ceph's messages about I/O that hangs already.
@@ -79,22 +78,13 @@ struct Lost<'t> {
     blind: Vec<String>,
 }
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Suffers<'t> {
-    claim: &'t str,
-    effect: Effect,
-    pools: &'t [String],
-    pods: &'t [String],
-}
-
 pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Failed> {
     let wanted = Wanted::new(typed, cli.source.namespace.as_deref());
     let mut question = Question::of(cli)?;
     question.lang = cli.output.language(screen);
     let target = target(cli)?;
     let (reports, seen) = block_on(screen, |progress| read(target, question, wanted.clone(), progress))?;
-    let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
+    let look = cli.output.look(screen);
     if seen.is_empty() {
         // No CephCluster was seen: the report says why.
         let document = Document::new(typed, Exit::Unknown, None);
@@ -214,7 +204,7 @@ fn exit(trace: &Trace) -> Exit {
         State::NotWell(_) => Exit::Warning,
     };
     match trace {
-        Trace::Volumes(volumes) => volumes.iter().fold(Exit::Healthy, |worst, it| worst.worse(of_state(it.state()))),
+        Trace::Volumes(volumes) => Exit::worst(volumes.iter().map(|it| of_state(it.state()))),
         Trace::Loss(loss) => of_state(loss.state()),
         Trace::Bare(_) | Trace::Nothing { .. } => Exit::Unknown,
     }
@@ -233,10 +223,6 @@ impl<'t> Document<'t> {
     }
 }
 
-fn cluster(report: &Report) -> Option<String> {
-    report.cluster.as_ref().map(|cluster| format!("{}/{}", cluster.namespace, cluster.name))
-}
-
 impl<'t> Followed<'t> {
     fn new(report: &'t Report, volume: &'t Volume) -> Self {
         let way = volume.answer(report).map(|answer| answer.way).unwrap_or_default();
@@ -248,7 +234,7 @@ impl<'t> Followed<'t> {
             said: link.told(Lang::English),
         });
         Self {
-            cluster: cluster(report),
+            cluster: report.cluster_name(),
             claim: &volume.name,
             state: volume.state().word(),
             pods: &volume.pods,
@@ -260,19 +246,13 @@ impl<'t> Followed<'t> {
 
 impl<'t> Lost<'t> {
     fn new(report: &Report, loss: &'t Loss) -> Self {
-        let suffers = loss.volumes.iter().map(|hit| Suffers {
-            claim: &hit.claim,
-            effect: hit.effect,
-            pools: &hit.pools,
-            pods: &hit.pods,
-        });
         Self {
-            cluster: cluster(report),
+            cluster: report.cluster_name(),
             what: &loss.what,
             down: loss.is_down,
             certain: loss.is_certain,
             ends_quorum: loss.ends_quorum,
-            volumes: suffers.collect(),
+            volumes: &loss.volumes,
             pools: &loss.pools,
             hanging: &loss.hanging,
             objections: loss.objections.iter().map(|(_, it)| clean(&it.english(), SENTENCE)).collect(),

@@ -12,13 +12,13 @@ use tokio::time::{Instant, sleep, sleep_until};
 
 use self::show::Show;
 use super::keys;
-use super::opening::{Opened, Target, interruptible, open, target, to_diagnose};
+use super::opening::{Opened, Target, interruptible, open, target, with_progress};
 use super::progress::Progress;
 use super::question::Question;
 use crate::cli::{Cli, Watch};
 use crate::diagnosis::{Scope, ask_each};
 use crate::exit::{Exit, Failed};
-use crate::facts::live::{Followed, Options};
+use crate::facts::live::Followed;
 use crate::facts::{Cluster, Source};
 use crate::report::Document;
 use crate::screen::Screen;
@@ -47,20 +47,14 @@ pub(super) fn run(cli: &Cli, flags: &Watch, screen: &Screen) -> Result<Exit, Fai
     question.lang = cli.output.language(screen);
     let time = question.scope.timeout;
     question.scope.timeout = time.min(LOOK);
-    let target = match target(cli)? {
-        Target::Live(_) => {
-            Target::Live(Box::new(Options { timeout: Some(question.scope.timeout), ..to_diagnose(cli) }))
-        }
-        recorded => recorded,
-    };
-    let progress = Progress::start(screen);
-    let show = Show::new(cli, question.lang, *screen);
-    let watching = Watching { question, time, follows: flags.follow, progress: progress.clone(), show };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let exit = runtime.block_on(watching.run(target));
-    runtime.shutdown_background();
-    progress.clear();
-    exit
+    let mut target = target(cli)?;
+    if let Target::Live(options) = &mut target {
+        options.timeout = Some(question.scope.timeout);
+    }
+    with_progress(screen, async |progress| {
+        let show = Show::new(cli, question.lang, *screen);
+        Watching { question, time, follows: flags.follow, progress, show }.run(target).await
+    })
 }
 
 struct Watching {

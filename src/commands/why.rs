@@ -20,7 +20,6 @@ use crate::exit::{Exit, Failed};
 use crate::lang::Lang;
 use crate::lookup;
 use crate::report::degraded::Degraded;
-use crate::report::human::Look;
 use crate::report::{ApiVersion, CheckStatus, Report};
 use crate::screen::Screen;
 use crate::shell::Aim;
@@ -86,7 +85,7 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
     let object = typed.to_owned();
     let looks =
         block_on(screen, |progress| async move { look(target, question, &object, ns.as_deref(), &progress).await })?;
-    let exit = looks.iter().fold(Exit::Healthy, |worst, (subject, report)| worst.worse(exit(report, subject)));
+    let exit = Exit::worst(looks.iter().map(|(subject, report)| exit(report, subject)));
     let document = Document {
         api_version: ApiVersion::V1,
         kind: "Why",
@@ -94,7 +93,7 @@ pub(super) fn run(cli: &Cli, typed: &str, screen: &Screen) -> Result<Exit, Faile
         exit_code: exit.code(),
         items: looks.iter().map(|(subject, report)| item(report, subject)).collect(),
     };
-    let look = Look { width: screen.width, verbose: cli.output.verbose, quiet: cli.output.quiet };
+    let look = cli.output.look(screen);
     let page =
         |_: &Document| looks.iter().map(|(subject, report)| why(report, subject, look)).collect::<Vec<_>>().join("\n");
     super::print(screen, cli.output.output, &document, page)?;
@@ -185,7 +184,7 @@ fn item(report: &Report, subject: &Subject) -> Item {
     let answer = Answer::new(report, subject);
     let ids = |findings: &[&crate::report::Finding]| findings.iter().map(|finding| finding.id.clone()).collect();
     Item {
-        cluster: report.cluster.as_ref().map(|cluster| format!("{}/{}", cluster.namespace, cluster.name)),
+        cluster: report.cluster_name(),
         findings: ids(&answer.about),
         because: ids(&answer.way),
         blind: blind(report),

@@ -2,13 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use jiff::Timestamp;
-use jiff::tz::TimeZone;
-
 use super::{Change, Difference, Document, Stayed, Told};
-use crate::check::Severity;
 use crate::page::{Ink, Page};
 use crate::report::CheckStatus;
+use crate::report::human::format::severity;
+use crate::report::words::{first_few, minute};
 
 /// Things named per change, and changes per area; `-v` shows all.
 const NAMES: usize = 4;
@@ -84,20 +82,10 @@ fn verdict(it: &Difference) -> String {
     }
 }
 
-fn minute(at: Timestamp) -> String {
-    at.to_zoned(TimeZone::UTC).strftime("%Y-%m-%d %H:%MZ").to_string()
-}
-
 fn finding(page: &mut Page, told: &Told, note: &str) {
-    let (ink, mark) = match told.severity {
-        Severity::Critical => (Ink::Critical, "✖"),
-        Severity::Warning => (Ink::Warning, "▲"),
-        Severity::Info => (Ink::Info, "i"),
-    };
     let root = if told.is_root { "root cause: " } else { "" };
-    let first = [(ink, mark), (Ink::Plain, " "), (ink, told.code.as_str()), (Ink::Plain, " ")];
-    let suppressed = if told.suppressed { " (suppressed)".to_owned() } else { String::new() };
-    page.hang(&first, Ink::Plain, &format!("{root}{}{suppressed}", told.summary));
+    let suppressed = if told.suppressed { " (suppressed)" } else { "" };
+    page.coded(severity(told.severity), &told.code, Ink::Plain, &format!("{root}{}{suppressed}", told.summary));
     if !note.is_empty() {
         page.hang(&[(Ink::Unknown, "  ? ")], Ink::Plain, note);
     }
@@ -137,17 +125,13 @@ fn sight(page: &mut Page, it: &Difference) {
     }
     page.heading("SIGHT");
     for sight in &it.sight {
-        let (ink, text) = match sight.now {
-            CheckStatus::Unknown => (Ink::Unknown, format!("cannot look any more: {}", or_unknown(&sight.reason))),
-            _ => (Ink::Good, "lacked data before".to_owned()),
+        let reason = sight.reason.as_deref().unwrap_or("no reason is given");
+        let (mark, text) = match sight.now {
+            CheckStatus::Unknown => ((Ink::Unknown, "? "), format!("cannot look any more: {reason}")),
+            _ => ((Ink::Good, "✔ "), "lacked data before".to_owned()),
         };
-        let mark = if sight.now == CheckStatus::Unknown { "? " } else { "✔ " };
-        page.hang(&[(ink, mark), (Ink::Bold, &sight.code), (Ink::Plain, " ")], Ink::Plain, &text);
+        page.hang(&[mark, (Ink::Bold, &sight.code), (Ink::Plain, " ")], Ink::Plain, &text);
     }
-}
-
-fn or_unknown(reason: &Option<String>) -> &str {
-    reason.as_deref().unwrap_or("no reason is given")
 }
 
 /// Identical changes are shown once, with all names.
@@ -169,7 +153,8 @@ fn changes(page: &mut Page, changes: &[Change], verbose: bool) {
         }
         let most = if verbose { order.len() } else { CHANGES };
         for said in order.iter().take(most) {
-            let names = alike.get(said).map(|names| listed(names, verbose)).unwrap_or_default();
+            let names = &alike[said];
+            let names = first_few(names, if verbose { names.len() } else { NAMES }).english();
             if names.chars().count() <= SHORT {
                 page.hang(&[(Ink::Plain, "  "), (Ink::Bold, &names), (Ink::Plain, "  ")], Ink::Plain, said);
             } else {
@@ -181,13 +166,6 @@ fn changes(page: &mut Page, changes: &[Change], verbose: bool) {
             page.line("  ", Ink::Dim, &format!("and {} more (see -v)", order.len() - most));
         }
     }
-}
-
-fn listed(names: &[&str], verbose: bool) -> String {
-    let most = if verbose { names.len() } else { NAMES };
-    let more = names.len().saturating_sub(most);
-    let shown = names.iter().take(most).copied().collect::<Vec<_>>().join(", ");
-    if more == 0 { shown } else { format!("{shown} and {more} more") }
 }
 
 fn said(change: &Change) -> String {

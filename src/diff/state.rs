@@ -1,11 +1,10 @@
 //! Data that a report lacks: nodes, daemons, and Ceph's own status.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 
 use rookdoctor_engine::configuration::Configuration;
 
-use crate::clean::{self, clean};
+use crate::clean::sentence;
 use crate::facts::tables::{DeploymentRow, PodRow};
 use crate::facts::{Facts, Gap, Select, Unknown, both};
 use crate::objects::ceph::{Status, Versions, version_number};
@@ -15,11 +14,7 @@ use crate::objects::kube::{Condition, Node};
 pub type Things = BTreeMap<String, BTreeMap<&'static str, String>>;
 
 /// The observed data, or why it is missing.
-#[derive(Clone, Debug)]
-pub enum Known {
-    Seen(Things),
-    Not(String),
-}
+pub type Known = Result<Things, String>;
 
 /// The state of one cluster.
 #[derive(Clone, Debug)]
@@ -68,16 +63,12 @@ fn told(unknown: &Unknown) -> String {
     format!("{}: {}", unknown.fact, unknown.why)
 }
 
-fn known(things: Result<Things, String>) -> Known {
-    match things {
-        Ok(things) => Known::Seen(things.into_iter().map(cleaned).collect()),
-        Err(why) => Known::Not(clean(&why, clean::SENTENCE)),
-    }
+fn known(things: Known) -> Known {
+    things.map(|things| things.into_iter().map(cleaned).collect()).map_err(sentence)
 }
 
 /// Text of the cluster ends up on a screen.
 fn cleaned((name, attributes): (String, BTreeMap<&'static str, String>)) -> (String, BTreeMap<&'static str, String>) {
-    let sentence = |text: String| clean(&text, clean::SENTENCE);
     (sentence(name), attributes.into_iter().map(|(key, value)| (key, sentence(value))).collect())
 }
 
@@ -127,19 +118,15 @@ fn health(status: &Status) -> Things {
 /// Which versions of Ceph run, by daemon: `osd: 19.2.1 ×3`.
 fn running(versions: &Versions) -> Things {
     let of = |counts: &BTreeMap<String, u32>| {
-        let mut text = String::new();
-        for (version, count) in counts {
-            let comma = if text.is_empty() { "" } else { ", " };
-            let _ = write!(text, "{comma}{} ×{count}", version_number(version));
-        }
-        text
+        let counts = counts.iter().map(|(version, count)| format!("{} ×{count}", version_number(version)));
+        counts.collect::<Vec<_>>().join(", ")
     };
     let kinds = versions.0.iter().filter(|(kind, counts)| *kind != "overall" && !counts.is_empty());
     kinds.map(|(kind, counts)| (format!("running {kind}"), BTreeMap::from([("version", of(counts))]))).collect()
 }
 
 /// The pods of the cluster and the operator under the names of what owns them, with the images of their Deployments.
-fn daemons(facts: &Facts<'_>) -> Result<Result<Things, String>, Gap> {
+fn daemons(facts: &Facts<'_>) -> Result<Known, Gap> {
     let cluster = facts.cluster()?;
     let mut namespaces = vec![&cluster.ns, &cluster.operator_ns];
     namespaces.dedup();

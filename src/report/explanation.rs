@@ -74,6 +74,10 @@ impl RecentChange {
     pub(super) fn of(it: &check::RecentChange, lang: Lang) -> Self {
         Self { at: it.at, what: sentence(it.what.told(lang)) }
     }
+
+    pub(super) fn text(&self) -> Text {
+        say!("Just before: {} ({})", self.what, self.at.strftime("%TZ"))
+    }
 }
 
 impl Finding {
@@ -89,8 +93,7 @@ impl Finding {
     pub(crate) fn leads(&self, each: usize) -> Vec<Text> {
         let possible = self.alternatives.iter().take(each).map(|it| say!("Possible: {}", it.cause));
         let ruled_out = self.ruled_out.iter().take(each).map(|it| say!("Ruled out: {} ({})", it.cause, it.because));
-        let changed = self.recent_changes.iter().take(each);
-        let changed = changed.map(|it| say!("Just before: {} ({})", it.what, it.at.strftime("%TZ")));
+        let changed = self.recent_changes.iter().take(each).map(RecentChange::text);
         possible.chain(ruled_out).chain(changed).collect()
     }
 

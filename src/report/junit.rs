@@ -7,7 +7,6 @@ use quick_junit::{NonSuccessKind, Report as Suites, TestCase, TestCaseStatus, Te
 
 use super::{Check, CheckStatus, Document, FailOn, Finding, Report};
 use crate::check::{Area, FixKind, Severity};
-use crate::lookup;
 
 /// The whole document.
 pub fn junit(document: &Document) -> anyhow::Result<String> {
@@ -19,14 +18,13 @@ pub fn junit(document: &Document) -> anyhow::Result<String> {
 }
 
 fn suite(report: &Report, area: Area) -> TestSuite {
-    let of_area = |check: &&Check| check.code.trim_end_matches(|c: char| c.is_ascii_digit()) == area.prefix();
-    let cluster = report.cluster.as_ref().map(|it| format!("{}/{} ", it.namespace, it.name)).unwrap_or_default();
+    let cluster = report.cluster_name().map(|it| format!("{it} ")).unwrap_or_default();
     let context = report.context.as_ref().map(|context| format!("{context} · ")).unwrap_or_default();
     let mut suite = TestSuite::new(format!("{context}{cluster}{}: {}", area.prefix(), area.title()));
     if let Some(sampled) = report.sampled().filter(|_| area == Area::Csi) {
         suite.set_system_out(sampled.english());
     }
-    suite.add_test_cases(report.checks.iter().filter(of_area).map(|check| case(report, check)));
+    suite.add_test_cases(report.checks_of(area).into_iter().map(|check| case(report, check)));
     suite
 }
 
@@ -39,38 +37,23 @@ fn case(report: &Report, check: &Check) -> TestCase {
     let status = match check.status {
         _ if !failing.is_empty() => {
             let summaries: Vec<&str> = failing.iter().map(|finding| finding.summary.as_str()).collect();
-            let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
-            status.set_message(summaries.join("; ")).set_type(kind(report, &failing));
+            let mut status = non_success(NonSuccessKind::Failure, kind(report, &failing), summaries.join("; "));
             status.set_description(failing.iter().map(|finding| told(report, finding)).collect::<Vec<_>>().join("\n"));
             status
         }
         _ if degraded.is_some() && report.fail_on.counts(Severity::Warning) => {
-            let mut status = TestCaseStatus::non_success(NonSuccessKind::Failure);
-            status.set_message(degraded.unwrap_or_default()).set_type("degraded");
-            status
+            non_success(NonSuccessKind::Failure, "degraded", degraded.unwrap_or_default())
         }
         // Not to have seen is no less so because someone knows of it.
-        CheckStatus::Found if lacks_data(check, &suppressed) && report.fail_on != FailOn::Never => {
-            let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
-            status.set_message(decisions(&suppressed)).set_type("unknown");
-            status
+        CheckStatus::Found if lacks_data(&suppressed) && report.fail_on != FailOn::Never => {
+            non_success(NonSuccessKind::Error, "unknown", decisions(&suppressed))
         }
-        CheckStatus::Found if suppressed.len() == found.len() => {
-            let mut status = TestCaseStatus::skipped();
-            status.set_message(decisions(&suppressed));
-            status
-        }
+        CheckStatus::Found if suppressed.len() == found.len() => skipped(&decisions(&suppressed)),
         // `--fail-on never` means the build must not fail.
         CheckStatus::Unknown if report.fail_on != FailOn::Never => {
-            let mut status = TestCaseStatus::non_success(NonSuccessKind::Error);
-            status.set_message(format!("unknown: {reason}")).set_type("unknown");
-            status
+            non_success(NonSuccessKind::Error, "unknown", format!("unknown: {reason}"))
         }
-        CheckStatus::Unknown | CheckStatus::NotApplicable => {
-            let mut status = TestCaseStatus::skipped();
-            status.set_message(reason);
-            status
-        }
+        CheckStatus::Unknown | CheckStatus::NotApplicable => skipped(reason),
         CheckStatus::Passed | CheckStatus::Found => TestCaseStatus::success(),
     };
     let mut case = TestCase::new(format!("{} {}", check.code, check.name), status);
@@ -79,6 +62,18 @@ fn case(report: &Report, check: &Check) -> TestCase {
         case.set_system_out(found.iter().map(|finding| told(report, finding)).collect::<Vec<_>>().join("\n"));
     }
     case
+}
+
+fn non_success(kind: NonSuccessKind, name: &str, message: String) -> TestCaseStatus {
+    let mut status = TestCaseStatus::non_success(kind);
+    status.set_message(message).set_type(name);
+    status
+}
+
+fn skipped(message: &str) -> TestCaseStatus {
+    let mut status = TestCaseStatus::skipped();
+    status.set_message(message);
+    status
 }
 
 /// Why each of these is suppressed.
@@ -91,9 +86,8 @@ fn decisions(suppressed: &[&Finding]) -> String {
 }
 
 /// Whether the check reports missing data in a suppressed finding.
-fn lacks_data(check: &Check, suppressed: &[&Finding]) -> bool {
-    let about_sight = lookup::check(&check.code).is_ok_and(|check| check.about_sight);
-    about_sight && suppressed.iter().any(|finding| finding.severity > Severity::Info)
+fn lacks_data(suppressed: &[&Finding]) -> bool {
+    suppressed.iter().any(|finding| finding.is_about_missing_data() && finding.severity > Severity::Info)
 }
 
 fn fails(report: &Report, finding: &Finding) -> bool {

@@ -24,8 +24,7 @@ pub(super) fn explained(report: &Report) -> Vec<&Finding> {
         );
         away.is_some_and(|any| NODE.contains(&&*root.code) || (any && is_of_one_node))
     };
-    let roots = report.root_causes.iter().filter_map(|id| report.finding(id));
-    roots.filter(|root| is_flag(report, root) || of_node(root)).collect()
+    report.roots().filter(|root| is_flag(report, root) || of_node(root)).collect()
 }
 
 /// Flags that hold OSDs. Those that stop all clients are no maintenance.

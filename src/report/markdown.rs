@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use super::timeline::{Line, chosen, folded, label};
-use super::{CheckStatus, Document, Evidence, Finding, Report, Suppressions, Unread, Unused, headline};
+use super::{CheckStatus, Document, Evidence, Finding, Report, Suppressions, Unread, Unused, headline, words};
 use crate::check::{Area, FixKind, Severity};
 use crate::lang::{Lang, Text, phrase};
 use crate::report::consequences::{self, Consequence};
@@ -31,7 +31,7 @@ macro_rules! line {
 fn page(report: &Report) -> String {
     let mut text = String::new();
     verdict(&mut text, report);
-    for (at, root) in report.root_causes.iter().filter_map(|id| report.finding(id)).enumerate() {
+    for (at, root) in report.roots().enumerate() {
         line!(text, "\n## {}\n", say!("Root cause {}: {} {}", at + 1, root.code, root.name).told(report.lang));
         root_cause(&mut text, report, root);
     }
@@ -46,10 +46,7 @@ fn page(report: &Report) -> String {
 fn verdict(text: &mut String, report: &Report) {
     let lang = report.lang;
     let cluster = report.cluster.as_ref();
-    let name = cluster.map_or_else(
-        || say!("no CephCluster was seen").told(lang),
-        |it| plain(&format!("{}/{}", it.namespace, it.name)),
-    );
+    let name = report.cluster_name().map_or_else(|| say!("no CephCluster was seen").told(lang), |it| plain(&it));
     let context = report.context.as_ref().map(|context| plain(&format!("{context} · "))).unwrap_or_default();
     let vitals: String = headline::vitals(report).iter().map(|sign| format!(" · {}", plain(sign))).collect();
     line!(text, "# {}\n", plain(&headline::short(report)));
@@ -63,7 +60,7 @@ fn verdict(text: &mut String, report: &Report) {
         Some(format!("kubectl-rookdoctor {}", report.tool.version)),
     ];
     line!(text, "{}", parts.into_iter().flatten().collect::<Vec<_>>().join(" · "));
-    let scope = [super::words::waiting(report), report.coverage_line()].into_iter().flatten().map(|it| it.told(lang));
+    let scope = [words::waiting(report), report.coverage_line()].into_iter().flatten().map(|it| it.told(lang));
     for note in headline::degraded(report).iter().chain(&Vec::from_iter(scope)).chain(&report.notes) {
         line!(text, "\n> {}", plain(note));
     }
@@ -171,17 +168,12 @@ fn summary(reports: &[Report]) -> String {
     line!(text, "## {}\n", say!("All contexts").told(lang));
     header(&mut text, head, lang);
     for report in reports {
-        let name = report.cluster.as_ref().map(|it| plain(&format!("{}/{}", it.namespace, it.name)));
-        let root = report.root_causes.first().and_then(|id| report.finding(id));
+        let name = plain(&report.cluster_name().unwrap_or_default());
+        let root = headline::first_root(report);
         let root = root.map(|root| format!("{} {}", root.code, plain(&root.summary))).unwrap_or_default();
-        let unknown = report.checks.iter().filter(|check| check.status == CheckStatus::Unknown).count();
+        let unknown = words::count(report, CheckStatus::Unknown);
         let context = plain(report.context.as_deref().unwrap_or_default());
-        line!(
-            text,
-            "| {context} | {} | {} | {root} | {unknown} |",
-            name.unwrap_or_default(),
-            report.verdict.text().told(lang)
-        );
+        line!(text, "| {context} | {name} | {} | {root} | {unknown} |", report.verdict.text().told(lang));
     }
     text
 }
@@ -193,8 +185,8 @@ fn is_left(told: &BTreeSet<&str>, finding: &Finding) -> bool {
 
 /// Ids of the root causes and of what follows from them.
 fn told_with_roots(report: &Report) -> BTreeSet<&str> {
-    let roots = report.root_causes.iter().filter_map(|id| report.finding(id));
-    roots.flat_map(|root| report.below(root).into_iter().chain([root])).map(|finding| finding.id.as_str()).collect()
+    let told = report.roots().flat_map(|root| report.below(root).into_iter().chain([root]));
+    told.map(|finding| finding.id.as_str()).collect()
 }
 
 /// Findings that someone accepted, and their consequences that still count.
@@ -249,8 +241,7 @@ fn areas(text: &mut String, report: &Report) {
     line!(text, "\n## {}\n", say!("The tree, from the ground up").told(lang));
     header(text, [say!("area"), say!("found"), say!("unknown"), say!("passed"), say!("n/a")], lang);
     for area in Area::ALL {
-        let of_area = |code: &str| code.trim_end_matches(|c: char| c.is_ascii_digit()) == area.prefix();
-        let count = |status| report.checks.iter().filter(|it| of_area(&it.code) && it.status == status).count();
+        let count = |status| report.checks_of(*area).iter().filter(|it| it.status == status).count();
         line!(
             text,
             "| {} {} | {} | {} | {} | {} |",

@@ -1,5 +1,8 @@
 //! Ways to resolve an unknown: the missing permission, what to capture, which flag to raise.
 
+use std::collections::BTreeMap;
+
+use super::Unseen;
 use crate::facts::{Fact, NO_WEBSOCKETS, Unknown, Why};
 use crate::lang::Text;
 use crate::say;
@@ -49,6 +52,20 @@ fn permission(fact: &Fact) -> Text {
     }
 }
 
+/// Those with the same reason and the same need together, in the order of the report.
+pub(super) fn groups(unknowns: &[Unseen]) -> Vec<Vec<&Unseen>> {
+    let mut places: BTreeMap<(&str, &str), usize> = BTreeMap::new();
+    let mut groups: Vec<Vec<&Unseen>> = Vec::new();
+    for unseen in unknowns {
+        let at = *places.entry((&unseen.need, &unseen.message)).or_insert(groups.len());
+        if at == groups.len() {
+            groups.push(Vec::new());
+        }
+        groups[at].push(unseen);
+    }
+    groups
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -82,5 +99,20 @@ mod tests {
         ] {
             assert_eq!(need(&Unknown { fact, why: Why::Forbidden("no".into()) }).english(), rule);
         }
+    }
+
+    #[test]
+    fn what_the_same_thing_opens_stands_together() {
+        let unseen = |fact: &str, need: &str| Unseen {
+            fact: fact.into(),
+            why: "forbidden".into(),
+            message: "m".into(),
+            blinds: Vec::new(),
+            need: need.into(),
+        };
+        let unknowns = [unseen("a", "x"), unseen("b", "y"), unseen("c", "x")];
+        let facts: Vec<Vec<&str>> =
+            groups(&unknowns).iter().map(|group| group.iter().map(|it| it.fact.as_str()).collect()).collect();
+        assert_eq!(facts, [vec!["a", "c"], vec!["b"]]);
     }
 }

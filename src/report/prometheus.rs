@@ -6,9 +6,9 @@ use prometheus::{Encoder, GaugeVec, Opts, Registry, TextEncoder};
 
 use super::coverage::Covered;
 use super::maintenance::explained;
+use super::words::count;
 use super::{CheckStatus, Document, Finding, Report};
 use crate::check::Severity;
-use crate::lookup;
 use crate::vitals::Vitals;
 
 /// Labels that identify the cluster in every metric.
@@ -120,7 +120,7 @@ impl Metrics {
             gauge.with_label_values(&[context, &[ns, name], labels].concat()).set(value);
         };
         set(&self.exit, &[], report.exit_code.into());
-        for root in report.root_causes.iter().filter_map(|id| report.finding(id)) {
+        for root in report.roots() {
             let reason = root.reason.as_ref().map_or("", |reason| reason.id.as_str());
             set(&self.confidence, &[&root.code, &root.id, root.confidence.word(), reason], 1.0);
         }
@@ -138,8 +138,7 @@ impl Metrics {
             (CheckStatus::Unknown, "unknown"),
             (CheckStatus::NotApplicable, "not-applicable"),
         ] {
-            let count = report.checks.iter().filter(|check| check.status == status).count();
-            set(&self.checks, &[word], count as f64);
+            set(&self.checks, &[word], count(report, status) as f64);
         }
         for why in report.unknowns.iter().map(|unseen| &unseen.why).collect::<BTreeSet<_>>() {
             set(&self.unseen, &[why], report.unknowns.iter().filter(|unseen| unseen.why == *why).count() as f64);
@@ -155,7 +154,7 @@ impl Metrics {
         let one = |gauge: &GaugeVec, root: &Finding| {
             set(gauge, &[&root.code, &root.name, root.severity.word(), &root.id], 1.0);
         };
-        report.root_causes.iter().filter_map(|id| report.finding(id)).for_each(|root| one(&self.roots, root));
+        report.roots().for_each(|root| one(&self.roots, root));
         explained(report).into_iter().for_each(|root| one(&self.maintained, root));
         of_milder_causes(report).into_iter().for_each(|effect| one(&self.consequences, effect));
     }
@@ -164,10 +163,9 @@ impl Metrics {
 /// Critical findings with no critical root cause: the first in each chain. Missing data does not count as damage.
 fn of_milder_causes(report: &Report) -> Vec<&Finding> {
     let is_critical = |finding: &Finding| {
-        let about_sight = lookup::check(&finding.code).is_ok_and(|check| check.about_sight);
-        finding.severity == Severity::Critical && finding.suppressed.is_none() && !about_sight
+        finding.severity == Severity::Critical && finding.suppressed.is_none() && !finding.is_about_missing_data()
     };
-    let roots = report.root_causes.iter().filter_map(|id| report.finding(id)).filter(|root| is_critical(root));
+    let roots = report.roots().filter(|root| is_critical(root));
     let told: BTreeSet<&str> =
         roots.flat_map(|root| report.below(root).into_iter().chain([root])).map(|it| it.id.as_str()).collect();
     let follows =

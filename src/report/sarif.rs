@@ -56,7 +56,7 @@ fn run(report: &Report) -> Value {
         })
         .chain(report.sampled().map(|it| json!({"level": "note", "message": {"text": it.english()}})))
         .collect();
-    let cluster = report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name)).unwrap_or_default();
+    let cluster = report.cluster_name().unwrap_or_default();
     let context = report.context.as_ref().map(|context| format!("{}/", escaped(context))).unwrap_or_default();
     json!({
         "tool": {"driver": {

@@ -161,7 +161,7 @@ fn has_cost_quorum(report: &Report, root: &Finding) -> bool {
 }
 
 /// The first paragraph of its page.
-fn finds(check: &Check, lang: Lang) -> Option<String> {
+pub(crate) fn finds(check: &Check, lang: Lang) -> Option<String> {
     blocks(check.docs, lang).into_iter().find_map(|it| if let Block::Paragraph(text) = it { Some(text) } else { None })
 }
 

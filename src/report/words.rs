@@ -62,7 +62,7 @@ pub(super) fn full_name(cluster: &Cluster) -> String {
 
 /// `2 root causes (OVN007, NET012), 9 consequences`
 pub(super) fn causes(report: &Report) -> Option<Text> {
-    let roots: Vec<&Finding> = report.root_causes.iter().filter_map(|id| report.finding(id)).collect();
+    let roots: Vec<&Finding> = report.roots().collect();
     if roots.is_empty() {
         return left(report);
     }
@@ -119,5 +119,14 @@ pub(super) fn left(report: &Report) -> Option<Text> {
         0 => None,
         1 => Some(say!("1 finding follows from what is suppressed")),
         count => Some(say!("{} findings follow from what is suppressed", count)),
+    }
+}
+
+/// `a, b and 3 more`
+pub(crate) fn first_few(names: &[impl AsRef<str>], most: usize) -> Text {
+    let shown = names.iter().take(most).map(AsRef::as_ref).collect::<Vec<&str>>().join(", ");
+    match names.len().saturating_sub(most) {
+        0 => say!("{}", shown),
+        more => say!("{} and {} more", shown, more),
     }
 }

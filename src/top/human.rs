@@ -77,10 +77,7 @@ fn table<const N: usize>(
             column.set_cell_alignment(if at + 1 == N { CellAlignment::Left } else { CellAlignment::Right });
         }
     }
-    table
-        .lines()
-        .enumerate()
-        .for_each(|(at, line)| page.line("", if at == 0 { Ink::Dim } else { Ink::Plain }, line.trim_end()));
+    page.table(&table, std::iter::repeat(Ink::Plain));
     if shown < count {
         page.line("", Ink::Dim, &say!("and {} more (-v)", count - shown).told(style.lang));
     }

@@ -67,7 +67,6 @@ pub fn volumes(report: &Report, volumes: &[Volume], look: Look) -> String {
 }
 
 fn head(page: &mut Page, report: &Report, volume: &Volume, root: Option<&Finding>) {
-    let (ink, mark) = mark(volume.state());
     let text = match (volume.broken(), root) {
         (None, _) => say!("healthy from the pod to the disks").told(report.lang),
         (Some(link), Some(root)) if link.state > State::Unknown => {
@@ -77,7 +76,7 @@ fn head(page: &mut Page, report: &Report, volume: &Volume, root: Option<&Finding
         }
         (Some(link), _) => told(link, &volume.name, report.lang),
     };
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &format!("{}: {text}", volume.name));
+    page.marked(mark(volume.state()), Ink::Bold, &format!("{}: {text}", volume.name));
 }
 
 /// `provisioner csi-rbdplugin-provisioner-…: Pending`, omitting a name that was just shown.
@@ -173,9 +172,8 @@ fn unexplained(page: &mut Page, report: &Report, link: &Link) {
 /// The impact of losing it.
 pub fn loss(report: &Report, loss: &Loss, look: Look) -> String {
     let mut page = Page::new(look.width);
-    let (ink, mark) = mark(loss.state());
     let verdict = format!("{}: {}", loss.what, verdict(loss).told(report.lang));
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &verdict);
+    page.marked(mark(loss.state()), Ink::Bold, &verdict);
     if look.quiet {
         return page.finish();
     }
@@ -188,8 +186,7 @@ pub fn loss(report: &Report, loss: &Loss, look: Look) -> String {
     let hanging = (!loss.hanging.is_empty()).then(|| hanging_io(loss));
     let broken = stopping.into_iter().chain(hanging).map(|it| (Severity::Critical, it));
     for (how, text) in broken.chain(loss.objections.iter().take(HITS).cloned()) {
-        let (ink, mark) = severity(how);
-        page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Plain, &clean(&text.told(report.lang), SENTENCE));
+        page.marked(severity(how), Ink::Plain, &clean(&text.told(report.lang), SENTENCE));
     }
     for effect in [Effect::LastCopy, Effect::Stops, Effect::Redundancy] {
         let hits: Vec<&Hit> = loss.volumes.iter().filter(|hit| hit.effect == effect).collect();

@@ -46,13 +46,13 @@ pub struct Loss {
 }
 
 /// A volume that suffers.
-#[derive(Debug)]
+#[derive(Debug, Serialize)]
 pub struct Hit {
     /// `namespace/name` of the PVC; of a volume without one the PersistentVolume.
     pub claim: String,
+    pub effect: Effect,
     pub pools: Vec<String>,
     pub pods: Vec<String>,
-    pub effect: Effect,
 }
 
 /// The effect of the loss, ordered by severity.

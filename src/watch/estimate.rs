@@ -3,6 +3,8 @@
 use std::collections::VecDeque;
 
 use jiff::{SignedDuration, Timestamp};
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use crate::lang::Text;
 use crate::say;
@@ -21,10 +23,13 @@ const PARTS: usize = 3;
 pub struct Samples(VecDeque<(Timestamp, u64)>);
 
 /// The time that is left, in seconds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Remaining {
+    #[serde(rename = "fromSeconds")]
     pub from: u64,
-    /// None where it sometimes stood still.
+    /// Null where there is no telling.
+    // That is where it sometimes stood still.
+    #[serde(rename = "toSeconds")]
     pub to: Option<u64>,
 }
 

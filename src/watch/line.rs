@@ -5,6 +5,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::course::Leg;
+use super::estimate::Remaining;
 use super::{Journey, State};
 use crate::check::Severity;
 use crate::clean::{SENTENCE, clean};
@@ -58,15 +59,6 @@ pub struct Name {
     pub name: String,
 }
 
-/// The time that is left, in seconds.
-#[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct Remaining {
-    pub from_seconds: u64,
-    /// Null where there is no telling.
-    pub to_seconds: Option<u64>,
-}
-
 /// Why a stage does not get further.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Cause {
@@ -113,7 +105,7 @@ impl Progress {
             count: stage.count.map(|share| share.count),
             of: stage.count.map(|share| share.of),
             left: stage.left,
-            remaining: leg.remaining.map(|it| Remaining { from_seconds: it.from, to_seconds: it.to }),
+            remaining: leg.remaining,
             waits_for: stage.waits_for.iter().map(|name| clean(name, SENTENCE)).collect(),
             message: clean(&leg.words().english(), SENTENCE),
             seconds: leg.time(now).map(|time| time.as_secs()),

@@ -7,6 +7,7 @@ use crate::facts::{Facts, Gap, kinds};
 use crate::lang::{Lang, listed};
 use crate::page::Node;
 use crate::report::concerns::Concerns;
+use crate::report::words::first_few;
 use crate::say;
 use crate::subject::Subject;
 
@@ -44,7 +45,7 @@ pub(crate) fn failing_branch(
     let text = match healthy.len() {
         0 => return Ok(if nodes.len() > 1 { nodes } else { Vec::new() }),
         1..=NAMED => say!("{}", listed(healthy)),
-        count => say!("{} and {} more", healthy[..NAMED].join(", "), count - NAMED),
+        _ => first_few(&healthy, NAMED),
     };
     nodes.push(Node::new(nodes.len(), Phase::Current.mark(), sentence(text.told(lang))));
     Ok(nodes)

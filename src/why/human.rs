@@ -27,9 +27,9 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         nothing(&mut page, report, subject, look);
         return page.finish();
     };
-    let (ink, mark) = severity(answer.about.first().map_or(root.severity, |first| first.severity));
+    let mark = severity(answer.about.first().map_or(root.severity, |first| first.severity));
     let Title { headline, notes, .. } = Title::of(report, root);
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &format!("{}: {headline}", subject.title));
+    page.marked(mark, Ink::Bold, &format!("{}: {headline}", subject.title));
     notes.iter().for_each(|note| page.hang(&[(Ink::Plain, "  ")], Ink::Plain, note));
     // A finding about something that it needs may not be the reason why it fails.
     let is_named = answer.about.iter().any(|it| subject.is_met_by(it));
@@ -55,9 +55,8 @@ pub fn why(report: &Report, subject: &Subject, look: Look) -> String {
         page.heading(&say!("ALSO FOUND ABOUT IT").told(report.lang));
     }
     for other in others.iter().take(if look.verbose { others.len() } else { OTHERS }) {
-        let (ink, mark) = severity(other.severity);
         let summary = brief::gist(&other.summary, page.room(1));
-        page.hang(&[(Ink::Plain, "  "), (ink, mark), (Ink::Plain, " ")], Ink::Plain, &summary);
+        page.hang(&[(Ink::Plain, "  "), severity(other.severity), (Ink::Plain, " ")], Ink::Plain, &summary);
     }
     if others.len() > OTHERS && !look.verbose {
         page.line("  ", Ink::Dim, &say!("and {} more (-v)", others.len() - OTHERS).told(report.lang));
@@ -101,7 +100,7 @@ fn nothing(page: &mut Page, report: &Report, subject: &Subject, look: Look) {
             None => unchecked(),
         },
     };
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &clean::sentence(text.told(report.lang)));
+    page.marked((ink, mark), Ink::Bold, &clean::sentence(text.told(report.lang)));
     if let Some(Conclusion { reason, .. }) = &subject.conclusion {
         page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &clean::sentence(reason.told(report.lang)));
     }

@@ -17,11 +17,16 @@ pub fn catalogue() -> String {
         let checks: Vec<&Check> = ALL.iter().copied().filter(|check| check.area == *area).collect();
         section(&mut text, *area, &checks);
     }
+    retired(&mut text, link);
+    text
+}
+
+/// The codes that are no longer used, with links to their heirs in this form.
+pub(super) fn retired(text: &mut String, link: fn(&str) -> String) {
     text.push_str("\n## Retired codes\n\n");
     for (code, heir) in RETIRED {
-        line(&mut text, format_args!("- {code}: see {}", link(heir)));
+        line(text, format_args!("- {code}: see {}", link(heir)));
     }
-    text
 }
 
 fn section(text: &mut String, area: Area, checks: &[&Check]) {
@@ -54,8 +59,7 @@ pub(super) fn lines(check: &Check) -> impl Iterator<Item = &'static str> {
 
 /// A check's metadata besides its page, with links to other checks in this form.
 pub(super) fn declared(text: &mut String, check: &Check, link: fn(&str) -> String) {
-    let reads: Vec<&str> = check.needs.iter().map(|row| row.describe()).collect();
-    line(text, format_args!("\n**Reads.** {}.", reads.join("; ")));
+    line(text, format_args!("\n**Reads.** {}.", super::reads(check).join("; ")));
     line(text, format_args!("\n**What it finds missing.** {}.", check.state.words()));
     let causes = possible::causes(check).into_iter();
     let causes: Vec<String> =

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use anyhow::Context;
 
-use super::markdown::{declared, line, lines};
+use super::markdown::{declared, line, lines, retired};
 use crate::check::{Area, Check};
 use crate::checks::{ALL, RETIRED};
 use crate::commands::diagnose::replace;
@@ -29,10 +29,7 @@ fn index() -> String {
             line(&mut text, format_args!("- {} {}", link(check.code), check.name));
         }
     }
-    text.push_str("\n## Retired codes\n\n");
-    for (code, heir) in RETIRED {
-        line(&mut text, format_args!("- {code}: see {}", link(heir)));
-    }
+    retired(&mut text, link);
     text
 }
 

@@ -14,7 +14,7 @@ use crate::exit::{Exit, Failed};
 use crate::facts::live::Options;
 use crate::facts::{Cluster, OPEN_AT_MOST};
 use crate::fix::goal::Goal;
-use crate::report::{CheckStatus, Document, Report, Verdict, words};
+use crate::report::{CheckStatus, Document, Report, Verdict, headline, words};
 use crate::screen::Screen;
 
 /// The time of one look: that of a run without `--wait`.
@@ -158,14 +158,10 @@ fn still_wrong(answer: &Result<Document, Failed>) -> (String, String) {
     (states.join("\n"), clean(&lines.join("; "), LINE))
 }
 
-fn blind(report: &Report) -> usize {
-    report.checks.iter().filter(|check| check.status == CheckStatus::Unknown).count()
-}
-
 /// Summaries count seconds and pods: the ids stay the same.
 fn state(report: &Report) -> String {
-    let name = report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name));
-    let blind = blind(report) > 0;
+    let name = report.cluster_name();
+    let blind = words::count(report, CheckStatus::Unknown) > 0;
     let waits_for = report.only_degraded().map(|it| &it.waits_for);
     format!(
         "{name:?} {:?} {} {blind} {waits_for:?} {}",
@@ -176,15 +172,14 @@ fn state(report: &Report) -> String {
 }
 
 fn line(report: &Report) -> String {
-    let name = report.cluster.as_ref().map(|it| format!("{}/{}: ", it.namespace, it.name)).unwrap_or_default();
-    let first = report.root_causes.first().and_then(|id| report.finding(id));
-    let first = first.map(|root| format!("{} {}", root.code, root.summary));
+    let name = report.cluster_name().map(|it| format!("{it}: ")).unwrap_or_default();
+    let first = headline::first_root(report).map(|root| format!("{} {}", root.code, root.summary));
     let more = match report.root_causes.len().saturating_sub(1) {
         0 => None,
         1 => Some("1 more root cause".to_owned()),
         more => Some(format!("{more} more root causes")),
     };
-    let blind = match blind(report) {
+    let blind = match words::count(report, CheckStatus::Unknown) {
         0 => None,
         1 => Some("1 check lacked data".to_owned()),
         blind => Some(format!("{blind} checks lacked data")),

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::super::fix::answer;
-use super::super::opening::{Opened, open, or_interrupt, or_terminate, scope, target};
+use super::super::opening::{Opened, complete, open, or_interrupt, or_terminate, scope, target};
 use super::super::progress::Progress;
 use super::{one, print, prove};
 use crate::clean::{SENTENCE, clean};
@@ -14,7 +14,7 @@ use crate::cli::{Cli, DryRun, Format, Probe};
 use crate::diagnosis::ask_each;
 use crate::exit::{Exit, Failed};
 use crate::facts::Cluster;
-use crate::facts::live::Live;
+use crate::facts::live::{Live, Permission};
 use crate::facts::overlay::Overlay;
 use crate::lang::{Lang, Text, listed};
 use crate::page::{Ink, Page};
@@ -33,12 +33,9 @@ pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Fai
     } else {
         read(&flags.filename, &namespace).map_err(Failed::usage)?
     };
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let ended = runtime.block_on(async {
+    complete(async {
         let opened = or_interrupt(open(target(cli)?, cli.source.timeout)).await?;
-        if let Some(why) = opened.unconnected() {
-            return Err(Failed::unseen(anyhow::anyhow!("{why}")));
-        }
+        opened.require_connection()?;
         let live = opened.live().ok_or_else(|| Failed::unseen(anyhow::anyhow!("a bundle has no network")))?;
         let session = Session { cli, flags, screen, live, lang: cli.output.language(screen) };
         if let Some(class) = &flags.storage {
@@ -51,9 +48,7 @@ pub(super) fn run(cli: &Cli, flags: &Probe, screen: &Screen) -> Result<Exit, Fai
         }
         let (cluster, wanted) = found?;
         session.create(&cluster, &wanted).await
-    });
-    runtime.shutdown_background();
-    ended
+    })
 }
 
 pub(super) struct Session<'s> {
@@ -67,22 +62,23 @@ pub(super) struct Session<'s> {
 impl Session<'_> {
     /// The CephCluster, applied or in a file, and the objects to create for it.
     async fn find(&self, opened: &Opened, files: &Files) -> Result<(Cluster, Wanted), Failed> {
-        let mut scope = scope(&self.cli.source);
-        if let Some(namespace) = &opened.namespace {
-            scope.fallback_namespace.clone_from(namespace);
-        }
+        let scope = opened.scoped(scope(&self.cli.source));
         let objects = files.manifests.iter().filter_map(|it| Some((it.known()?, &it.object)));
         let mark = format!("{:08x}", getrandom::u32()?);
         one(ask_each(&Overlay::new(opened.source(), objects), &scope, |facts| wanted(facts, &mark)).await)
     }
 
-    pub(super) fn refused(&self, why: &Text) -> Result<Exit, Failed> {
+    fn refused(&self, why: &Text) -> Exit {
         self.screen.complain(&clean(&say!("nothing was changed: {}", why).told(self.lang), SENTENCE));
-        Ok(Exit::FixNotApplied)
+        Exit::FixNotApplied
+    }
+
+    fn unconfirmed(&self) -> Exit {
+        self.refused(&say!("add --yes, or confirm in a terminal"))
     }
 
     /// Prompts like `fix`: on a terminal or not at all.
-    pub(super) async fn confirmed(&self) -> Result<bool, Failed> {
+    async fn confirmed(&self) -> Result<bool, Failed> {
         if self.flags.yes {
             return Ok(true);
         }
@@ -91,6 +87,37 @@ impl Session<'_> {
         }
         let answer = answer(&say!("Continue? [y]es / [n]o: ").told(self.lang)).await?;
         Ok(matches!(answer.as_str(), "y" | "yes"))
+    }
+
+    /// A refusal for each of these that the user lacks.
+    pub(super) async fn denied(&self, permissions: impl IntoIterator<Item = Permission>) -> Result<Vec<Text>, Failed> {
+        let mut refusals = Vec::new();
+        for permission in permissions {
+            if let Ok(Err(_)) = or_interrupt(async { Ok(self.live.may(&permission).await) }).await? {
+                refusals.push(say!("you are not allowed to {}", permission));
+            }
+        }
+        Ok(refusals)
+    }
+
+    /// How it ends if nothing is to be created: it is refused, a dry run, or not confirmed.
+    pub(super) async fn early_exit(&self, refusals: Vec<Text>) -> Result<Option<Exit>, Failed> {
+        if !refusals.is_empty() {
+            return Ok(Some(self.refused(&say!("{}", listed(refusals)))));
+        }
+        if self.flags.dry_run.is_some() {
+            return Ok(Some(Exit::Healthy));
+        }
+        Ok((!self.confirmed().await?).then(|| self.unconfirmed()))
+    }
+
+    /// Deletes the objects of this run, and ends its progress line.
+    pub(super) async fn clean_up(&self, ns: &str, mark: &str, progress: &Progress) {
+        let cleaned = pods::clean(self.live, ns, Some(mark)).await;
+        progress.clear();
+        if let Err(why) = cleaned {
+            self.screen.complain(&clean(&format!("{why}; `kubectl rookdoctor probe --clean` tries again"), SENTENCE));
+        }
     }
 
     async fn create(&self, cluster: &Cluster, wanted: &Wanted) -> Result<Exit, Failed> {
@@ -107,32 +134,17 @@ impl Session<'_> {
         } else if format == Format::Human {
             self.screen.show(&plan(wanted, self.lang, self.screen.width))?;
         }
-        let mut refusals = Vec::new();
-        for permission in pods::permissions(&wanted.ns) {
-            if let Ok(Err(_)) = or_interrupt(async { Ok(self.live.may(&permission).await) }).await? {
-                refusals.push(say!("you are not allowed to {}", permission));
-            }
-        }
+        let mut refusals = self.denied(pods::permissions(&wanted.ns)).await?;
         if refusals.is_empty() && self.flags.dry_run == Some(DryRun::Server) {
             refusals.extend(pods::dry_run(self.live, wanted).await.iter().map(|why| say!("{}", why)));
         }
-        if !refusals.is_empty() {
-            return self.refused(&say!("{}", listed(refusals)));
-        }
-        if self.flags.dry_run.is_some() {
-            return Ok(Exit::Healthy);
-        }
-        if !self.confirmed().await? {
-            return self.refused(&say!("add --yes, or confirm in a terminal"));
+        if let Some(exit) = self.early_exit(refusals).await? {
+            return Ok(exit);
         }
         let progress = Progress::start(self.screen);
         let answer = or_terminate(self.probe(cluster, wanted, &progress)).await;
         progress.say("taking the pods away");
-        let cleaned = pods::clean(self.live, &wanted.ns, Some(&wanted.mark)).await;
-        progress.clear();
-        if let Err(why) = cleaned {
-            self.screen.complain(&clean(&format!("{why}; `kubectl rookdoctor probe --clean` tries again"), SENTENCE));
-        }
+        self.clean_up(&wanted.ns, &wanted.mark, &progress).await;
         print(self.cli, self.screen, &answer?)
     }
 
@@ -162,7 +174,7 @@ impl Session<'_> {
             &(clean(&say!("left behind by a probe in {}: {}", ns, listed(left)).told(self.lang), SENTENCE) + "\n"),
         )?;
         if !self.confirmed().await? {
-            return self.refused(&say!("add --yes, or confirm in a terminal"));
+            return Ok(self.unconfirmed());
         }
         match pods::clean(self.live, ns, None).await {
             Ok(()) => Ok(Exit::Healthy),

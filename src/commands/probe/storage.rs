@@ -13,18 +13,17 @@ use crate::cli::{DryRun, Format};
 use crate::commands::opening::{Opened, or_interrupt, or_terminate, scope};
 use crate::commands::print;
 use crate::commands::progress::Progress;
-use crate::diagnosis::{Diagnosis, ask_each, diagnose};
+use crate::diagnosis::{Diagnosis, Scope, ask_each, diagnose};
 use crate::exit::{Exit, Failed};
 use crate::facts::live::Resource;
 use crate::facts::{Cluster, kinds};
 use crate::fix::propose::roots;
-use crate::lang::listed;
 use crate::probe::pods;
 use crate::probe::storage::objects::Plan;
 use crate::probe::storage::run::{Run, dry_run};
 use crate::probe::storage::{ClassResult, Status, exit, human};
 use crate::report::ApiVersion;
-use crate::{checks, clean, say};
+use crate::{checks, say};
 
 const CLASSES_AT_ONCE: usize = 8;
 /// A diagnosis has its own time: `--timeout` is that of a step.
@@ -42,32 +41,18 @@ impl Session<'_> {
             print(self.screen, format, &list, |_| human::plan(&plan, self.lang, self.screen.width))?;
         }
         let snapshots = used.filter(|it| it.snapshot_class.is_some()).map(|_| kinds::VOLUME_SNAPSHOT);
-        let mut refusals = Vec::new();
-        for permission in pods::storage_permissions(&plan.ns, objects.iter().map(|(kind, _)| *kind).chain(snapshots)) {
-            if let Ok(Err(_)) = or_interrupt(async { Ok(self.live.may(&permission).await) }).await? {
-                refusals.push(say!("you are not allowed to {}", permission));
-            }
-        }
+        let permissions = pods::storage_permissions(&plan.ns, objects.iter().map(|(kind, _)| *kind).chain(snapshots));
+        let mut refusals = self.denied(permissions).await?;
         for object in objects.iter().filter(|_| self.flags.dry_run == Some(DryRun::Server)) {
             refusals.extend(dry_run(self.live, &plan.ns, object).await.map(|why| say!("{}", why.to_string())));
         }
-        if !refusals.is_empty() {
-            return self.refused(&say!("{}", listed(refusals)));
-        }
-        if self.flags.dry_run.is_some() {
-            return Ok(Exit::Healthy);
-        }
-        if !self.confirmed().await? {
-            return self.refused(&say!("add --yes, or confirm in a terminal"));
+        if let Some(exit) = self.early_exit(refusals).await? {
+            return Ok(exit);
         }
         let progress = Progress::start(self.screen);
         let results = or_terminate(async { Ok(self.probe_classes(&cluster, &plan, &progress).await) }).await;
         progress.say("cleaning up");
-        let cleaned = pods::clean(self.live, &plan.ns, Some(&plan.mark)).await;
-        progress.clear();
-        if let Err(why) = cleaned {
-            self.screen.complain(&clean::sentence(format!("{why}; `kubectl rookdoctor probe --clean` tries again")));
-        }
+        self.clean_up(&plan.ns, &plan.mark, &progress).await;
         let results = results?;
         let document = json!({"apiVersion": ApiVersion::V1, "kind": "StorageProbe", "exitCode": exit(&results).code(), "items": results});
         print(self.screen, format, &document, |_| human::results(&results, self.lang, self.screen.width))?;
@@ -75,9 +60,7 @@ impl Session<'_> {
     }
 
     async fn storage_plan(&self, opened: &Opened, only: Option<&str>) -> Result<(Cluster, Plan), Failed> {
-        let mut scope = scope(&self.cli.source);
-        scope.timeout = DIAGNOSIS;
-        scope.fallback_namespace = opened.namespace.clone().unwrap_or(scope.fallback_namespace);
+        let scope = opened.scoped(Scope { timeout: DIAGNOSIS, ..scope(&self.cli.source) });
         let mark = format!("{:08x}", getrandom::u32()?);
         let (cluster, mut plan) = one(ask_each(opened.source(), &scope, |facts| Plan::new(facts, &mark)).await)?;
         let names: Vec<&str> = plan.classes.iter().map(|it| it.name.as_str()).collect();

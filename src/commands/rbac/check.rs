@@ -6,11 +6,10 @@ use futures::{StreamExt, stream};
 use serde::Serialize;
 use tokio::time::Instant;
 
-use super::{found, list_of, reach};
+use super::{found, reach};
 use crate::clean::{SENTENCE, clean};
 use crate::cli::{Cli, Rbac};
-use crate::commands::opening::{connected, is_there, or_interrupt, scope};
-use crate::commands::progress::Progress;
+use crate::commands::opening::{connected, is_there, or_interrupt, scope, with_progress};
 use crate::diagnosis::diagnose;
 use crate::exit::{Exit, Failed};
 use crate::facts::live::{Live, Permission};
@@ -69,13 +68,7 @@ struct PermissionResult {
 type Answers = BTreeMap<Permission, Result<Result<(), String>, String>>;
 
 pub(super) fn run(cli: &Cli, flags: &Rbac, screen: &Screen) -> Result<Exit, Failed> {
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    let progress = Progress::start(screen);
-    let checked = runtime.block_on(or_interrupt(check(cli, flags)));
-    // Requests that never end must not hold the end back.
-    runtime.shutdown_background();
-    progress.clear();
-    let checked = checked?;
+    let checked = with_progress(screen, async |_| or_interrupt(check(cli, flags)).await)?;
     crate::commands::print(screen, cli.output.output, &checked, |checked| {
         human(checked, screen.width, cli.output.verbose)
     })?;
@@ -274,5 +267,5 @@ fn line(page: &mut Page, rule: &PermissionResult, all_codes: bool) {
 
 /// Some by name, many by number.
 fn named(codes: &[&str], all: bool) -> String {
-    if all || codes.len() <= NAMED { list_of(codes) } else { format!("{} checks", codes.len()) }
+    if all || codes.len() <= NAMED { codes.join(", ") } else { format!("{} checks", codes.len()) }
 }

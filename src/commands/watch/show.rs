@@ -7,11 +7,11 @@ use serde::Serialize;
 use super::full_name;
 use crate::clean::{SENTENCE, clean};
 use crate::cli::{Cli, Format};
+use crate::commands::print_record;
 use crate::facts::Cluster;
 use crate::lang::Lang;
 use crate::report::Document;
 use crate::report::human::{Look, render};
-use crate::report::json;
 use crate::screen::Screen;
 use crate::watch::course::{Course, Leg};
 use crate::watch::line::{Cause, Progress};
@@ -70,12 +70,7 @@ impl Show {
 
     /// Prints an object for programs.
     fn object(&self, object: &impl Serialize) -> anyhow::Result<()> {
-        let object = &self.screen.aimed(object);
-        match self.format {
-            Format::Yaml => self.screen.write(&format!("---\n{}", json::yaml(object)?))?,
-            _ => self.screen.write(&(serde_json::to_string(object)? + "\n"))?,
-        }
-        Ok(())
+        print_record(&self.screen, self.format, object)
     }
 
     /// Tells what has changed.
@@ -92,8 +87,8 @@ impl Show {
             return news.iter().try_for_each(|leg| self.object(&Progress::new(leg, cluster, cause, now)));
         }
         if self.prints_lines() {
-            let lines = self.with_frame(cause, now, ALL, |frame| news.iter().map(|leg| change(leg, frame)).collect());
-            let lines: String = lines;
+            let lines: String =
+                self.with_frame(cause, now, ALL, |frame| news.iter().map(|leg| change(leg, frame)).collect());
             self.screen.show(&lines)?;
         }
         Ok(())

@@ -118,9 +118,7 @@ async fn read(
     question.scope.also.push(Arc::new(|_| BTreeSet::new()));
 
     let (started, opened) = (Instant::now(), open(target, question.scope.timeout).await?);
-    if let Some(why) = opened.unconnected() {
-        return Err(Failed::unseen(anyhow::anyhow!("{why}")));
-    }
+    opened.require_connection()?;
     // First, so that a diagnosis that keeps the thread busy does not use up the time of the queries.
     let metrics = match opened.bundle().filter(|_| url.is_none()) {
         Some(bundle) => Metrics::recorded(bundle),
@@ -139,7 +137,7 @@ fn item<'d>(observed: &'d Observed<'d>, answers: Vec<Answer<'d>>) -> Item<'d> {
     let alert =
         |Answer { rule, state, verdict, series, causes, .. }| Alert { name: rule.name, state, verdict, series, causes };
     Item {
-        cluster: observed.report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name)),
+        cluster: observed.report.cluster_name(),
         alerts: answers.into_iter().map(alert).collect(),
         trends: observed.metrics.as_ref().ok().map(|it| &it.trends),
         prometheus_error: human::unread(observed).map(|it| sentence(it.english())),

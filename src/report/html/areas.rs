@@ -7,21 +7,15 @@ use super::words::{self, Word};
 use super::{Part, Section};
 use crate::check::{Area, Severity};
 use crate::lang::phrase;
-use crate::report::human::area_of;
 use crate::report::{Check, CheckStatus, Report};
 use crate::say;
 
 pub(super) fn section(part: &Part<'_>) -> Option<Section> {
-    let areas = Area::ALL.iter().filter_map(|&area| Some((area, checks_of(part.report, area)?)));
+    let areas =
+        Area::ALL.iter().map(|&area| (area, part.report.checks_of(area))).filter(|(_, checks)| !checks.is_empty());
     let body = html! { @for (area, checks) in areas { (branch(part, area, &checks)) } };
     let title = say!("The tree, from the ground up");
     (!part.report.checks.is_empty()).then_some(Section { name: "tree", title, count: None, body })
-}
-
-/// None if no check of the area was selected.
-fn checks_of(report: &Report, area: Area) -> Option<Vec<&Check>> {
-    let checks: Vec<&Check> = report.checks.iter().filter(|check| area_of(&check.code) == Some(area)).collect();
-    (!checks.is_empty()).then_some(checks)
 }
 
 fn branch(part: &Part<'_>, area: Area, checks: &[&Check]) -> Markup {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use maud::{Markup, html};
 
-use super::{Part, commands, words};
+use super::{Part, commands, tables, words};
 use crate::check::Text;
 use crate::report::human::{Look, alike};
 use crate::report::{Evidence, Finding, Report};
@@ -89,16 +89,10 @@ fn body(part: &Part<'_>, at: usize) -> Markup {
 /// The same message from several sources is shown once.
 fn evidence(all: &[Evidence], report: &Report) -> Markup {
     let groups = alike(all, Look { width: 0, verbose: false, quiet: false });
-    let (first, rest) = groups.split_at(groups.len().min(EVIDENCE));
     let list = |groups: &[(&Evidence, usize)]| {
         html! { ul.evidence { @for (one, same) in groups { (quote(one, *same, report)) } } }
     };
-    html! {
-        (list(first))
-        @if !rest.is_empty() {
-            details.rest { summary { (told(&say!("and {} more", rest.len()))) } (list(rest)) }
-        }
-    }
+    tables::folding(&groups, EVIDENCE, list)
 }
 
 fn quote(one: &Evidence, same: usize, report: &Report) -> Markup {
@@ -135,7 +129,6 @@ fn related(part: &Part<'_>, title: &Text, others: &[(usize, &str)]) -> Markup {
     if others.is_empty() {
         return html! {};
     }
-    let (first, rest) = others.split_at(others.len().min(RELATED));
     let list = |others: &[(usize, &str)]| {
         html! {
             ul.related {
@@ -145,10 +138,7 @@ fn related(part: &Part<'_>, title: &Text, others: &[(usize, &str)]) -> Markup {
     };
     html! {
         (part.heading(2, None, &html! { (told(title)) }))
-        (list(first))
-        @if !rest.is_empty() {
-            details.rest { summary { (told(&say!("and {} more", rest.len()))) } (list(rest)) }
-        }
+        (tables::folding(others, RELATED, list))
     }
 }
 

@@ -1,7 +1,6 @@
 //! The findings: root causes at length, what follows from them folded, and what is worth knowing.
 
 use super::words::told;
-use std::collections::BTreeSet;
 
 use maud::{Markup, html};
 
@@ -17,15 +16,13 @@ pub(super) fn roots(part: &Part<'_>) -> Option<Section> {
 }
 
 pub(super) fn consequences(part: &Part<'_>) -> Option<Section> {
-    let roots: BTreeSet<usize> = part.links.roots.iter().copied().collect();
-    let explained = |at: &usize| !part.report.findings[*at].causes.is_empty() && !roots.contains(at);
+    let explained = |at: &usize| !part.report.findings[*at].causes.is_empty() && !part.links.roots.contains(at);
     folded(part, explained, "consequences", say!("Consequences"))
 }
 
 /// Neither root causes nor explained by one.
 pub(super) fn beside(part: &Part<'_>) -> Option<Section> {
-    let roots: BTreeSet<usize> = part.links.roots.iter().copied().collect();
-    let alone = |at: &usize| part.report.findings[*at].causes.is_empty() && !roots.contains(at);
+    let alone = |at: &usize| part.report.findings[*at].causes.is_empty() && !part.links.roots.contains(at);
     folded(part, alone, "beside", say!("Worth knowing"))
 }
 

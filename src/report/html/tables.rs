@@ -54,3 +54,12 @@ fn table(overview: &Overview, title: &Text) -> Markup {
 pub(super) fn sideways(label: &Text, inside: Markup) -> Markup {
     html! { div.sideways role="group" aria-label=(told(label)) tabindex="0" { (inside) } }
 }
+
+/// The list of the first so many items, and below it that of the rest, folded.
+pub(super) fn folding<T>(items: &[T], most: usize, list: impl Fn(&[T]) -> Markup) -> Markup {
+    let (first, rest) = items.split_at(items.len().min(most));
+    html! {
+        (list(first))
+        @if !rest.is_empty() { details.rest { summary { (told(&say!("and {} more", rest.len()))) } (list(rest)) } }
+    }
+}

@@ -7,7 +7,7 @@ use super::{Part, words};
 use crate::check::Text;
 use crate::lang::clauses;
 use crate::report::next;
-use crate::report::words::{blindness, bytes, causes, counted, full_name, minute};
+use crate::report::words::{blindness, bytes, causes, count, counted, full_name, minute};
 use crate::report::{CheckStatus, Report, SourceKind, Verdict, headline};
 use crate::say;
 
@@ -142,7 +142,7 @@ fn facts(report: &Report) -> Markup {
 
 /// `149: 3 found, 106 passed, 40 do not apply`
 fn counts(report: &Report) -> Text {
-    let count = |status| report.checks.iter().filter(|check| check.status == status).count();
+    let count = |status| count(report, status);
     say!(
         "{}: {} found, {} unknown, {} passed, {} do not apply",
         report.checks.len(),

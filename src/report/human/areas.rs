@@ -5,7 +5,7 @@ use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
 use crate::check::{Area, Severity};
 use crate::lang::{Lang, phrase};
 use crate::page::{Ink, Page};
-use crate::report::{Check, CheckStatus, Report};
+use crate::report::{CheckStatus, Report};
 use crate::say;
 
 pub(super) fn draw(page: &mut Page, report: &Report) {
@@ -29,10 +29,7 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
         }
     }
     page.heading(&say!("THE TREE, FROM THE GROUND UP").told(report.lang));
-    let inks = states.iter().map(|(_, state)| state.ink_and_mark().0);
-    for (line, ink) in table.lines().zip(std::iter::once(Ink::Dim).chain(inks)) {
-        page.line("", ink, line.trim_end());
-    }
+    page.table(&table, states.iter().map(|(_, state)| state.ink_and_mark().0));
 }
 
 /// The combined result of one area's checks.
@@ -43,7 +40,6 @@ struct State {
     info: usize,
     unknown: usize,
     passed: usize,
-    not_applicable: usize,
     suppressed: usize,
     has_cause: bool,
 }
@@ -52,13 +48,12 @@ impl State {
     /// None if no check of the area was selected.
     fn of(report: &Report, area: Area) -> Option<Self> {
         let mut state = Self { has_cause: report.concerns.has_cause_in(area), ..Self::default() };
-        let checks: Vec<&Check> = report.checks.iter().filter(|check| area_of(&check.code) == Some(area)).collect();
+        let checks = report.checks_of(area);
         for check in &checks {
             match check.status {
-                CheckStatus::Found => {}
+                CheckStatus::Found | CheckStatus::NotApplicable => {}
                 CheckStatus::Passed => state.passed += 1,
                 CheckStatus::Unknown => state.unknown += 1,
-                CheckStatus::NotApplicable => state.not_applicable += 1,
             }
         }
         for finding in report.findings.iter().filter(|finding| finding.area == area.prefix()) {

@@ -21,9 +21,8 @@ pub(super) fn whole<'r>(
 ) {
     // The first is the headline.
     if report.root_causes.first() != Some(&root.id) {
-        let (ink, mark) = severity(root.severity);
         page.blank();
-        page.hang(&[(ink, mark), (Ink::Plain, " "), (ink, &root.code), (Ink::Plain, " ")], Ink::Bold, &root.summary);
+        page.coded(severity(root.severity), &root.code, Ink::Bold, &root.summary);
     }
     details(page, report, root, look);
     tree::draw(page, report, root, shown, look);

@@ -19,12 +19,7 @@ pub(super) fn context(page: &mut Page, report: &Report, shown: &BTreeSet<&str>) 
     }
     page.heading(&say!("WORTH KNOWING").told(report.lang));
     for finding in beside {
-        let (ink, mark) = severity(finding.severity);
-        page.hang(
-            &[(ink, mark), (Ink::Plain, " "), (ink, &finding.code), (Ink::Plain, " ")],
-            Ink::Plain,
-            &finding.summary,
-        );
+        page.coded(severity(finding.severity), &finding.code, Ink::Plain, &finding.summary);
         remedy(page, report, finding);
     }
 }
@@ -41,8 +36,7 @@ pub(super) fn overviews(page: &mut Page, report: &Report) {
             table.column_iter_mut().for_each(|column| {
                 column.set_padding((0, 2));
             });
-            let inks = std::iter::once(Ink::Dim).chain(std::iter::repeat(Ink::Plain));
-            table.lines().zip(inks).for_each(|(line, ink)| page.line("", ink, line.trim_end()));
+            page.table(&table, std::iter::repeat(Ink::Plain));
         }
         for gaps in &overview.blind {
             page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, gaps);
@@ -63,8 +57,7 @@ pub(super) fn checks(page: &mut Page, report: &Report) {
             CheckStatus::Unknown => (Ink::Unknown, "?", reason(check)),
             CheckStatus::Found => continue,
         };
-        let first = [(ink, mark), (Ink::Plain, " "), (ink, check.code.as_str()), (Ink::Plain, " ")];
-        page.hang(&first, Ink::Plain, &format!("{}{reason}", check.name));
+        page.coded((ink, mark), &check.code, Ink::Plain, &format!("{}{reason}", check.name));
     }
 }
 

@@ -8,7 +8,7 @@ use crate::clean::sentence;
 use crate::page::{Ink, Page};
 use crate::report::brief::abbreviated;
 use crate::report::{Finding, Report, headline, next};
-use crate::{lookup, say};
+use crate::say;
 
 /// Where no runbook has them, the commands are shown. All or none, as a part of them may do harm.
 const COMMANDS: usize = 4;
@@ -57,7 +57,7 @@ pub(crate) fn next(page: &mut Page, report: &Report, root: &Finding) {
 
 /// A root cause that is not on the path of the object. A failed read does not show that the cluster is unhealthy.
 pub(crate) fn cluster_cause(page: &mut Page, report: &Report, root: &Finding, summary: &str) {
-    if lookup::check(&root.code).is_ok_and(|check| check.about_sight) {
+    if root.is_about_missing_data() {
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, summary);
     } else {
         let text = say!("the cluster itself is unhealthy: {}", summary);

@@ -8,7 +8,7 @@ use crate::page::{Ink, Page};
 use crate::report::brief::{abbreviated, without_ids};
 use crate::report::diff::{Diff, Line};
 use crate::report::words::when;
-use crate::report::{Evidence, Finding, Report, brief, headline};
+use crate::report::{Evidence, Finding, RecentChange, Report, brief, headline};
 use crate::say;
 
 /// How much is shown of a cause that is certain. Where the reader has to confirm or find it, there is more.
@@ -52,11 +52,7 @@ pub(crate) fn brief(page: &mut Page, report: &Report, finding: &Finding, room: R
     }
     diff.into_iter().for_each(|it| self::diff(page, report, it, room.diff_lines));
     let possible = finding.alternatives.first().map(|it| say!("Possible: {}", it.cause));
-    let changed = finding
-        .recent_changes
-        .iter()
-        .take(room.quotes)
-        .map(|it| say!("Just before: {} ({})", it.what, it.at.strftime("%TZ")));
+    let changed = finding.recent_changes.iter().take(room.quotes).map(RecentChange::text);
     let leads = possible.into_iter().chain(changed).filter(|_| finding.confidence == Confidence::Low);
     for lead in finding.expired_note().into_iter().chain(leads) {
         let lead = brief::brief(&headline::near(report, &lead.told(lang)), page.room(room.quote_rows));

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::verdict::verdict_of;
 use crate::page::{Ink, Page};
-use crate::report::words::minute;
+use crate::report::words::{minute, nothing_seen};
 use crate::report::{Cluster, Report, SourceKind, Verdict, headline};
 use crate::say;
 
@@ -12,8 +12,8 @@ pub(super) fn draw(page: &mut Page, report: &Report) {
     let (ink, mark, _) = verdict_of(report);
     // Anything unchecked is not known to be healthy.
     let is_partial = report.verdict == Verdict::Healthy && headline::is_partial(report);
-    let (ink, mark) = if is_partial { (Ink::Info, "i") } else { (ink, mark) };
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &headline::headline(report));
+    let mark = if is_partial { (Ink::Info, "i") } else { (ink, mark) };
+    page.marked(mark, Ink::Bold, &headline::headline(report));
     // A sentence that names the cluster has just done so.
     if report.verdict == Verdict::Healthy && !is_partial {
         page.parts(Ink::Plain, &headline::vitals(report));
@@ -43,9 +43,8 @@ pub(super) fn notes(page: &mut Page, report: &Report) {
 /// Which cluster, and how Ceph is.
 pub(crate) fn signs(page: &mut Page, report: &Report) {
     let Some(cluster) = &report.cluster else {
-        if let Some(context) = &report.context {
-            let nothing = say!("{} · no CephCluster was seen", context);
-            page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &nothing.told(report.lang));
+        if report.context.is_some() {
+            page.hang(&[(Ink::Plain, "  ")], Ink::Plain, &nothing_seen(report).told(report.lang));
         }
         return;
     };

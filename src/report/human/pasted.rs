@@ -7,6 +7,7 @@ use super::Look;
 use super::format::aligned;
 use crate::check::Confidence;
 use crate::page::{Ink, Page};
+use crate::report::words::first_few;
 use crate::report::{Recording, Report};
 use crate::say;
 
@@ -26,11 +27,7 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
             continue;
         }
         let most = if look.verbose { items.len() } else { SHOWN };
-        let shown = items.iter().take(most).map(String::as_str).collect::<Vec<_>>().join(", ");
-        let text = match items.len().saturating_sub(most) {
-            0 => say!("{}", shown),
-            more => say!("{} and {} more", shown, more),
-        };
+        let text = first_few(items, most);
         page.hang(&[(Ink::Dim, &format!("  {label}  "))], Ink::Plain, &text.told(report.lang));
     }
     let mut label = format!("  {more}  ");
@@ -50,8 +47,7 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
 
 /// Without a proven cause, the messages are all there is.
 fn clues(page: &mut Page, report: &Report, recording: &Recording, look: Look) {
-    let mut roots = report.root_causes.iter().filter_map(|id| report.finding(id));
-    if recording.clues.is_empty() || (roots.any(|root| root.confidence > Confidence::Low) && !look.verbose) {
+    if recording.clues.is_empty() || (report.roots().any(|root| root.confidence > Confidence::Low) && !look.verbose) {
         return;
     }
     page.heading(&say!("WHAT THE MESSAGES MAY MEAN").told(report.lang));

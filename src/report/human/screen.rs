@@ -78,7 +78,7 @@ pub(super) fn draw(page: &mut Page, report: &Report, root: &Finding, look: Look)
 
 fn body(page: &mut Page, report: &Report, root: &Finding, layout: Layout, look: Look) {
     let (Title { headline, notes, .. }, (ink, mark, _)) = (Title::of(report, root), verdict_of(report));
-    page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Bold, &headline);
+    page.marked((ink, mark), Ink::Bold, &headline);
     notes.iter().for_each(|note| page.hang(&[(Ink::Plain, "  ")], Ink::Plain, note));
     head::signs(page, report);
     for line in headline::degraded(report) {
@@ -104,8 +104,7 @@ fn body(page: &mut Page, report: &Report, root: &Finding, layout: Layout, look: 
         tree::brief(page, report, root, count.max(1));
     }
     other_causes(page, report, layout);
-    let roots = report.root_causes.iter().filter_map(|id| report.finding(id));
-    let mut shown = BTreeSet::from_iter(roots.flat_map(|it| report.below(it)).map(|it| it.id.as_str()));
+    let mut shown = BTreeSet::from_iter(report.roots().flat_map(|it| report.below(it)).map(|it| it.id.as_str()));
     suppressed::draw(page, report, &mut shown, look);
 }
 
@@ -115,18 +114,13 @@ fn other_causes(page: &mut Page, report: &Report, layout: Layout) {
         space(page, layout);
     }
     for other in others.iter().take(layout.other_causes) {
-        let (ink, mark) = severity(other.severity);
         let text = brief::with_reason(&Title::of(report, other).sentence, page.room(layout.rows) - 14);
-        page.hang(
-            &[(ink, mark), (Ink::Plain, " ")],
-            Ink::Plain,
-            &say!("Also: {} ({})", text, other.code).told(report.lang),
-        );
+        page.marked(severity(other.severity), Ink::Plain, &say!("Also: {} ({})", text, other.code).told(report.lang));
     }
     if let Some(next) = others.get(layout.other_causes) {
-        let ((ink, mark), count) = (severity(next.severity), others.len() - layout.other_causes);
+        let count = others.len() - layout.other_causes;
         let text = plural!(count, "1 more cause (-v)", "{} more causes (-v)");
-        page.hang(&[(ink, mark), (Ink::Plain, " ")], Ink::Plain, &text.told(report.lang));
+        page.marked(severity(next.severity), Ink::Plain, &text.told(report.lang));
     }
 }
 

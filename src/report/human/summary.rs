@@ -5,7 +5,7 @@ use comfy_table::{CellAlignment, ContentArrangement, Table, presets};
 use super::verdict::verdict_of;
 use crate::page::{Ink, Page};
 use crate::report::words::count;
-use crate::report::{CheckStatus, Report};
+use crate::report::{CheckStatus, Report, headline};
 use crate::say;
 
 /// The table.
@@ -17,9 +17,8 @@ pub fn summary(reports: &[Report], width: usize) -> String {
     table.set_header(head.map(|cell| cell.told(lang)));
     for report in reports {
         let (_, mark, word) = verdict_of(report);
-        let cluster = report.cluster.as_ref().map(|it| format!("{}/{}", it.namespace, it.name)).unwrap_or_default();
-        let root = report.root_causes.first().and_then(|id| report.finding(id));
-        let root = root.map(|root| format!("{} {}", root.code, root.name)).unwrap_or_default();
+        let cluster = report.cluster_name().unwrap_or_default();
+        let root = headline::first_root(report).map(|root| format!("{} {}", root.code, root.name)).unwrap_or_default();
         let unknown = count(report, CheckStatus::Unknown).to_string();
         let context = report.context.clone().unwrap_or_default();
         table.add_row([context, cluster, format!("{mark} {word}"), root, unknown]);
@@ -32,7 +31,6 @@ pub fn summary(reports: &[Report], width: usize) -> String {
     }
     let mut page = Page::new(width);
     page.line("", Ink::Bold, &say!("ALL CONTEXTS").told(lang));
-    let inks = std::iter::once(Ink::Dim).chain(reports.iter().map(|report| verdict_of(report).0));
-    table.lines().zip(inks).for_each(|(line, ink)| page.line("", ink, line.trim_end()));
+    page.table(&table, reports.iter().map(|report| verdict_of(report).0));
     page.finish()
 }

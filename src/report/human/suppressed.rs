@@ -11,13 +11,12 @@ use crate::say;
 const NOT_CAPTURED: &str = "not-captured";
 
 /// Draws all suppressed findings with what hangs below them, and adds that to what was shown.
-/// Whether there was anything.
-pub(super) fn draw<'r>(page: &mut Page, report: &'r Report, shown: &mut BTreeSet<&'r str>, look: Look) -> bool {
+pub(super) fn draw<'r>(page: &mut Page, report: &'r Report, shown: &mut BTreeSet<&'r str>, look: Look) {
     let all: Vec<&Finding> = report.findings.iter().filter(|finding| finding.suppressed.is_some()).collect();
     let Suppressions { unused, unread } = &report.suppressions;
     let unread: Vec<&Unread> = unread.iter().filter(|it| look.verbose || it.why != NOT_CAPTURED).collect();
     if all.is_empty() && unused.is_empty() && unread.is_empty() {
-        return false;
+        return;
     }
     page.heading(&say!("SUPPRESSED ({})", all.len()).told(report.lang));
     for &finding in &all {
@@ -39,5 +38,4 @@ pub(super) fn draw<'r>(page: &mut Page, report: &'r Report, shown: &mut BTreeSet
         let told = say!("not read, so it suppresses nothing: {}: {}", from, message);
         page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &told.told(report.lang));
     }
-    true
 }

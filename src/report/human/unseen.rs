@@ -6,8 +6,8 @@ use super::Look;
 use super::format::aligned;
 use crate::lang::{Lang, Text};
 use crate::page::{Ink, Page};
-use crate::report::words::{bytes, count};
-use crate::report::{CheckStatus, Report, Unseen, Verdict, brief};
+use crate::report::words::{bytes, count, first_few};
+use crate::report::{CheckStatus, Report, Unseen, Verdict, brief, need};
 use crate::{plural, say};
 
 /// Facts named per reason; the rest is counted.
@@ -30,11 +30,7 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
         return;
     }
     page.heading(&say!("NOT SEEN").told(report.lang));
-    let mut rest: Vec<&Unseen> = report.unknowns.iter().collect();
-    while let Some(first) = rest.first().copied() {
-        let same = |unseen: &&Unseen| unseen.need == first.need && unseen.message == first.message;
-        let (group, others): (Vec<&Unseen>, Vec<&Unseen>) = rest.into_iter().partition(same);
-        rest = others;
+    for group in need::groups(&report.unknowns) {
         unseen(page, &group, look, report.lang);
     }
 }
@@ -42,18 +38,11 @@ pub(super) fn draw(page: &mut Page, report: &Report, look: Look) {
 fn unseen(page: &mut Page, group: &[&Unseen], look: Look, lang: Lang) {
     let Some(first) = group.first() else { return };
     let most = if look.verbose { group.len() } else { FACTS };
-    let facts = group.iter().take(most).map(|unseen| unseen.fact.as_str()).collect::<Vec<_>>().join(", ");
-    let facts = match group.len() - most.min(group.len()) {
-        0 => say!("{}", facts),
-        more => say!("{} and {} more", facts, more),
-    };
+    let facts = first_few(&Vec::from_iter(group.iter().map(|unseen| &unseen.fact)), most);
     let mut blinds: Vec<&str> = group.iter().flat_map(|unseen| &unseen.blinds).map(String::as_str).collect();
     let mut known = BTreeSet::new();
     blinds.retain(|code| known.insert(*code));
-    let codes = match blinds.len() {
-        count if count > CODES && !look.verbose => say!("{} and {} more", blinds[..CODES].join(", "), count - CODES),
-        _ => say!("{}", blinds.join(", ")),
-    };
+    let codes = first_few(&blinds, if look.verbose { blinds.len() } else { CODES });
     page.hang(&[(Ink::Unknown, "? ")], Ink::Plain, &say!("{}: {}", facts, first.message).told(lang));
     let [affects, to_see] = aligned([say!("affects"), say!("to see it")].map(|label| label.told(lang)));
     page.hang(&[(Ink::Dim, &format!("  {affects}  "))], Ink::Dim, &codes.told(lang));
