@@ -99,7 +99,10 @@ pub(super) fn seconds_between(schedule: &str) -> u64 {
         [minute, "*", "*", "*", "*"] if is_number(minute) => HOUR,
         [minute, hours, "*", "*", "*"] if is_number(minute) && step(hours).is_some() => step(hours).unwrap_or(1) * HOUR,
         ["@weekly"] | [_, _, "*", "*", _] if !schedule.ends_with('*') => 7 * 24 * HOUR,
-        ["@monthly" | "@yearly" | "@annually"] => 31 * 24 * HOUR,
+        ["@yearly" | "@annually"] => 366 * 24 * HOUR,
+        [_, _, _, month, _] if month != "*" => 366 * 24 * HOUR,
+        ["@monthly"] => 31 * 24 * HOUR,
+        [_, _, day, _, _] if day != "*" => 31 * 24 * HOUR,
         _ => 24 * HOUR,
     }
 }
@@ -119,6 +122,8 @@ mod tests {
             ("@daily", 1440),
             ("0 3 * * 1", 7 * 1440),
             ("@weekly", 7 * 1440),
+            ("0 0 1 * *", 31 * 1440),
+            ("@yearly", 366 * 1440),
             ("5,35 * * * *", 1440),
         ] {
             assert_eq!(seconds_between(schedule), minutes * 60, "{schedule}");

@@ -371,8 +371,8 @@ impl Evidence {
     }
 
     /// A monitor's admin socket output.
-    pub fn socket(daemon: &str, excerpt: impl fmt::Display) -> Self {
-        Self::new(Source::AdminSocket { daemon }, "mon_status", excerpt)
+    pub fn socket(daemon: &str, command: &str, excerpt: impl fmt::Display) -> Self {
+        Self::new(Source::AdminSocket { daemon }, command, excerpt)
     }
 
     /// A read that failed.

@@ -1,7 +1,5 @@
 mod out_of_service;
 
-use std::collections::BTreeSet;
-
 use super::pool_unplaceable::{resize, room};
 use super::{old_pg_states, pg_of, pg_states, places, pool_names, pools_of};
 use crate::action::CephTask;
@@ -13,7 +11,7 @@ use crate::check::{Cause, Joint, Summary};
 use crate::cluster::ceph::crush::rule_of;
 use crate::cluster::ceph::health::unless_muted;
 use crate::cluster::node::maintenance::in_maintenance;
-use crate::cluster::osd::osds::{crush_name, names};
+use crate::cluster::osd::osds::{is_crush_host, names};
 use crate::cluster::rook::operator::restart;
 use crate::cure::commands::{ceph, ceph_task};
 use crate::facts::{Facts, Gap, Settled, both, known, optional};
@@ -177,9 +175,8 @@ fn is_planned(facts: &Facts<'_>, status: &Status) -> Result<bool, Gap> {
     }
     // Without the tree, the down OSDs are unknown, so the warning stays.
     let Ok(tree) = facts.osd_tree().settled()? else { return Ok(false) };
-    let hosts: BTreeSet<String> = nodes.into_iter().map(crush_name).collect();
     let mut down = tree.osds().filter(|osd| osd.is_down());
-    Ok(down.all(|osd| tree.host_of(osd.id).is_some_and(|host| hosts.contains(host))))
+    Ok(down.all(|osd| tree.host_of(osd.id).is_some_and(|host| nodes.iter().any(|node| is_crush_host(node, host)))))
 }
 
 /// Replicas are being created or queued; `backfill_toofull` and `recovery_unfound` need intervention.

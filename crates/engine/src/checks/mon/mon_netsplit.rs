@@ -155,7 +155,10 @@ fn nobody_sees(cluster: &Cluster, settled: &[&Mon<'_>], lost: &Lost<'_>) -> Find
         lost.states()
     );
     let whom = say!("{}", list(settled.iter().map(|mon| mon.id)));
-    let told = lost.answered.iter().map(|status| Evidence::socket(&format!("mon.{}", status.name), state(status)));
+    let told = lost
+        .answered
+        .iter()
+        .map(|status| Evidence::socket(&format!("mon.{}", status.name), "mon_status", state(status)));
     Finding::critical(ObjectRef::cluster(cluster), summary, remedy(&whom))
         .at(settled.iter().flat_map(|mon| places(mon.id, mon.node)))
         .evidence(told)
@@ -165,7 +168,7 @@ fn out_of_reach(cluster: &Cluster, mon: &Mon<'_>, status: &MonStatus) -> Finding
     let summary = say!("mon.{} is running but cannot reach the quorum ({})", mon.id, status.state);
     let whom = say!("mon.{} and the others", mon.id);
     Finding::warning(deployment(&cluster.ns, mon.id), summary, remedy(&whom)).at(places(mon.id, mon.node)).evidence([
-        Evidence::socket(&format!("mon.{}", mon.id), state(status)),
+        Evidence::socket(&format!("mon.{}", mon.id), "mon_status", state(status)),
         Evidence::pod_row(mon.pod, &cluster.ns),
     ])
 }

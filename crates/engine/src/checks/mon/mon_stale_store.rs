@@ -97,7 +97,7 @@ fn stranger<'s>(facts: &Facts<'s>, mon: &Mon<'_>) -> Result<(&'s Pod, Option<Evi
     let ours = flag(&pod.spec, "--fsid").filter(|ours| !theirs.is_empty() && ours != theirs);
     let told =
         ours.map(|ours| format!("state {}, monmap.fsid {theirs}; it was started with --fsid={ours}", status.state));
-    Ok((pod, told.map(|told| Evidence::socket(&format!("mon.{}", mon.id), told))))
+    Ok((pod, told.map(|told| Evidence::socket(&format!("mon.{}", mon.id), "mon_status", told))))
 }
 
 fn finding(cluster: &CephCluster, mon: &Mon<'_>, pod: &Pod, evidence: Evidence, has_quorum: bool) -> Finding {

@@ -83,7 +83,10 @@ fn finding<'s>(facts: &Facts<'s>, lost: &Lost<'s>) -> Result<Finding, Gap> {
         needed,
         missing
     );
-    let sockets = lost.answered.iter().map(|status| Evidence::socket(&format!("mon.{}", status.name), state(status)));
+    let sockets = lost
+        .answered
+        .iter()
+        .map(|status| Evidence::socket(&format!("mon.{}", status.name), "mon_status", state(status)));
     let unheard = pods.iter().filter(|mon| lost.missing.contains(&mon.id));
     let survivor = restore::survivor(facts, lost)?;
     let restore = survivor

@@ -145,7 +145,7 @@ fn frozen(row: &PodRow, kind: &str, id: &str, peers: usize) -> Finding {
     Finding::critical(ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-{kind}-{id}")), summary, remedy)
         .at([Place::daemon(kind, id), Place::node(&row.node)])
         .evidence([
-            Evidence::socket(&name, format!("no answer in 3 s; {peers} other daemons answered")),
+            Evidence::socket(&name, "version", format!("no answer in 3 s; {peers} other daemons answered")),
             Evidence::pod_row(row, &row.ns),
         ])
 }

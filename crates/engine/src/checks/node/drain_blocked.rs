@@ -167,7 +167,7 @@ fn in_a_circle(
 
 fn is_whole(status: &Status) -> bool {
     let states = &status.pgmap.pgs_by_state;
-    !states.is_empty() && states.iter().all(|state| state.state_name.starts_with("active+clean"))
+    !states.is_empty() && states.iter().all(|state| state.is_clean())
 }
 
 /// A budget that still blocks with all OSDs up and all data replicated: Rook before 1.18.8 treats placement groups that

@@ -50,8 +50,8 @@ fn finding(facts: &Facts<'_>, row: &PodRow, id: &str, latency: &MonLatency) -> F
             say!("check the disk of its store on {}, and its CPU limit", node),
         ),
     };
-    let blocked = Evidence::socket(&name, format!("waited {:.1} s", latency.blocked_seconds));
-    let written = write.map(|it| Evidence::socket(&name, format!("rocksdb.submit_sync_latency: {it}")));
+    let blocked = Evidence::socket(&name, "mon_status", format!("waited {:.1} s", latency.blocked_seconds));
+    let written = write.map(|it| Evidence::socket(&name, "perf dump", format!("rocksdb.submit_sync_latency: {it}")));
     let is_out = facts.ceph_status().is_ok_and(|it| it.quorum_names.iter().all(|other| other != id));
     let object = ObjectRef::pod_row(row, &row.ns, format!("rook-ceph-mon-{id}"));
     // One short pause, or one with a fast disk, explains nothing else.
