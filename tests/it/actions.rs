@@ -3,7 +3,7 @@
 use std::fs;
 use std::time::Duration;
 
-use rookdoctor::check::Remedy;
+use rookdoctor::check::{Flaw, Remedy};
 use rookdoctor::diagnosis::{Diagnosis, ask};
 use rookdoctor::facts::archive::Tree;
 use rookdoctor::facts::{Cluster, Source};
@@ -625,5 +625,34 @@ fn edit_of_a_pool_warns_of_the_limits_that_were_relaxed_in_ceph() {
     ] {
         let warning = warning(spec.clone(), unreadable);
         assert!(warning.starts_with(expected), "{spec} without {unreadable}: {warning}");
+    }
+}
+
+/// A derived culprit is that of a printed command, which may be advice.
+#[test]
+#[cfg_attr(not(feature = "slow"), ignore = "slow")]
+fn every_blamed_field_is_set_by_an_action_and_not_in_an_editor() {
+    let (mut fits, mut complaints) = (0, Vec::new());
+    for (name, diagnosis) in DIAGNOSES.iter() {
+        for remedy in diagnosis.findings.iter().map(|it| &it.finding.remedy) {
+            let Some(culprit) = remedy.culprit.as_deref().filter(|it| it.flaw != Flaw::Differs) else { continue };
+            let steps = Vec::from_iter(culprit.fits.iter().filter_map(|it| it.step.as_ref()));
+            let unlisted = steps.iter().copied().filter(|it| action::preconditions(it).is_none());
+            let editors = remedy.steps.iter().filter(|it| it.edited().is_some_and(|it| it.name == culprit.object.name));
+            complaints.extend(unlisted.chain(editors).map(|it| format!("{name}: {}: {}", culprit.field, it.text)));
+            fits += steps.len();
+        }
+    }
+    assert!(complaints.is_empty() && fits > 50, "{fits}\n{}", complaints.join("\n"));
+}
+
+#[test]
+fn network_of_ceph_is_only_removed() {
+    let is_action = |write: Mutation| action::preconditions(&write.into()).is_some();
+    for (value, is_listed) in [(None, true), (Some("10.0.0.0/24"), false)] {
+        let patch = json!({"spec": {"cephConfig": {"osd": {"public_network": value}}}});
+        assert_eq!(is_action(Mutation::patch(Object::new("cephcluster", NS, NS), patch)), is_listed);
+        let (section, name, value) = ("osd".into(), "public_network".into(), value.map(str::to_owned));
+        assert_eq!(is_action(Mutation::Ceph(CephChange::Config { section, name, value })), is_listed);
     }
 }

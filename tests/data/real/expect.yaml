@@ -228,3 +228,6 @@ drivers-chart-not-installed: {truth: 'The chart ceph-csi-drivers is not installe
 small-osd-full: {truth: 'The only OSD of node3 has a quarter of the size of the others, and their weight. It is full.', roots: [OSD008], says: [host node3 must hold a whole replica], remedy: add capacity to host node3}
 cleanup-confirmed-without-mgr: {truth: 'cleanupPolicy.confirmation is set, and the Deployment of the mgr is deleted.', roots: [OPR006]}
 install-before-first-mon: {truth: 'A first install, before the operator has created the Secret rook-ceph-mon.', roots: [], degraded: true}
+no-node-selected: {truth: 'A new cluster has useAllNodes false and lists no node, so it has no OSDs.', roots: [OSD004], confidence: high, says: [useAllNodes], lacks_data: true}
+operator-requests-too-much-cpu: {truth: The operator requests 500 CPUs in place of 10m. A PV has the mounter fuse., roots: [NODE008], says: ['500'], remedy: to 10m}
+operator-image-missing-beside-fuse: {truth: The operator's new image does not exist. A PV has the mounter fuse., roots: [NODE010], says: [v1.20.66], lacks_data: true}

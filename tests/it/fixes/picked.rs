@@ -168,3 +168,42 @@ fn value_from_before_a_change_is_only_a_candidate() {
     let reported = rookdoctor::report::Culprit::from(culprit);
     assert_eq!((reported.right_value, reported.candidates), (None, vec![json!("3")]));
 }
+
+/// The values that a plan writes, and what must be accepted for it.
+fn planned(tree: Tree, arguments: &str) -> (String, Vec<String>) {
+    let plan = Fixture::serve(tree).proposals(arguments).remove(0);
+    assert_eq!(plan["kind"], "Plan", "{plan:#}");
+    let accepts = plan["hazards"].as_array().into_iter().flatten().filter_map(|it| it["accept"].as_str());
+    (plan["steps"].to_string(), accepts.map(str::to_owned).collect())
+}
+
+#[test]
+fn cure_of_a_field_is_planned_for_a_reader() {
+    let capture = super::capture;
+    for (tree, arguments, written) in [
+        (tree("MON007-next-name-is-taken"), "MON007", "maxMonId"),
+        (tree("CEPH006-min-size-of-two-copies"), "CEPH006 --set choice=set-size", "size"),
+        (capture("cephconfig-cluster-network"), "OSD006 --set choice=remove-public_network", "public_network"),
+        (capture("object-user-in-app-namespace"), "OPR017 --set choice=allow-user", "clusterNamespace"),
+    ] {
+        let (steps, accepts) = planned(tree, arguments);
+        assert!(steps.contains(written) && accepts.contains(&"unattended".into()), "{arguments}: {steps} {accepts:?}");
+    }
+}
+
+#[test]
+fn user_of_another_namespace_is_allowed_only_with_consent() {
+    let (steps, accepts) = planned(super::capture("object-user-in-app-namespace"), "OPR017 --set choice=allow-user");
+    assert!(steps.contains("allowUsersInNamespaces") && accepts.contains(&"loosen-security".into()), "{steps}");
+}
+
+#[test]
+fn rollback_of_a_whole_revision_does_not_displace_that_of_the_field() {
+    for (name, code, restored) in [
+        ("operator-requests-too-much-cpu", "NODE008", "10m"),
+        ("operator-image-missing-beside-fuse", "NODE010", "docker.io/rook/ceph:v1.20.6"),
+    ] {
+        let (steps, _) = planned(super::capture(name), code);
+        assert!(steps.contains(restored), "{name}: {steps}");
+    }
+}

@@ -54,7 +54,7 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
     analysis.others.retain(|candidate| adds_to_check(candidate, own, depth, &judged));
 
     let option = effective::ceph_option(facts, finding, analysis.best())?;
-    let default = effective::admission_default(facts, finding)?;
+    let default = effective::admission_default(facts, finding);
     analysis.others.extend(option.into_iter().chain(default));
     if depth == Depth::Nearer && analysis.best().rank.confidence < Confidence::High {
         let mut reads = Reads::default();

@@ -47,6 +47,8 @@ pub(super) enum Use {
     Always,
     /// To restore a recorded value, or after a person has picked the value and read the plan.
     Asked,
+    /// The same, but a person may only remove it.
+    Removed,
     /// Only to restore a recorded value.
     Rollback,
     /// An exception to a later row.
@@ -82,6 +84,7 @@ pub(super) const TABLE: &[Row] = &[
     (&[Kind::PersistentVolumeClaim], Always, Marker, Nothing, &["metadata annotations volume.beta.kubernetes.io/storage-class"]),
     (&[Kind::VolumeSnapshot], Always, Setting, Nothing, &["spec volumeSnapshotClassName"]),
     (&[Kind::CephObjectStoreUser], Always, Setting, Nothing, &["spec store"]),
+    (&[Kind::CephObjectStoreUser], Asked, Setting, Nothing, &["spec clusterNamespace"]),
     (&[Kind::VolumeSnapshotContent], Always, Setting, Nothing, &["spec deletionPolicy"]),
     (&[Kind::ObjectBucketClaim], Always, Setting, Nothing, &["spec additionalConfig *axObjects", "spec additionalConfig *axSize", "spec storageClassName"]),
     (&[Kind::NetworkAttachment], Always, Routine, Nothing, &["spec config"]),
@@ -95,6 +98,7 @@ pub(super) const TABLE: &[Row] = &[
     (WORKLOAD, Always, Rollout, Pods, &["spec template spec containers * image", "spec template spec containers * resources"]),
     (WORKLOAD, Always, Rollout, Pods, &["spec template spec containers * env * value"]),
     (APPLICATION, Always, Rollout, Pods, &["spec template spec securityContext fsGroupChangePolicy"]),
+    (&[Common(Deployment)], Asked, Setting, Pods, &["spec template spec dnsPolicy"]),
     (&[Common(Deployment)], Rollback, Setting, Pods, &["spec template spec"]),
 
     (CONFIG, Never, Setting, NodePlugins, &["data CSI_*_HOST_NETWORK", "data CSI_DRIVER_NAME_PREFIX", "data ROOK_CSI_DISABLE_DRIVER", "data CSI_*_ATTACH_REQUIRED"]),
@@ -108,6 +112,7 @@ pub(super) const TABLE: &[Row] = &[
     (CONFIG, Always, Setting, Pods, &["data CSI_PROVISIONER_PRIORITY_CLASSNAME", "data provisioner", "data attacher", "data resizer", "data snapshotter"]),
     (CONFIG, Always, Setting, NodePlugins, &["data CSI_PLUGIN_PRIORITY_CLASSNAME", "data plugin", "data registrar", "data addons"]),
     (CONFIG, Always, Setting, Nothing, &["data *_LOG_LEVEL", "data ROOK_CURRENT_NAMESPACE_ONLY", "data *_TIMEOUT_SECONDS"]),
+    (CONFIG, Asked, Setting, Nothing, &["data maxMonId"]),
     (CONFIG, Rollback, Setting, NodePlugins, &["data CSI_*", "data ROOK_CSI_*"]),
     (CONFIG, Rollback, Setting, Nothing, &["data ROOK_OBC_*"]),
 
@@ -134,6 +139,7 @@ pub(super) const TABLE: &[Row] = &[
     (CLUSTER, Always, Setting, Pods, &["spec monitoring", "spec crashCollector", "spec dashboard port", "spec dashboard enabled", "spec mgr modules"]),
     (CLUSTER, Always, Setting, Nothing, &["spec healthCheck daemonHealth", "spec csi readAffinity"]),
     (CLUSTER, Rollback, Setting, CephDaemons, &["spec annotations", "spec labels", "spec cephVersion imagePullPolicy"]),
+    (CLUSTER, Removed, Setting, Nothing, &["spec cephConfig * public_network", "spec cephConfig * cluster_network"]),
     (CLUSTER, Rollback, Setting, Nothing, &["spec cephConfig * *", "spec csi cephfs", "spec dashboard urlPrefix"]),
     (CLUSTER, Always, Setting, Nothing, &["spec storage *ullRatio"]),
     (CLUSTER, Asked, NodeSelection, Nothing, &["spec storage useAllNodes", "spec storage nodes * name"]),
@@ -155,7 +161,9 @@ pub(super) const TABLE: &[Row] = &[
     (FS, Rollback, Setting, CephDaemons, &["spec metadataServer active*"]),
     (FS, Rollback, Setting, Data, &["spec dataPools * quotas"]),
     (STORE, Always, Setting, CephDaemons, &["spec gateway port", "spec gateway securePort", "spec gateway instances", "spec healthCheck"]),
-    (STORE, Rollback, Setting, CephDaemons, &["spec gateway *Ref", "spec gateway rgwCommandFlags", "spec gateway hostNetwork", "spec hosting", "spec protocols"]),
+    (STORE, Asked, Setting, CephDaemons, &["spec gateway *Ref"]),
+    (STORE, Asked, Guarded, Nothing, &["spec allowUsersInNamespaces"]),
+    (STORE, Rollback, Setting, CephDaemons, &["spec gateway rgwCommandFlags", "spec gateway hostNetwork", "spec hosting", "spec protocols"]),
 ];
 
 fn row(kind: &Kind, path: &[String]) -> Option<&'static Row> {
@@ -180,6 +188,7 @@ pub fn class(kind: &Kind, path: &[String], after: &Value, is_rollback: bool) -> 
         (_, Rollback) => {
             is_rollback || matches!(path, [_, config, _, it] if config == "cephConfig" && is_listed_option(it))
         }
+        (_, Removed) => is_rollback || after.is_null(),
         (NodeSelection, _) => !after.is_null(),
         (_, used) => *used != Never,
     };
@@ -201,7 +210,7 @@ pub fn hazard(kind: &Kind, name: &str, path: &[String], before: Option<&Value>, 
 
 /// Whether a person must pick the value of this field.
 pub(super) fn is_asked(kind: &Kind, path: &[String]) -> bool {
-    row(kind, path).is_some_and(|(_, used, ..)| *used == Asked)
+    row(kind, path).is_some_and(|(_, used, ..)| matches!(used, Asked | Removed))
 }
 
 pub(super) fn reach(kind: &Kind, path: &[String]) -> Option<Reach> {

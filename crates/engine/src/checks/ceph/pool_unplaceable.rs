@@ -108,12 +108,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let mut all_fit = true;
     for pool in pools {
         let rule = rules.iter().find(|rule| rule.rule_id == pool.crush_rule);
-        let room = rule.and_then(|rule| Some((rule, room(rule, tree, pool.size)?)));
+        let placed = rule.and_then(|rule| Some((rule, room(rule, tree, pool.size)?)));
         // A rule of another shape may be what the sign is of.
-        if room.is_none() && !signs.is_empty() && !is_muted {
+        if placed.is_none() && !signs.is_empty() && !is_muted {
             gaps.push(not_understood(cluster, pool, rule));
         }
-        if let Some((rule, room)) = room.filter(|(_, room)| room.copies < pool.size) {
+        if let Some((rule, room)) = placed.filter(|(_, room)| room.copies < pool.size) {
             let finding = match other_class(rule, tree, &room) {
                 Some(other) => of_other_class(cluster, pool, rule, &other),
                 None => {
@@ -132,7 +132,9 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
             findings.push(finding);
             all_fit = false;
         } else if pool.size > 1 && pool.size == pool.min_size {
-            findings.push(strict(cluster, pool, stops));
+            let has_room = pool.size == 2 && rule.and_then(|it| room(it, tree, 3)).is_some_and(|it| it.copies >= 3);
+            let third = if has_room { resize(facts, pool, 3)? } else { None };
+            findings.push(strict(cluster, pool, stops, third));
         }
     }
     if all_fit {
@@ -326,8 +328,8 @@ fn with_hosts_as_domain(
     Ok(Finding { remedy, ..finding })
 }
 
-/// The pool stops with the first OSD that does.
-fn strict(cluster: &Cluster, pool: &Pool, stops: bool) -> Finding {
+/// The pool stops with the first OSD that does. `third` gives it a third replica.
+fn strict(cluster: &Cluster, pool: &Pool, stops: bool, third: Option<Command>) -> Finding {
     let summary = say!(
         "pool {} serves I/O only while all {} replicas are up: its min_size equals its size, so none of its OSDs is ok to stop",
         pool.pool_name,
@@ -345,6 +347,7 @@ fn strict(cluster: &Cluster, pool: &Pool, stops: bool) -> Finding {
             say!("a write that reaches only one OSD is lost with that OSD"),
             say!("Or lower min_size by one"),
         ))
+        .steps(third.map(|it| it.correcting_setting().when("if the OSDs have room for a third replica")))
         .step(
             min_size_advice(Effect::Destroys, cluster, name, lower)
                 .when("if writes to a single replica are acceptable"),

@@ -9,7 +9,6 @@ pub(crate) const ANNOTATION: &str = "kubernetes.io/limit-ranger";
 const OSD_MEMORY_TARGET: f64 = 896.0 * MIB;
 
 pub(crate) struct DefaultLimit<'p> {
-    pub container: &'p str,
     pub limit: String,
     /// The part of the annotation that is about it.
     pub note: &'p str,
@@ -17,13 +16,13 @@ pub(crate) struct DefaultLimit<'p> {
     pub is_too_small: bool,
 }
 
-pub(crate) fn default_limit<'p>(pod: &'p Pod, container: &'p Container) -> Option<DefaultLimit<'p>> {
+pub(crate) fn default_limit<'p>(pod: &'p Pod, container: &Container) -> Option<DefaultLimit<'p>> {
     let mut notes = pod.metadata.annotations.get(ANNOTATION)?.split("; ");
     let note =
         notes.find(|it| it.contains("memory limit for") && it.ends_with(&format!("container {}", container.name)))?;
     let limit = text(container.resources.limits.get("memory")?);
     let is_too_small = container.name == "osd" && bytes(&limit).is_some_and(|it| it < OSD_MEMORY_TARGET);
-    Some(DefaultLimit { container: &container.name, limit, note, is_too_small })
+    Some(DefaultLimit { limit, note, is_too_small })
 }
 
 /// The limit that a daemon of this pod cannot start with, whether or not it has tried yet.

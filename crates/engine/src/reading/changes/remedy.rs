@@ -1,9 +1,9 @@
 //! The remedy of a fault that a change has triggered.
 
-use crate::action::Mutation;
+use crate::action::{self, Mutation};
 use crate::changes::{Change, Rollback, Subject};
 use crate::check::Basis;
-use crate::check::{Confidence, Finding, FixKind, Remedy};
+use crate::check::{Confidence, Finding, FixKind, Remedy, ValueSource};
 use crate::facts::kinds;
 use crate::hazard::destructive::Destructive;
 use crate::say;
@@ -18,13 +18,26 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     if own.fix == FixKind::Auto && change.fields.iter().any(|it| Destructive::at(&it.values.path.keys).is_some()) {
         return own;
     }
-    let is_same = |it: &Command| it.text == first.text || (!it.writes().is_empty() && it.writes() == first.writes());
+    // The previous value of the field at fault is a rollback too, without whatever else the revision has changed.
+    let right = own.culprit.as_ref().and_then(|it| it.right()).filter(|it| it.source == ValueSource::Previous);
+    let restores_field = right.and_then(|it| action::preconditions(it.step.as_ref()?)).is_some();
+    if restores_field && matches!(first.writes(), [Mutation::RollBack(_, Some(_))]) {
+        return own;
+    }
+    let is_same = |it: &Command| match (it.writes(), first.writes()) {
+        // The check has seen that the new image never ran, and no variable has changed with it.
+        ([Mutation::RollBack(own, None)], [Mutation::RollBack(changed, _)]) => {
+            own == changed && change.fields.len() == 1
+        }
+        (own, other) => it.text == first.text || (!own.is_empty() && own == other),
+    };
     // The rollback has the recorded value, and takes the place of a step that would correct the setting.
     let is_editor = |it: &Command| it.edited().is_some() || it.corrects_setting();
     if let Some(at) =
         own.steps.iter().position(|it| is_same(it) && !is_editor(it) && !(it.acts_now() && sets_memory_limit(it)))
     {
-        if first.restores().is_some() && !own.steps[at].acts_now() {
+        let is_rollback = first.restores().is_some() || matches!(first.writes(), [Mutation::RollBack(..)]);
+        if is_rollback && !own.steps[at].acts_now() {
             let rest = own.steps[at + 1..].iter().take_while(|it| it.is_continuation()).count();
             own.steps[at..=at + rest].iter_mut().for_each(|it| *it = it.clone().restoring(Recorded::InObject));
             own.summary = say!("roll back that change. Or, if it is intended: {}", own.summary);

@@ -5,7 +5,7 @@ use crate::operation::keys;
 
 action! {
     /// Sets or removes fields of one object. The table below lists them all; a rollback has no way around it. Of the
-    /// ConfigMaps only `rook-ceph-operator-config` and that of the CSI images are changed. Rook owns the pod templates of its daemons and of the CSI
+    /// ConfigMaps only `rook-ceph-operator-config`, that of the CSI images, and the counter of the mons' names are changed. Rook owns the pod templates of its daemons and of the CSI
     /// drivers, and another image of the operator is an upgrade. The exception is the tolerations of a mon, as Rook updates no mon without a quorum.
     /// Topology labels are not changed.
     ///
@@ -131,6 +131,10 @@ fn of_new_value(object: &Object, path: &[String], after: &Value) -> Option<Preco
 fn is_applied_to(object: &Object, path: &[String], is_rollback: bool) -> Option<bool> {
     let key = |at: usize| path.get(at).map_or("", String::as_str);
     match object.kind {
+        // Its earlier values are names that mons have taken.
+        Kind::Common(Resource::ConfigMap) if key(1) == "maxMonId" => {
+            (object.name == "rook-ceph-mon-endpoints" && !is_rollback).then_some(false)
+        }
         Kind::Common(Resource::ConfigMap) if object.name == IMAGE_SET => Some(false),
         Kind::Common(Resource::ConfigMap) => (object.name == OPERATOR_CONFIG).then_some(true),
         Kind::Common(Resource::Node) if key(2).starts_with("topology.") || key(2).contains("failure-domain") => None,
@@ -148,6 +152,7 @@ fn is_applied_to(object: &Object, path: &[String], is_rollback: bool) -> Option<
             let is_named = |names: &[&str]| names.iter().any(|it| object.name.starts_with(it));
             match role::of(&object.name) {
                 Role::Mon if key(3) == "tolerations" && !is_rollback => Some(false),
+                _ if key(3) == "dnsPolicy" && !is_rollback => (object.name == OPERATOR).then_some(false),
                 _ if is_placement && !is_rollback => {
                     let is_operator = [OPERATOR, "ceph-csi-controller-manager"].contains(&&*object.name);
                     (is_operator || is_named(MULTUS) || is_named(KUBE_OVN)).then_some(false)

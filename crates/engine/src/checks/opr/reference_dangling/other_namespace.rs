@@ -1,9 +1,15 @@
 //! Resources outside the cluster's namespace that the operator can never reconcile.
 
+use serde_json::{Value, json};
+
+use crate::action::{Mutation, Object};
 use crate::check::{Finding, ObjectRef, Remedy};
 use crate::facts::{Facts, Gap, Kind, Select, Unknown, Why, kinds};
+use crate::objects::kube::Meta;
+use crate::operation::Resource;
 use crate::reads::Reads;
 use crate::say;
+use crate::shell::Command;
 use crate::status::{Obstacle, Status, status};
 use crate::subject::Subject;
 use crate::subject::metadata::{self, Listed};
@@ -46,13 +52,33 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
                 "find out what it was meant for. One in another namespace has the same name, so in that cluster this one would take over what the other has in Ceph"
             )),
             (false, false) => Remedy::proved(say!("find out which CephCluster it was meant for")),
-            (false, true) => return Some(finding),
+            (false, true) => {
+                let store = store.and_then(|it| reads.take(facts.whole(kinds::OBJECT_STORE, ns, it))).flatten();
+                let step = store.zip(*spec).and_then(|(store, user)| admit(meta, user, store));
+                finding.remedy.clone().steps(step)
+            }
         };
         Some(Finding { remedy, ..finding })
     });
     let findings = findings.collect();
     gaps.append(&mut reads.failed);
     reads.finish(findings)
+}
+
+/// The changes after which Rook creates a user in the store of another namespace.
+fn admit(Meta { namespace, name, .. }: &Meta, user: &Value, store: &Value) -> Option<Command> {
+    let (ns, store_name) = store["metadata"]["namespace"].as_str().zip(store["metadata"]["name"].as_str())?;
+    let allowed = store["spec"]["allowUsersInNamespaces"].as_array().map_or(&[][..], Vec::as_slice);
+    let allow = (!allowed.iter().any(|it| it == namespace || it == "*")).then(|| {
+        let patch = json!({"spec": {"allowUsersInNamespaces": ([allowed, &[json!(namespace)]].concat())}});
+        Mutation::patch(Object::of(Resource::CephObjectStore, ns, store_name), patch)
+    });
+    let point = (user["clusterNamespace"] != ns).then(|| {
+        Mutation::patch(Object::new("cephobjectstoreuser", namespace, name), json!({"spec": {"clusterNamespace": ns}}))
+    });
+    let writes = Vec::from_iter(allow.into_iter().chain(point));
+    let condition = format!("if those who may create users in {namespace} may have any capability in the store");
+    (!writes.is_empty()).then(|| Command::of(writes).when(condition).named("allow-user"))
 }
 
 fn finding(ns: &str, object: ObjectRef, Status { obstacle, error, since, .. }: Status) -> Option<Finding> {
