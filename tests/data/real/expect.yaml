@@ -231,3 +231,5 @@ install-before-first-mon: {truth: 'A first install, before the operator has crea
 no-node-selected: {truth: 'A new cluster has useAllNodes false and lists no node, so it has no OSDs.', roots: [OSD004], confidence: high, says: [useAllNodes], lacks_data: true}
 operator-requests-too-much-cpu: {truth: The operator requests 500 CPUs in place of 10m. A PV has the mounter fuse., roots: [NODE008], says: ['500'], remedy: to 10m}
 operator-image-missing-beside-fuse: {truth: The operator's new image does not exist. A PV has the mounter fuse., roots: [NODE010], says: [v1.20.66], lacks_data: true}
+operator-image-missing-again: {truth: 'Helm has set an image that does not exist for the second time, which reuses its ReplicaSet.', roots: [NODE010], says: [v1.20.66], lacks_data: true}
+mds-sent-to-tainted-node-again: {truth: 'The MDS is bound to a tainted node for the second time, and the operator''s log is gone.', roots: [NODE008], says: [dedicated-mds], remedy: toleration}

@@ -202,8 +202,49 @@ fn rollback_of_a_whole_revision_does_not_displace_that_of_the_field() {
     for (name, code, restored) in [
         ("operator-requests-too-much-cpu", "NODE008", "10m"),
         ("operator-image-missing-beside-fuse", "NODE010", "docker.io/rook/ceph:v1.20.6"),
+        ("operator-image-missing-again", "NODE010", "docker.io/rook/ceph:v1.20.6"),
+        ("mds-sent-to-tainted-node-again", "NODE008", "dedicated-mds"),
     ] {
         let (steps, _) = planned(super::capture(name), code);
         assert!(steps.contains(restored), "{name}: {steps}");
     }
+}
+
+fn is_planned(tree: Tree, id: &str) -> bool {
+    let diagnosis = crate::support::run(&crate::support::bundle(tree));
+    let remedy = &diagnosis.findings.iter().find(|it| it.id.contains(id)).unwrap().finding.remedy;
+    let changes = Vec::from_iter(remedy.steps.iter().filter(|it| !it.only_reads()));
+    !changes.is_empty() && changes.iter().all(|it| it.may_be_planned())
+}
+
+#[test]
+fn operator_is_not_restarted_on_a_wrong_list_of_mons() {
+    assert!(is_planned(tree("MON007-next-name-is-taken"), "#maxMonId"));
+    assert!(!is_planned(tree("MON007-old-configmap-restored"), "#maxMonId"));
+}
+
+#[test]
+fn namespace_is_not_allowed_if_one_of_its_users_would_take_over_another() {
+    let beside = |name: &str| {
+        let mut tree = super::capture("object-user-in-app-namespace");
+        let user = json!({"apiVersion": "ceph.rook.io/v1", "kind": "CephObjectStoreUser",
+            "metadata": {"name": name, "namespace": "default"}, "spec": {"store": "store"}});
+        add(&mut tree, "namespaces/default/ceph.rook.io/cephobjectstoreusers.yaml", &[user]).unwrap();
+        is_planned(tree, "CephObjectStoreUser/default/forge")
+    };
+    assert_eq!(["backup", "rgw-admin-ops-user"].map(beside), [true, false]);
+}
+
+#[test]
+fn network_that_other_osds_use_is_not_removed() {
+    let with_peer_at = |address: &str| {
+        let path = "ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_osd_dump_--format_json";
+        let mut tree = super::capture("cephconfig-cluster-network");
+        let mut dump: Value = serde_json::from_slice(&tree.file(path).unwrap().bytes().unwrap()).unwrap();
+        dump["osds"][1]["public_addrs"]["addrvec"][0]["addr"] = format!("{address}:6800").into();
+        tree.write(path, dump.to_string().into());
+        let diagnosis = crate::support::run(&crate::support::bundle(tree));
+        diagnosis.findings[diagnosis.roots[0]].finding.remedy.commands().concat().contains(r#""public_network":null"#)
+    };
+    assert_eq!(["10.244.1.9", "192.168.40.12"].map(with_peer_at), [true, false]);
 }

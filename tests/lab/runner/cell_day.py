@@ -19,6 +19,7 @@ from .play import RECOVERS_WITHIN, say
 
 SHOWS_WITHIN = 150  # seconds until Rook has reached the component
 NAMED_WITHIN = 30  # from the first symptom
+STARTS_WITHIN = 60  # seconds until a pod is Ready whose fault Rook has repaired
 FIX_TAKES = 240
 FAILURES = 'Failed|FailedScheduling|FailedCreate|FailedMount|BackOff|InspectFailed'
 CHOICE = re.compile(r'Which way\?[^\n]*\] \Z')
@@ -169,7 +170,7 @@ def play(injection: Injection, doctor: Doctor, directory: pathlib.Path, by_helm:
         if is_named or seconds >= NAMED_WITHIN:
             break
         time.sleep(max(0, min(4, shown + NAMED_WITHIN - time.monotonic())))
-    if not is_named and not cell.works and not injection.problem():
+    if not is_named and not cell.works and not wait(0 if roots else STARTS_WITHIN, injection.problem):
         return {'skipped': 'it ended by itself'}
     (directory / 'broken.json').write_text(json.dumps(report, indent=1))
     row = {'named_after': seconds if is_named and seconds <= NAMED_WITHIN else None, 'roots': [it['summary'] for it in roots], 'healed': False}

@@ -23,9 +23,10 @@ use crate::check::{Culprit, Finding, Flaw, Text, ValueSource};
 use crate::cluster::csi::csi_plugins::Plugin;
 use crate::cluster::kube::pods::unschedulable;
 use crate::cluster::kube::quantity::text;
+use crate::cluster::rook::revisions::{Revision, is_rolled_out};
 use crate::cluster::rook::revisions::{last_update, reversible_update};
 use crate::facts::{Facts, Gap, kinds, optional};
-use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, PodSpec, Template, condition};
+use crate::objects::kube::{DaemonSet, Deployment, Meta, Pod, PodSpec, Template};
 use crate::reads::Reads;
 use crate::say;
 use crate::shell::Command;
@@ -84,26 +85,22 @@ impl<'s> Workload<'s> {
     /// Its pod spec before the last update, unless that update has worked for long: then something else has changed.
     fn previous(&self, facts: &Facts<'s>) -> Result<Option<PodSpec>, Gap> {
         let facts = facts.fresh();
-        let owner = match self.kind {
+        let update = |kind, meta| readable(last_update(&facts, kind, meta));
+        let is_recent = |new: &Revision<'_>| time::is_within(&facts, new.metadata.creation_timestamp, time::ROLLOUT);
+        let suspect = match self.kind {
             "Job" => return jobs::previous(&facts, self),
-            "Deployment" => readable(facts.object::<Deployment>(self.ns, self.name))?.map(|it| {
-                let rollout = condition(&it.status.conditions, "Progressing");
-                (kinds::DEPLOYMENT, &it.metadata, rollout.is_some_and(|it| it.reason != "NewReplicaSetAvailable"))
-            }),
-            "DaemonSet" => readable(facts.object::<DaemonSet>(self.ns, self.name))?.map(|it| {
-                (
-                    kinds::DAEMON_SET,
-                    &it.metadata,
-                    it.status.updated_number_scheduled < it.status.desired_number_scheduled,
-                )
-            }),
+            "Deployment" => {
+                let Some(it) = readable(facts.object::<Deployment>(self.ns, self.name))? else { return Ok(None) };
+                update(kinds::DEPLOYMENT, &it.metadata)?
+                    .filter(|[_, new]| is_rolled_out(it, &new.metadata.name) == Some(false) || is_recent(new))
+            }
+            "DaemonSet" => {
+                let Some(it) = readable(facts.object::<DaemonSet>(self.ns, self.name))? else { return Ok(None) };
+                let is_unfinished = it.status.updated_number_scheduled < it.status.desired_number_scheduled;
+                update(kinds::DAEMON_SET, &it.metadata)?.filter(|[_, new]| is_unfinished || is_recent(new))
+            }
             _ => None,
         };
-        let Some((kind, meta, is_unfinished)) = owner else { return Ok(None) };
-        let update = readable(last_update(&facts, kind, meta))?;
-        let suspect = update.filter(|[_, new]| {
-            is_unfinished || time::is_within(&facts, new.metadata.creation_timestamp, time::ROLLOUT)
-        });
         Ok(suspect.and_then(|[old, _]| PodSpec::deserialize(&old.template["spec"]).ok()))
     }
 

@@ -1,10 +1,15 @@
 //! Narrows a remedy that lists the places of an option to the one that sets the value which the error quotes.
 
+use std::net::IpAddr;
+
+use ipnet::IpNet;
+
 use super::changes::has_word;
 use crate::action::Mutation;
 use crate::check::{Finding, Remedy, Text};
 use crate::cure::options::removal;
 use crate::facts::Facts;
+use crate::hazard::Hazard;
 use crate::operation::Resource;
 use crate::say;
 use crate::shell::Command;
@@ -38,5 +43,21 @@ fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> O
     }
     let (place, mut steps) = removal(facts, option).ok()?;
     steps[0] = steps.first()?.clone().when("if the option is not needed");
+    if let Ok(range) = option.value.split(',').map(|it| it.trim().parse()).collect::<Result<Vec<IpNet>, _>>() {
+        match is_in_use(facts, &range) {
+            // Then the node is at fault, and not the option.
+            Some(true) => return None,
+            Some(false) => {}
+            None => steps[0] = steps[0].clone().with_hazard(Hazard::StopIo),
+        }
+    }
     Some((say!("{} {} is set in {}: correct it there, if it is wrong", option.name, option.value, place), steps))
+}
+
+/// Whether an OSD has had an address in these networks at its last start.
+fn is_in_use(facts: &Facts<'_>, networks: &[IpNet]) -> Option<bool> {
+    let osds = facts.osd_dump().ok()?.osds.iter();
+    let addresses = osds.flat_map(|it| [&it.public_addrs, &it.cluster_addrs]).flat_map(|it| &it.addrvec);
+    let addresses: Vec<IpAddr> = addresses.map(|it| it.host().parse().ok()).collect::<Option<_>>()?;
+    Some(addresses.iter().any(|address| networks.iter().any(|it| it.contains(address))))
 }

@@ -15,7 +15,7 @@ use crate::cure::ceph_commands::{min_size_advice, set_pool};
 use crate::cure::commands::ceph_command;
 use crate::cure::pool_users::users;
 use crate::facts::tables::NodeRow;
-use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known};
+use crate::facts::{CephCommand, Cluster, Fact, Facts, Gap, Settled, Unknown, Why, both, known, optional};
 use crate::hazard::Hazard;
 use crate::lang::listed;
 use crate::objects::ceph::{CrushRule, Health, OsdTree, Pool, TreeNode, Versions};
@@ -302,7 +302,14 @@ pub(super) fn resize(facts: &Facts<'_>, pool: &Pool, replicas: usize) -> Result<
     }
     let (cluster, mut unseen) = (facts.cluster()?, Vec::new());
     let command = match users(facts, &mut unseen)?.owner(&pool.pool_name) {
-        Some(owner) => owner.set_number(&cluster.ns, "replicated/size", replicas),
+        Some(owner) => {
+            let whole = optional(facts.whole(owner.kind, &cluster.ns, owner.name))?.flatten();
+            match whole.and_then(|it| it.pointer(&format!("{}/replicated/size", owner.path))) {
+                // Only Ceph has another size.
+                Some(size) if *size == replicas => set_pool(cluster, &pool.pool_name, "size", replicas),
+                _ => owner.set_number(&cluster.ns, "replicated/size", replicas),
+            }
+        }
         None if unseen.is_empty() => set_pool(cluster, &pool.pool_name, "size", replicas),
         // An owner that was not seen would write its own size back.
         None => return Ok(None),

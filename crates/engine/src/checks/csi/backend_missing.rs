@@ -43,8 +43,8 @@ check! {
     breaks: Backend,
 }
 
-/// The resources that are applied along with a StorageClass exist after this long.
-const APPLIED: jiff::SignedDuration = jiff::SignedDuration::from_secs(20);
+/// The resources that are applied along with a StorageClass exist after this long. By then its PVCs count as failed.
+const APPLIED: jiff::SignedDuration = time::FIRST_RETRIES;
 
 const BACKENDS: &[Referent] = &[Referent::Pool, Referent::Filesystem];
 

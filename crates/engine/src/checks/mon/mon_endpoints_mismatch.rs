@@ -75,13 +75,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let listed: Vec<(&str, &str)> =
         text.split(',').filter_map(|mon| mon.trim().split_once('=')).filter(|(id, _)| ours(id)).collect();
     let object = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
-    let mut findings: Vec<Finding> = too_low(facts, &object, map, &listed)?.into_iter().collect();
+    let too_low = |is_list_right| too_low(facts, &object, map, &listed, is_list_right);
     // The listed names are still known.
     if listed.iter().any(|(_, address)| is_masked(address)) {
-        return Ok(Answered::judged(findings).blind([masked(kinds::CONFIG_MAP, ns, ENDPOINTS)]));
+        return Ok(Answered::judged(Vec::from_iter(too_low(false)?)).blind([masked(kinds::CONFIG_MAP, ns, ENDPOINTS)]));
     }
-    findings.extend(twice(facts, &object, text, &listed)?);
-    let mut gaps = Vec::new();
+    let mut findings = Vec::from_iter(twice(facts, &object, text, &listed)?);
+    let (mut gaps, has_monmap) = (Vec::new(), monmap.is_ok());
     match monmap {
         Ok(monmap) => {
             let monmap: Vec<&MapMon> = monmap.iter().filter(|mon| ours(&mon.name)).collect();
@@ -89,6 +89,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         Err(unknown) => gaps.extend(unknown),
     }
+    findings.splice(..0, too_low(has_monmap && findings.is_empty())?);
     if known(services, &mut gaps).is_some() {
         for (id, address) in &listed {
             findings.extend(service::finding(facts, id, address)?);

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::facts::{Facts, Gap, Kind, Select, both, kinds};
-use crate::objects::kube::{ControllerRevision, Meta, ReplicaSet};
+use crate::objects::kube::{ControllerRevision, Deployment, Meta, ReplicaSet, condition};
 use crate::operation::is_stateless_daemon;
 
 /// The fields of a pod that hold no version, safeguard or secret.
@@ -31,6 +31,13 @@ pub(crate) fn last_update<'s>(
     workload: &Meta,
 ) -> Result<Option<[Revision<'s>; 2]>, Gap> {
     if kind == kinds::DEPLOYMENT { of_deployment(facts, workload) } else { of_daemon_set(facts, workload) }
+}
+
+/// Whether the rollout of this ReplicaSet has ended. When an old one is used again, the condition may still be about its predecessor.
+pub(crate) fn is_rolled_out(deployment: &Deployment, replica_set: &str) -> Option<bool> {
+    let rollout = condition(&deployment.status.conditions, "Progressing")?;
+    let named = rollout.message.strip_prefix("ReplicaSet \"").and_then(|it| it.split('"').next());
+    Some(rollout.reason == "NewReplicaSetAvailable" && named.is_none_or(|it| it == replica_set))
 }
 
 /// The last update of an MDS or RGW, if it changed only its resources, placement or probes.

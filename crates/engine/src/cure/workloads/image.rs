@@ -10,9 +10,10 @@ use crate::check::ObjectRef;
 use crate::check::{Culprit, Flaw, ValueSource};
 use crate::cluster::kube::quantity::text;
 use crate::cluster::rook::operator::OPERATOR;
+use crate::cluster::rook::revisions::is_rolled_out;
 use crate::cure::commands::patch_spec;
 use crate::facts::{Facts, Gap, both, kinds, optional};
-use crate::objects::kube::{ContainerStatus, Deployment, Pod, PodSpec, condition};
+use crate::objects::kube::{ContainerStatus, Deployment, Pod, PodSpec};
 use crate::operation::Edit;
 use crate::products::ceph_csi::MANAGER;
 use crate::say;
@@ -29,8 +30,8 @@ pub(crate) fn roll_back(facts: &Facts<'_>, pod: &Pod, image: &str) -> Result<Opt
         let deployment = optional(facts.object::<Deployment>(ns, OPERATOR))?.flatten();
         let revision = deployment.and_then(|it| it.metadata.annotations.get("deployment.kubernetes.io/revision"));
         let undo = Command::from(Mutation::RollBack(Object::deployment(ns, OPERATOR), None)).when(CONDITION);
-        let rollout = deployment.and_then(|it| condition(&it.status.conditions, "Progressing"));
-        let has_run = rollout.is_some_and(|it| it.reason == "NewReplicaSetAvailable")
+        let replica_set = pod.metadata.controller().map_or("", |it| &it.name);
+        let has_run = deployment.and_then(|it| is_rolled_out(it, replica_set)) == Some(true)
             || pod.statuses().any(|it| it.terminated().is_some());
         return Ok(revision.is_some_and(|revision| revision != "1" && !has_run).then_some(undo));
     }

@@ -263,9 +263,13 @@ fn toleration(facts: &Facts<'_>, workload: &Workload<'_>, nodes: &[&Node]) -> Re
             )
         })
     } else {
+        // The last update has sent it to that node, and Rook waits for it there.
+        let was_moved = origin == ValueSource::Computed
+            && previous.as_ref().is_some_and(|old| old.affinity != workload.spec.affinity);
+        let rollback = if was_moved { workload.stalled_rollback(facts)? } else { None };
         workload
             .blame_with(facts, (&setting, &[], &flaw), (tolerations.into(), origin), summary)?
-            .map(|fix| fix.with_step(|it| Command::of(of_mons.into_iter().chain(it.writes().to_vec()))))
+            .map(|fix| fix.with_step(|it| Command::of(of_mons.into_iter().chain(it.writes().to_vec()).chain(rollback))))
     };
     match fix {
         Some(fix) if workload.component.selects_disks() => with_disk_hazard(facts, fix).map(Some),

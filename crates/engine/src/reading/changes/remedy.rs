@@ -18,16 +18,18 @@ pub(super) fn beside_cause(change: &Change, rollback: &Rollback, finding: &Findi
     if own.fix == FixKind::Auto && change.fields.iter().any(|it| Destructive::at(&it.values.path.keys).is_some()) {
         return own;
     }
-    // The previous value of the field at fault is a rollback too, without whatever else the revision has changed.
-    let right = own.culprit.as_ref().and_then(|it| it.right()).filter(|it| it.source == ValueSource::Previous);
-    let restores_field = right.and_then(|it| action::preconditions(it.step.as_ref()?)).is_some();
-    if restores_field && matches!(first.writes(), [Mutation::RollBack(_, Some(_))]) {
+    // The previous value of the field at fault is a rollback too, without whatever else the revision has changed. A controller
+    // would write its revision again.
+    let right = own.culprit.as_ref().and_then(|it| it.right());
+    let right = right.filter(|it| it.source == ValueSource::Previous || change.is_by_controller());
+    let corrects_field = right.and_then(|it| action::preconditions(it.step.as_ref()?)).is_some();
+    if corrects_field && matches!(first.writes(), [Mutation::RollBack(_, Some(_))]) {
         return own;
     }
     let is_same = |it: &Command| match (it.writes(), first.writes()) {
         // The check has seen that the new image never ran, and no variable has changed with it.
         ([Mutation::RollBack(own, None)], [Mutation::RollBack(changed, _)]) => {
-            own == changed && change.fields.len() == 1
+            own == changed && change.fields.iter().all(|it| it.values.path.keys.ends_with(&["image".into()]))
         }
         (own, other) => it.text == first.text || (!own.is_empty() && own == other),
     };

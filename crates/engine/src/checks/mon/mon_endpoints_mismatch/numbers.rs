@@ -4,6 +4,7 @@ use crate::check::{Evidence, Finding, ObjectRef, Remedy};
 use crate::checks::mon::rewrite;
 use crate::cluster::mon::{PREFIX, daemon};
 use crate::facts::{Facts, Gap, Settled};
+use crate::hazard::Hazard;
 use crate::objects::kube::ConfigMap;
 use crate::say;
 
@@ -14,6 +15,7 @@ pub(crate) fn too_low(
     object: &ObjectRef,
     map: &ConfigMap,
     listed: &[(&str, &str)],
+    is_list_right: bool,
 ) -> Result<Option<Finding>, Gap> {
     let max = map.data.get("maxMonId").and_then(|text| text.trim().parse::<i64>().ok());
     let highest = listed.iter().filter_map(|(id, _)| Some((index(id)?, *id))).max();
@@ -44,7 +46,10 @@ pub(crate) fn too_low(
         max,
         highest
     ));
-    let remedy = remedy.steps(rewrite(facts.cluster()?, "maxMonId", &highest.to_string()));
+    let [backup, stop, patch, start] = rewrite(facts.cluster()?, "maxMonId", &highest.to_string());
+    // The operator would start again from a list that may be wrong.
+    let patch = if is_list_right { patch } else { patch.with_hazard(Hazard::Unlisted) };
+    let remedy = remedy.steps([backup, stop, patch, start]);
     // The monitor it is trying to create: supporting evidence only.
     let canary = |next: &str| format!("{PREFIX}{next}-canary-");
     let pods = facts.mon_pods().settled()?.unwrap_or_default();

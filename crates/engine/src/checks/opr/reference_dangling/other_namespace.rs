@@ -25,6 +25,8 @@ const KINDS: [Kind; 7] = [
     kinds::OBJECT_STORE,
 ];
 const SHOWN: usize = 8;
+/// The users that Rook creates in a store for itself.
+const ROOKS_USERS: [&str; 3] = ["rgw-admin-ops-user", "dashboard-admin", "cosi"];
 
 /// A kind that the role or the bundle does not list in other namespaces is left out.
 pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec<Finding>, Gap> {
@@ -53,7 +55,12 @@ pub(crate) fn findings(facts: &Facts<'_>, gaps: &mut Vec<Unknown>) -> Result<Vec
             )),
             (false, false) => Remedy::proved(say!("find out which CephCluster it was meant for")),
             (false, true) => {
-                let store = store.and_then(|it| reads.take(facts.whole(kinds::OBJECT_STORE, ns, it))).flatten();
+                // The store admits all users of a namespace at once.
+                let mut users = all().filter(|(kind, it)| *kind == kinds::STORE_USER && it.meta.namespace == meta.namespace);
+                let takes_over = users.any(|(kind, user)| {
+                    ROOKS_USERS.contains(&&*user.meta.name) || named(kind, user.meta.name.as_str()).count() > 1
+                });
+                let store = store.filter(|_| !takes_over).and_then(|it| reads.take(facts.whole(kinds::OBJECT_STORE, ns, it))).flatten();
                 let step = store.zip(*spec).and_then(|(store, user)| admit(meta, user, store));
                 finding.remedy.clone().steps(step)
             }
@@ -77,7 +84,9 @@ fn admit(Meta { namespace, name, .. }: &Meta, user: &Value, store: &Value) -> Op
         Mutation::patch(Object::new("cephobjectstoreuser", namespace, name), json!({"spec": {"clusterNamespace": ns}}))
     });
     let writes = Vec::from_iter(allow.into_iter().chain(point));
-    let condition = format!("if those who may create users in {namespace} may have any capability in the store");
+    let condition = format!(
+        "if those who may create users in {namespace} may have any capability, and the store has no user {name} yet, as Rook would reset its keys"
+    );
     (!writes.is_empty()).then(|| Command::of(writes).when(condition).named("allow-user"))
 }
 
