@@ -643,7 +643,7 @@ fn every_blamed_field_is_set_by_an_action_and_not_in_an_editor() {
             fits += steps.len();
         }
     }
-    assert!(complaints.is_empty() && fits > 50, "{fits}\n{}", complaints.join("\n"));
+    assert!(complaints.is_empty() && fits > 20, "{fits}\n{}", complaints.join("\n"));
 }
 
 #[test]

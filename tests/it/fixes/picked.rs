@@ -199,13 +199,13 @@ fn user_of_another_namespace_is_allowed_only_with_consent() {
 
 #[test]
 fn rollback_of_a_whole_revision_does_not_displace_that_of_the_field() {
-    for (name, code, restored) in [
+    for (name, arguments, restored) in [
         ("operator-requests-too-much-cpu", "NODE008", "10m"),
         ("operator-image-missing-beside-fuse", "NODE010", "docker.io/rook/ceph:v1.20.6"),
-        ("operator-image-missing-again", "NODE010", "docker.io/rook/ceph:v1.20.6"),
-        ("mds-sent-to-tainted-node-again", "NODE008", "dedicated-mds"),
+        ("operator-image-missing-again", "NODE010 --set choice=undo-deployment", "docker.io/rook/ceph:v1.20.6"),
+        ("mds-sent-to-tainted-node-again", "NODE008 --set choice=set-tolerations", "dedicated-mds"),
     ] {
-        let (steps, _) = planned(super::capture(name), code);
+        let (steps, _) = planned(super::capture(name), arguments);
         assert!(steps.contains(restored), "{name}: {steps}");
     }
 }
@@ -230,7 +230,7 @@ fn namespace_is_not_allowed_if_one_of_its_users_would_take_over_another() {
         let user = json!({"apiVersion": "ceph.rook.io/v1", "kind": "CephObjectStoreUser",
             "metadata": {"name": name, "namespace": "default"}, "spec": {"store": "store"}});
         add(&mut tree, "namespaces/default/ceph.rook.io/cephobjectstoreusers.yaml", &[user]).unwrap();
-        is_planned(tree, "CephObjectStoreUser/default/forge")
+        is_planned(tree, "OPR017")
     };
     assert_eq!(["backup", "rgw-admin-ops-user"].map(beside), [true, false]);
 }

@@ -1,4 +1,4 @@
-about: "A pool wants four copies on different hosts, and there are three (recorded from 18.2.7)."
+about: "A pool wants four copies on different hosts, and there are three; its CephBlockPool still has size 3 (recorded from 18.2.7)."
 base: healthy-classic-podnet
 happens:
 - health:
@@ -11,7 +11,7 @@ happens:
 - answer: {to: osd pool ls detail, set: {/1/size: 4}}
 expect:
   finds:
-    - {code: CEPH006, says: ['"path":"/spec/replicated/size","value":3']}
+    - {code: CEPH006, says: [osd pool set replicapool size 3], never: [/spec/replicated/size]}
     - {code: CEPH006, id: CEPH006/CephCluster/rook-ceph/rook-ceph#replicapool, severity: warning, says: ["needs 4 replicas", "place only 3", "kind host"]}
   roots: [CEPH006]
   below: {CEPH004: CEPH006}

@@ -5,7 +5,6 @@ use std::fmt;
 
 use super::shares::{self, Shares};
 use crate::action::Movement;
-use crate::cluster::ceph::crush::rule_of;
 use crate::objects::ceph::{CrushRule, OsdDf, OsdTree, Pool, TreeNode};
 
 /// A smaller difference between two shares is a rounding error.
@@ -211,7 +210,7 @@ impl<'s> Layout<'s> {
         }
         let (unchanged, after) = (changed.with_down_osds_out(self.tree), changed.with_down_osds_out(&changed.tree));
         let spread = |pool: &'s Pool| {
-            let rule = rule_of(pool, self.rules)?;
+            let rule = self.rules.iter().find(|it| it.rule_id == pool.crush_rule)?;
             let size = changed.sizes.get(pool.pool_name.as_str()).copied().unwrap_or(pool.size);
             Some(Spread {
                 pool,

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::names::grouped;
 use crate::objects::ceph::{CrushRule, OsdTree, Step, TreeNode};
 
 /// The part of one replica, or of one shard, that each OSD holds. They add up to the number of replicas that have a place.
@@ -46,10 +45,11 @@ fn choose(tree: &OsdTree, osds: &[&TreeNode], steps: &[&Step], size: usize) -> O
         let total: f64 = osds.iter().map(|it| weight(it)).sum();
         return Some(osds.iter().map(|it| (it.id, weight(it) / total)).collect());
     };
-    let mut buckets = grouped(osds.iter().filter_map(|&osd| {
-        let bucket = if step.kind == "osd" { osd.name.as_str() } else { tree.bucket_of(osd.id, &step.kind)? };
-        Some((bucket, osd))
-    }));
+    let mut buckets: BTreeMap<&str, Vec<&TreeNode>> = BTreeMap::new();
+    for &osd in osds {
+        let bucket = if step.kind == "osd" { Some(osd.name.as_str()) } else { tree.bucket_of(osd.id, &step.kind) };
+        bucket.into_iter().for_each(|it| buckets.entry(it).or_default().push(osd));
+    }
     buckets.retain(|_, osds| osds.iter().any(|it| weight(it) > 0.0));
     // These retry within the bucket, which so keeps the data of an OSD that is out.
     let keeps_data = step.kind != "osd" && (step.op.ends_with("indep") || !rest.is_empty());

@@ -66,7 +66,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 /// The cluster-wide CephCluster list is not needed if the user requested one namespace and that read succeeded.
 fn is_missed(facts: &Facts<'_>, fact: &Fact) -> bool {
     let is_everywhere = matches!(fact, Fact::List { kind, ns: None, .. } if *kind == kinds::CEPH_CLUSTER);
-    facts.cluster().is_err() || !is_everywhere
+    match facts.cluster() {
+        Ok(_) => !is_everywhere,
+        Err(_) => true,
+    }
 }
 
 fn ask_for_cluster(facts: &Facts<'_>, asked: &mut Reads) {

@@ -85,7 +85,7 @@ fn admit(Meta { namespace, name, .. }: &Meta, user: &Value, store: &Value) -> Op
     });
     let writes = Vec::from_iter(allow.into_iter().chain(point));
     let condition = format!(
-        "if those who may create users in {namespace} may have any capability, and the store has no user {name} yet, as Rook would reset its keys"
+        "if those who may create users in {namespace} may have any capability, and the store has no users of their names yet, whose keys Rook would reset"
     );
     (!writes.is_empty()).then(|| Command::of(writes).when(condition).named("allow-user"))
 }
