@@ -54,10 +54,10 @@ fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> O
     Some((say!("{} {} is set in {}: correct it there, if it is wrong", option.name, option.value, place), steps))
 }
 
-/// Whether an OSD has had an address in these networks at its last start.
+/// Whether an OSD has had an address in these networks at its last start. `None` if none has ever started.
 fn is_in_use(facts: &Facts<'_>, networks: &[IpNet]) -> Option<bool> {
     let osds = facts.osd_dump().ok()?.osds.iter();
     let addresses = osds.flat_map(|it| [&it.public_addrs, &it.cluster_addrs]).flat_map(|it| &it.addrvec);
     let addresses: Vec<IpAddr> = addresses.map(|it| it.host().parse().ok()).collect::<Option<_>>()?;
-    Some(addresses.iter().any(|address| networks.iter().any(|it| it.contains(address))))
+    (!addresses.is_empty()).then(|| addresses.iter().any(|address| networks.iter().any(|it| it.contains(address))))
 }
