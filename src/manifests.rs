@@ -60,8 +60,8 @@ pub fn objects(wanted: &Wanted) -> Vec<Manifest> {
     all.push(plain(account(&metadata(&wanted.into, NAME))));
     all.extend(roles(&read(wanted)).into_iter().map(plain));
     let report = metadata(&wanted.into, &format!("{NAME}-report"));
-    let about = "Only this one ConfigMap may be written. It must be there before: the right to create cannot be limited \
-                 to a name, so it is not given.";
+    let about = "Only this one ConfigMap may be written. It must be there before: the permission to create cannot be \
+                 limited to a name, so it is not given.";
     all.push(Manifest { about: vec![about.into()], object: config_map_role(&report, REPORT) });
     all.push(plain(binding(&report, &wanted.into, NAME)));
     let events = metadata(&wanted.places.cluster, &format!("{NAME}-events"));

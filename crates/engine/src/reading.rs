@@ -36,6 +36,7 @@ mod other_program;
 mod own_volumes;
 pub mod pasted;
 mod peers;
+mod ranges;
 mod redundant;
 mod rejected;
 mod related;

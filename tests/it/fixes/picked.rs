@@ -235,16 +235,61 @@ fn namespace_is_not_allowed_if_one_of_its_users_would_take_over_another() {
     assert_eq!(["backup", "rgw-admin-ops-user"].map(beside), [true, false]);
 }
 
+/// The first root cause of a capture in which osd.0 finds no address in its `public_network`, after these edits of its files.
+fn with_network(value: &str, edit: impl Fn(&str, String) -> String) -> rookdoctor::check::Finding {
+    let mut tree = super::capture("cephconfig-cluster-network");
+    let texts = tree
+        .below("")
+        .filter_map(|(path, file)| Some((path.to_owned(), String::from_utf8(file.bytes().ok()?.into_owned()).ok()?)));
+    for (path, text) in Vec::from_iter(texts) {
+        tree.write(&path, edit(&path, text.replace("192.168.40.0/24", value)).into());
+    }
+    let diagnosis = crate::support::run(&crate::support::bundle(tree));
+    diagnosis.findings[diagnosis.roots[0]].finding.clone()
+}
+
+fn edit_json(text: &str, edit: impl Fn(&mut Value)) -> String {
+    let mut value: Value = serde_json::from_str(text).unwrap();
+    edit(&mut value);
+    value.to_string()
+}
+
 #[test]
 fn network_that_other_osds_use_is_not_removed() {
-    let with_peer_at = |address: &str| {
-        let path = "ceph/namespaces/rook-ceph/must_gather_commands_json_output/ceph_osd_dump_--format_json";
-        let mut tree = super::capture("cephconfig-cluster-network");
-        let mut dump: Value = serde_json::from_slice(&tree.file(path).unwrap().bytes().unwrap()).unwrap();
-        dump["osds"][1]["public_addrs"]["addrvec"][0]["addr"] = format!("{address}:6800").into();
-        tree.write(path, dump.to_string().into());
-        let diagnosis = crate::support::run(&crate::support::bundle(tree));
-        diagnosis.findings[diagnosis.roots[0]].finding.remedy.commands().concat().contains(r#""public_network":null"#)
+    let is_removed = |value: &str| {
+        with_network(value, |_, text| text).remedy.commands().concat().contains(r#""public_network":null"#)
     };
-    assert_eq!(["10.244.1.9", "192.168.40.12"].map(with_peer_at), [true, false]);
+    assert!(is_removed("192.168.40.0/24"));
+    for separator in [",", ", ", " ", ";"] {
+        assert!(!is_removed(&format!("10.244.1.0/24{separator}10.244.3.0/24")), "{separator:?}");
+    }
+}
+
+#[test]
+fn removal_of_a_network_may_stop_io_if_no_osd_has_an_address() {
+    let finding = with_network("192.168.40.0/24", |path, text| match path.contains("ceph_osd_dump") {
+        true => edit_json(&text, |dump| {
+            for osd in dump["osds"].as_array_mut().unwrap() {
+                (osd["public_addrs"], osd["cluster_addrs"]) = (json!({"addrvec": []}), json!({"addrvec": []}));
+            }
+        }),
+        false => text,
+    });
+    assert_eq!(finding.remedy.steps[0].hazard(), Some(rookdoctor_knowledge::hazard::Hazard::StopIo));
+}
+
+#[test]
+fn address_ranges_that_no_daemon_uses_are_corrected_in_the_spec() {
+    let finding = with_network("192.168.40.0/24, 192.168.41.0/24", |path, text| match path {
+        _ if path.ends_with("/cephclusters.yaml") => edit_json(&text, |list| {
+            let cluster = &mut list["items"][0];
+            (cluster["spec"]["cephConfig"], cluster["metadata"]["annotations"]) = (Value::Null, Value::Null);
+            cluster["spec"]["network"] =
+                json!({"provider": "host", "addressRanges": {"public": ["192.168.40.0/24", "192.168.41.0/24"]}});
+        }),
+        _ => text,
+    });
+    let advice = finding.remedy.summary.english();
+    assert!(advice.contains("addressRanges") && !advice.contains("as it is"), "{advice}");
+    assert!(!finding.remedy.commands().concat().contains("config rm"));
 }

@@ -6,7 +6,7 @@ patch:
     merge: {"metadata": {"name": "rook-ceph-mon-d-7c9f6d5b4-x2lqp", "creationTimestamp": "2024-07-09T07:37:31Z", "labels": {"mon": "d", "ceph_daemon_id": "d", "app.kubernetes.io/instance": "d"}}}
   - path: namespaces/rook-ceph/apps/deployments.yaml
     name: rook-ceph-mon-b
-    merge: {"metadata": {"name": "rook-ceph-mon-d", "creationTimestamp": "2024-07-09T07:37:31Z", "labels": {"mon": "d", "ceph_daemon_id": "d"}}}
+    merge: {"metadata": {"name": "rook-ceph-mon-d", "creationTimestamp": "2024-07-09T07:37:31Z", "labels": {"mon": "d", "ceph_daemon_id": "d"}}, "spec": {"template": {"metadata": {"labels": {"mon": "d"}}}}}
   - path: namespaces/rook-ceph/core/services.yaml
     name: rook-ceph-mon-b
     merge: {"metadata": {"name": "rook-ceph-mon-d", "labels": {"mon": "d"}}, "spec": {"clusterIP": "10.96.77.14", "clusterIPs": ["10.96.77.14"], "selector": {"mon": "d"}}}

@@ -79,7 +79,12 @@ pub(crate) fn flag<'p>(pod: &'p PodSpec, flag: &str) -> Option<&'p str> {
 
 /// Whether a monitor was added a moment ago: until it has joined and the old one is gone, lists differ.
 pub(crate) fn failing_over(facts: &Facts<'_>, deployments: &BTreeMap<&str, &Deployment>) -> bool {
-    deployments.values().any(|it| !older(facts, it.metadata.creation_timestamp, time::MON_FAILOVER))
+    deployments.values().any(|it| is_new(facts, it))
+}
+
+/// Whether this monitor may still be joining.
+pub(crate) fn is_new(facts: &Facts<'_>, deployment: &Deployment) -> bool {
+    !older(facts, deployment.metadata.creation_timestamp, time::MON_FAILOVER)
 }
 
 /// Whether this cluster ever had a quorum: only then could Rook write down its fsid and the daemons' versions.

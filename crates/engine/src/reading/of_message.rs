@@ -153,7 +153,7 @@ fn known(
                 Some(say!("the container has no memory limit"))
             }
             _ if redundant::is_applied(facts, message, &words) => Some(say!("its fix is already in place")),
-            _ if message.scope == Some(Scope::Cluster) => scope::works_elsewhere(facts, finding),
+            _ if message.scope == Some(Scope::Cluster) => scope::works_elsewhere(facts, finding, &meaning.words),
             _ => None,
         };
         let Some(because) = because else {

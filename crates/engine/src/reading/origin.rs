@@ -1,10 +1,7 @@
 //! Narrows a remedy that lists the places of an option to the one that sets the value which the error quotes.
 
-use std::net::IpAddr;
-
-use ipnet::IpNet;
-
 use super::changes::has_word;
+use super::ranges;
 use crate::action::Mutation;
 use crate::check::{Finding, Remedy, Text};
 use crate::cure::options::removal;
@@ -30,7 +27,8 @@ fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> O
         return None;
     };
     let network = &facts.ceph_cluster().ok()?.spec.all["network"];
-    if has_word(&network["addressRanges"].to_string(), &option.value) {
+    let in_spec = network["addressRanges"].to_string();
+    if ranges::split(&option.value).any(|it| has_word(&in_spec, it)) {
         // Nothing records the right range.
         let is_of_cluster = |it: &&Command| it.edited().is_some_and(|it| it.is(Resource::CephCluster));
         let place = "spec.network.addressRanges";
@@ -43,8 +41,8 @@ fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> O
     }
     let (place, mut steps) = removal(facts, option).ok()?;
     steps[0] = steps.first()?.clone().when("if the option is not needed");
-    if let Ok(range) = option.value.split(',').map(|it| it.trim().parse()).collect::<Result<Vec<IpNet>, _>>() {
-        match is_in_use(facts, &range) {
+    if ["public_network", "cluster_network"].contains(&option.name.as_str()) {
+        match ranges::is_in_use(facts, &option.value) {
             // Then the node is at fault, and not the option.
             Some(true) => return None,
             Some(false) => {}
@@ -52,12 +50,4 @@ fn at_origin(facts: &Facts<'_>, Finding { remedy, evidence, .. }: &Finding) -> O
         }
     }
     Some((say!("{} {} is set in {}: correct it there, if it is wrong", option.name, option.value, place), steps))
-}
-
-/// Whether an OSD has had an address in these networks at its last start. `None` if none has ever started.
-fn is_in_use(facts: &Facts<'_>, networks: &[IpNet]) -> Option<bool> {
-    let osds = facts.osd_dump().ok()?.osds.iter();
-    let addresses = osds.flat_map(|it| [&it.public_addrs, &it.cluster_addrs]).flat_map(|it| &it.addrvec);
-    let addresses: Vec<IpAddr> = addresses.map(|it| it.host().parse().ok()).collect::<Option<_>>()?;
-    (!addresses.is_empty()).then(|| addresses.iter().any(|address| networks.iter().any(|it| it.contains(address))))
 }

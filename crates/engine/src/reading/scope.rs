@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidate::{Candidate, Cause};
+use super::ranges;
 use super::{Analysis, Found};
 use crate::check::{Finding, Place, RuledOut, Text};
 use crate::cluster::rook::daemons::daemon_of;
 use crate::facts::Facts;
-use crate::knowledge::Scope;
+use crate::knowledge::{Scope, Words};
 use crate::lang::listed;
 use crate::say;
 
@@ -40,7 +41,11 @@ fn blames_disk(candidate: &Candidate) -> Option<&'static str> {
 }
 
 /// That daemons of the same kind are Ready on other nodes, if the finding is about one node.
-pub(super) fn works_elsewhere(facts: &Facts<'_>, finding: &Finding) -> Option<Text> {
+pub(super) fn works_elsewhere(facts: &Facts<'_>, finding: &Finding, words: &Words) -> Option<Text> {
+    // The others may still run with the range from before a change.
+    if words.get("range").is_some_and(|it| ranges::is_in_use(facts, it) == Some(false)) {
+        return None;
+    }
     let [node] = finding.at.iter().filter_map(Place::as_node).collect::<Vec<_>>()[..] else { return None };
     let kind = finding.at.iter().find_map(kind_of)?;
     let peers = facts.pods_at_hand().into_iter().filter(|row| row.node != node && row.is_well());

@@ -1,6 +1,7 @@
 //! A command for a person to run. It declares what it does, where it runs and what must hold first.
 
 mod choice;
+mod consent;
 mod install;
 mod line;
 mod moves;
@@ -449,54 +450,6 @@ impl Command {
         self.is_from_own_fact
     }
 
-    /// Whether it has passed its check, and was not changed since.
-    fn has_passed(&self) -> bool {
-        matches!(&self.verdict, Verdict::Passed(passed) if passed.is_for(&self.text))
-    }
-
-    /// Whether `fix --yes` may apply it for any remedy: all its writes are such actions, and the plan tests what is still open.
-    pub fn may_be_applied(&self) -> bool {
-        self.terms().is_some_and(|all| all.iter().all(|terms| terms.is_applied))
-    }
-
-    /// Whether `fix` may apply it after a person has seen its plan.
-    pub fn may_be_planned(&self) -> bool {
-        let is_left = matches!(self.hazard(), Some(Hazard::LoseData | Hazard::Downgrade | Hazard::Unlisted));
-        !is_left && self.terms().is_some() && self.writes().iter().all(Mutation::can_be_planned)
-    }
-
-    /// `None` if no plan may have it.
-    fn terms(&self) -> Option<Vec<action::Terms>> {
-        let is_open = match &self.verdict {
-            _ if self.is_withdrawn() => true,
-            Verdict::Unknown(all) => all.iter().any(|it| !it.is_guarded()),
-            Verdict::False(it) => !it.is_guarded() || matches!(it, action::Precondition::DataFits(_)),
-            Verdict::Unchecked | Verdict::Passed(_) => false,
-        };
-        action::terms_of(self).filter(|_| !is_open && self.added_hazard != Some(Hazard::Downgrade))
-    }
-
-    /// Whether it may be shown without a `#` to a person who has agreed to its precondition.
-    pub fn is_runnable(&self) -> bool {
-        let is_safe = self.has_passed() && self.hazard().is_none() && !self.is_withdrawn();
-        self.only_reads() || (is_safe && self.placeholders().is_empty())
-    }
-
-    /// Adds a hazard that the command itself does not show.
-    pub fn with_hazard(self, hazard: Hazard) -> Self {
-        Self { added_hazard: self.added_hazard.into_iter().chain([hazard]).min(), ..self }
-    }
-
-    /// Its worst hazard.
-    pub fn hazard(&self) -> Option<Hazard> {
-        let declared = (self.effect == Effect::Destroys).then_some(Hazard::LoseData);
-        let acts_here = self.acts_now() && self.runs_on == RunsOn::Workstation;
-        // Any other advice is a comment for its precondition or its host.
-        let advice = (acts_here && self.writes().is_empty() && !self.has_passed()).then_some(Hazard::Unlisted);
-        let untrusted = (acts_here && self.is_from_untrusted_text).then_some(Hazard::Untrusted);
-        [declared, self.hazard, self.added_hazard, advice, untrusted].into_iter().flatten().min()
-    }
-
     /// Marks a step of the rollback of a change.
     pub fn restoring(self, recorded: Recorded) -> Self {
         Self { restores: Some(recorded), ..self }.compared_with(&|_| None)
@@ -527,15 +480,6 @@ impl Command {
     /// Marks the restart of an application's pod whose volume is unusable. `fix --yes` applies it.
     pub fn remounting(self) -> Self {
         Self { part: Part::Remounts, ..self }
-    }
-
-    /// Whether `fix --yes` applies it without `accept=unattended`.
-    pub fn is_unattended(&self) -> bool {
-        match self.part {
-            Part::CorrectsSetting => false,
-            Part::Remounts => !self.is_withdrawn(),
-            _ => self.may_be_applied(),
-        }
     }
 
     pub fn note(self, note: impl Into<String>) -> Self {

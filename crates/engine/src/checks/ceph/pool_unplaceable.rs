@@ -351,8 +351,8 @@ fn strict(cluster: &Cluster, pool: &Pool, stops: bool, third: Option<Command>) -
             .step(set_pool(cluster, name, "min_size", lower))
     } else {
         Remedy::proved(say!("give the pool a third replica, unless this is intentional").then_losing(
-            say!("a write that reaches only one OSD is lost with that OSD"),
-            say!("Or lower min_size by one"),
+            say!("with min_size 1, a write that reaches only one OSD is lost with that OSD"),
+            say!("Lower min_size by one only if that is acceptable"),
         ))
         .steps(third.map(|it| it.correcting_setting().when("if the OSDs have room for a third replica")))
         .step(

@@ -14,7 +14,7 @@ use crate::cluster::csi::events::pvcs_named;
 use crate::cluster::csi::pending_pvcs::is_waiting;
 use crate::cluster::names::name_some;
 use crate::cluster::rook::daemons::rook_pods;
-use crate::facts::{Facts, Gap, OPEN_AT_MOST, both, optional};
+use crate::facts::{Facts, Gap, OPEN_AT_MOST, both};
 use crate::findings::about;
 use crate::objects::kube::{Claim, Pod};
 use crate::objects::snapshot::VolumeSnapshot;
@@ -69,8 +69,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         unbound(aside),
         expanding(aside),
         snapshots(aside),
-        // OPR004 reports the kinds that were not read.
-        optional(unfinished_resources(aside, &mut Vec::new())).map(Option::unwrap_or_default),
+        unfinished_resources(aside, &mut reads.failed),
     ];
     let requests = requests.into_iter().filter_map(|it| reads.take(it));
     let requests = Vec::from_iter(requests.flat_map(|it| it.into_iter().take(OPEN_AT_MOST)));

@@ -1,19 +1,19 @@
 mod numbers;
 pub(crate) mod service;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use self::numbers::too_low;
+use self::numbers::{index, too_low};
 use super::rewrite;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::cluster::mon::{ENDPOINTS, Quorum, by_id, daemon, existed, failing_over, list, mons, own, quorum};
+use crate::cluster::mon::{ENDPOINTS, Quorum, by_id, daemon, existed, failing_over, is_new, list, mons, own, quorum};
 use crate::cluster::names::grouped;
 use crate::facts::{Cluster, Facts, Gap, Select, Settled, Unknown, both, kinds, known, masked};
 use crate::objects::address::is_masked;
 use crate::objects::ceph::{Mon as MapMon, host};
-use crate::objects::kube::{ConfigMap, Service};
+use crate::objects::kube::{ConfigMap, Deployment, Service};
 use crate::objects::rook::CephCluster;
 use crate::say;
 use crate::shell::Command;
@@ -26,14 +26,14 @@ check! {
     /// Four lists of monitors that must agree: `data` in ConfigMap `rook-ceph-mon-endpoints`, Ceph's monmap, the
     /// Services `rook-ceph-mon-<id>` (not on the host network, nor with exported Services), and `maxMonId`, which must
     /// not be below the highest letter in use; and two monitors with the same address. Gaps in the letters are left by
-    /// failovers. The lists may differ for twenty minutes after a monitor is added, and in a cluster that has not yet
-    /// formed its first quorum.
+    /// failovers. For twenty minutes after a monitor is added, the lists may differ in the one that joins and the one that
+    /// leaves. They are not compared in a cluster that has not yet formed its first quorum.
     ///
     /// # Why it matters
     /// The monmap holds addresses, not names: a Service that was deleted and recreated has a different address, which
     /// no daemon uses. The operator, new daemons and CSI take their addresses from the ConfigMap; Rook removes and
-    /// replaces monitors based on it. If `maxMonId` is too low, the next failover reuses the name of an existing
-    /// monitor. An external monitor that is not listed in the CephCluster's `mon.externalMonIDs` counts as unknown, and
+    /// replaces monitors based on it. Rook raises a `maxMonId` that is too low when it loads the list, so that is a
+    /// note, unless a canary shows that Rook is reusing the name of an existing monitor. An external monitor that is not listed in the CephCluster's `mon.externalMonIDs` counts as unknown, and
     /// Rook removes it from the quorum.
     ///
     /// # Confirm by hand
@@ -60,7 +60,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let ns = &cluster.metadata.namespace;
     let (deployments, map) = both(facts.mon_deployments(), facts.object::<ConfigMap>(ns, ENDPOINTS))?;
     let deployments = by_id(deployments);
-    if !existed(cluster) || cluster.metadata.deletion_timestamp.is_some() || failing_over(facts, &deployments) {
+    if !existed(cluster) || cluster.metadata.deletion_timestamp.is_some() {
         return Ok(Answered::passed());
     }
     let Some(map) = map else {
@@ -70,10 +70,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let services = facts.list::<Service>(Some(ns), Select::all());
     let (services, monmap) = both(services.settled(), monmap(facts))?;
     let text = map.data.get("data").map_or("", String::as_str);
+    let mut listed: Vec<(&str, &str)> = text.split(',').filter_map(|mon| mon.trim().split_once('=')).collect();
     let elsewhere = elsewhere(cluster, map);
-    let ours = |id: &str| !elsewhere.contains(id);
-    let listed: Vec<(&str, &str)> =
-        text.split(',').filter_map(|mon| mon.trim().split_once('=')).filter(|(id, _)| ours(id)).collect();
+    let members = monmap.as_ref().copied().unwrap_or_default();
+    let replaced = being_replaced(facts, &deployments, map, (&listed, members));
+    let ours = |id: &str| !elsewhere.contains(id) && !replaced.contains(&id);
+    listed.retain(|(id, _)| ours(id));
     let object = ObjectRef::new(kinds::CONFIG_MAP, ns, ENDPOINTS);
     let too_low = |is_list_right| too_low(facts, &object, map, &listed, is_list_right);
     // The listed names are still known.
@@ -89,7 +91,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
         Err(unknown) => gaps.extend(unknown),
     }
-    findings.splice(..0, too_low(has_monmap && findings.is_empty())?);
+    findings.splice(..0, too_low(has_monmap && findings.is_empty() && replaced.is_empty())?);
     if known(services, &mut gaps).is_some() {
         for (id, address) in &listed {
             findings.extend(service::finding(facts, id, address)?);
@@ -116,6 +118,26 @@ fn elsewhere<'c>(cluster: &'c CephCluster, map: &'c ConfigMap) -> BTreeSet<&'c s
     let noted = map.data.get("externalMons").map_or("", String::as_str).split(',').map(str::trim);
     let asked = mon.external_mon_ids.iter().map(String::as_str);
     asked.chain(noted).chain([mon.floating_mon.name.as_str()]).filter(|id| !id.is_empty()).collect()
+}
+
+/// The monitors that a failover adds or removes. Rook lists the new one, under the next name, before it creates its Deployment.
+/// It removes the old one from the monmap, then from the list, and deletes its Deployment last.
+fn being_replaced<'m>(
+    facts: &Facts<'_>,
+    deployments: &BTreeMap<&str, &Deployment>,
+    map: &ConfigMap,
+    (listed, monmap): (&[(&'m str, &str)], &'m [MapMon]),
+) -> Vec<&'m str> {
+    if !failing_over(facts, deployments) {
+        return Vec::new();
+    }
+    let is_out = |id: &str| map.data.get("outOfQuorum").is_some_and(|all| all.split(',').any(|it| it.trim() == id));
+    let is_moving = |id: &&str| match deployments.get(id) {
+        None => deployments.keys().all(|it| index(it) < index(id)),
+        Some(it) if is_new(facts, it) => monmap.iter().all(|mon| mon.name != *id),
+        Some(it) => it.spec.replicas == Some(0) || is_out(id),
+    };
+    listed.iter().map(|(id, _)| *id).chain(monmap.iter().map(|mon| mon.name.as_str())).filter(is_moving).collect()
 }
 
 fn remedy() -> Remedy {
