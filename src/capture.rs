@@ -343,6 +343,7 @@ impl Capture<'_> {
             | Fact::FileErrors { .. }
             | Fact::Ceph { .. }
             | Fact::Socket { .. }
+            | Fact::SecretNames { .. }
             | Fact::Inspect { .. } => Some(Read::Fact(fact)),
             Fact::Discovery | Fact::OkToStop { .. } => None,
         }

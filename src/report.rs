@@ -192,7 +192,7 @@ pub struct Report {
     pub(crate) path: Vec<crate::page::Node>,
     /// How far its mon, OSD or disk has got.
     #[serde(skip)]
-    pub(crate) lifecycle: Option<rookdoctor_engine::lifecycle::Lifecycle>,
+    pub(crate) lifecycle: Option<rookdoctor_engine::route::Route>,
     #[serde(skip)]
     pub(crate) lacks_data: bool,
     #[serde(skip)]

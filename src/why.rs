@@ -12,8 +12,9 @@ pub(crate) mod target;
 
 use std::collections::BTreeSet;
 
-use rookdoctor_engine::lifecycle::{self, Lifecycle};
+use rookdoctor_engine::lifecycle;
 use rookdoctor_engine::reading::{CurrentError, current_errors};
+use rookdoctor_engine::route::{self, Route};
 
 use self::consumer::{Conclusion, Outcome};
 use self::path::Path;
@@ -112,8 +113,8 @@ pub struct Subject {
     path: Path,
     warning: Option<Event>,
     errors: Vec<CurrentError>,
-    /// How far it has got if it is a mon or an OSD, or a node's disk that has not become an OSD.
-    lifecycle: Option<Lifecycle>,
+    /// How far it has got, if it is a request that waits, a mon, an OSD, or a node's disk that has not become an OSD.
+    route: Option<Route>,
     /// For a PVC: the latency of its OSDs, and who loads them.
     pub(crate) load: Vec<Text>,
     /// The result of following it, if it is a consumer of storage.
@@ -241,16 +242,19 @@ pub fn subject(facts: &Facts<'_>, wanted: &Wanted) -> Result<Subject, Gap> {
         None if found.is_empty() => daemon(&wanted.name).map(Place::Daemon),
         _ => None,
     };
-    let lifecycle = place.map_or(Ok(None), |it| lifecycle::of(facts, &it));
+    let route = match (place, found.first().and_then(|it| it.subject.as_ref())) {
+        (Some(place), _) => lifecycle::of(facts, &place),
+        (None, subject) => subject.map_or(Ok(None), |it| route::of(facts, it)),
+    };
     let own = Vec::from_iter(found.iter().flat_map(|it| it.subject.iter().chain(&it.members)).cloned());
-    let state = both(both(Path::read(facts, &found), lifecycle), current_errors(facts, &own));
-    let (((path, lifecycle), errors), (events, conclusions)) = both(state, both(events, conclusions))?;
+    let state = both(both(Path::read(facts, &found), route), current_errors(facts, &own));
+    let (((path, route), errors), (events, conclusions)) = both(state, both(events, conclusions))?;
     subject.own.extend(own);
     Ok(Subject {
         is_there: Some(!found.is_empty()),
         path,
         errors,
-        lifecycle,
+        route,
         warning: events.seen.into_iter().filter_map(|(_, it)| it).max_by_key(|it| it.last_seen()).cloned(),
         conclusion: conclusions.seen.into_iter().filter_map(|(_, it)| it).max_by_key(|it| it.outcome),
         ..subject

@@ -13,7 +13,7 @@ use crate::facts::bundle::{Bundle, file_name, log_path, socket_path};
 use crate::facts::live::{Line, Lines, Resource};
 use crate::facts::manifest::{self, MANIFEST, Manifest, SCHEMA, scoped};
 use crate::facts::query::is_ceph_command;
-use crate::facts::{Fact, Kind, Why, file_errors, kinds};
+use crate::facts::{Fact, Kind, Why, file_errors, kinds, secret_names};
 use crate::redact;
 
 /// How much is kept, in bytes.
@@ -173,6 +173,9 @@ impl Collected {
         }
         if let Read::Fact(Fact::FileErrors { ns, pod, container, previous }) = read {
             return self.put(format!("{}/{}", log_path(ns, pod, container), file_errors::name(*previous)), text);
+        }
+        if let Read::Fact(Fact::SecretNames { ns, select }) = read {
+            return self.put(secret_names::path(ns, select), text);
         }
         if text.trim_ascii().is_empty() {
             return Err(Why::Malformed("the answer is empty".into()));

@@ -42,7 +42,7 @@ impl Read {
         match self {
             Self::List { of, .. } => !crate::facts::kinds::ALL.iter().any(|kind| kind.resource() == of.name()),
             Self::Fact(Fact::Socket { command, .. }) => *command != "mon_status",
-            Self::Fact(_) => false,
+            Self::Fact(fact) => matches!(fact, Fact::SecretNames { .. }),
             Self::Ask { .. } => true,
         }
     }

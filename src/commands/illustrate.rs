@@ -3,7 +3,8 @@
 
 use std::time::Duration;
 
-use rookdoctor_engine::lifecycle::{self, Lifecycle};
+use rookdoctor_engine::lifecycle;
+use rookdoctor_engine::route::Route;
 
 use crate::check::{Area, Confidence};
 use crate::diagnosis::{Diagnosis, Placed, ask};
@@ -49,7 +50,7 @@ pub(super) async fn illustrate(source: &dyn Source, diagnosis: &Diagnosis, repor
 }
 
 /// Of its first daemons, the one that has stopped earliest; without any, the disk of its node.
-fn first_to_stop(facts: &Facts<'_>, placed: &Placed) -> Result<Option<Lifecycle>, Gap> {
+fn first_to_stop(facts: &Facts<'_>, placed: &Placed) -> Result<Option<Route>, Gap> {
     const PLACES: usize = 5;
     let at = &placed.finding.at;
     let of_kind = |kind| Vec::from_iter(at.iter().filter(|it| it.as_daemon(kind).is_some()));
@@ -60,5 +61,5 @@ fn first_to_stop(facts: &Facts<'_>, placed: &Placed) -> Result<Option<Lifecycle>
         _ => Vec::new(),
     };
     let read = facts.each(places.into_iter().take(PLACES), |facts, it| lifecycle::of(facts, it))?;
-    Ok(read.seen.into_iter().filter_map(|(_, it)| it).filter(Lifecycle::has_stopped).min_by_key(|it| it.steps.len()))
+    Ok(read.seen.into_iter().filter_map(|(_, it)| it).filter(Route::has_stopped).min_by_key(|it| it.hops.len()))
 }

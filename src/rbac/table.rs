@@ -218,6 +218,8 @@ fn of_fact(fact: &Fact, places: &Places) -> Vec<Permission> {
     match fact {
         // Kubernetes allows API discovery for everyone.
         Fact::Discovery => Vec::new(),
+        // The permission to list Secrets would also let its holder read their values.
+        Fact::SecretNames { .. } => Vec::new(),
         Fact::Rows { kind, ns, .. } => vec![of_kind("list", *kind, ns)],
         Fact::List { kind, ns, .. } => vec![of_kind("list", *kind, ns.as_deref().unwrap_or_default())],
         Fact::Object { kind, ns, .. } | Fact::Whole { kind, ns, .. } => vec![of_kind("get", *kind, ns)],

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::Report;
 use crate::check::Check;
 use crate::checks::ceph::{bucket_claim_pending, bucket_quota_reached, endpoint_unreachable, object_user_denied};
-use crate::checks::csi::{mount_hangs, provisioning_failing, volume_unusable};
+use crate::checks::csi::{mount_hangs, provisioning_failing, volume_missing, volume_unusable};
 use crate::diagnosis::{Diagnosis, Status};
 use crate::lang::{Text, clauses, listed};
 use crate::say;
@@ -25,6 +25,8 @@ pub(crate) struct Covered {
 enum Covers {
     Daemons,
     Pvcs,
+    /// The images and subvolumes behind the PVs.
+    Volumes,
     Obcs,
     /// Counted in nodes.
     Mounts,
@@ -77,6 +79,7 @@ pub(super) fn of(diagnosis: &Diagnosis) -> Vec<Covered> {
     let extents = [
         (Covers::Daemons, Some(Extent::of(it.daemons, all))),
         (Covers::Pvcs, listed(it.pvcs, &provisioning_failing::CHECK)),
+        (Covers::Volumes, inspected(&volume_missing::CHECK, it.incomplete.volumes, all)),
         (Covers::Obcs, listed(it.obcs, &bucket_claim_pending::CHECK)),
         (Covers::Mounts, Some(mounts)),
         (Covers::S3Endpoints, inspected(&endpoint_unreachable::CHECK, it.incomplete.endpoints, it.stores)),
@@ -100,6 +103,7 @@ impl Covered {
         let name = match self.what {
             Covers::Daemons => say!("daemons"),
             Covers::Pvcs => say!("PVCs"),
+            Covers::Volumes => say!("images and subvolumes"),
             Covers::Obcs => say!("OBCs"),
             Covers::Mounts => say!("mounts"),
             Covers::S3Endpoints => say!("S3 endpoints"),

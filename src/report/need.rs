@@ -44,6 +44,7 @@ fn permission(fact: &Fact) -> Text {
         Fact::Object { kind, ns, .. } | Fact::Whole { kind, ns, .. } => {
             say!("get {} {}", kind.resource(), place(ns))
         }
+        Fact::SecretNames { .. } => say!("nothing: this read is optional"),
         Fact::Log { ns, .. } => say!("get pods/log {}", place(ns)),
         Fact::FileErrors { ns, .. } => say!("get pods/log {}, or --no-app-logs to leave it out", place(ns)),
         Fact::Ceph { ns, .. } | Fact::OkToStop { ns, .. } | Fact::Socket { ns, .. } | Fact::Inspect { ns, .. } => {

@@ -1,6 +1,7 @@
 //! The state, the current errors and the path of an object, sanitized and bounded for output.
 
 use jiff::Timestamp;
+use rookdoctor_engine::route::Outcome;
 use serde::Serialize;
 
 use super::Subject;
@@ -23,6 +24,9 @@ pub(crate) struct Details {
     pub(super) warning_event: Option<Warning>,
     /// The distinct current errors of the object and its path, the most telling first.
     pub(super) errors: Vec<Error>,
+    /// The tests of its request, up to the first that fails.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    hops: Vec<Hop>,
     /// In the order of the tree.
     pub(super) path: Vec<Line>,
     pub(super) path_omitted: usize,
@@ -47,6 +51,14 @@ pub(super) struct Line {
     pub since: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Hop {
+    name: String,
+    outcome: Outcome,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    repeat: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -88,6 +100,11 @@ impl Details {
                 quote: quote(&it.evidence.excerpt),
                 count: it.count,
                 at: it.evidence.at,
+            })),
+            hops: Vec::from_iter(subject.route.iter().flat_map(|it| &it.hops).map(|it| Hop {
+                name: sentence(it.name.told(lang)),
+                outcome: it.outcome,
+                repeat: it.repeat.as_ref().map(sentence),
             })),
             path: lines.collect(),
             load: subject.load.iter().map(|it| sentence(it.told(lang))).collect(),

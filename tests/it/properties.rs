@@ -68,7 +68,7 @@ fn is_optional(fact: &Fact) -> bool {
         }
         Fact::Object { kind, .. } => *kind == kinds::NAMESPACE,
         Fact::Log { container, .. } => ["provision", "csi-provisioner"].contains(&container.as_str()),
-        fact => matches!(fact, Fact::Inspect { .. } | Fact::FileErrors { .. }),
+        fact => matches!(fact, Fact::Inspect { .. } | Fact::FileErrors { .. } | Fact::SecretNames { .. }),
     }
 }
 

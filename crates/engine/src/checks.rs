@@ -187,6 +187,7 @@ pub static ALL: &[&Check] = &[
     &csi::provisioner_caps::CHECK,
     &csi::mount_hangs::CHECK,
     &csi::operation_pending::CHECK,
+    &csi::volume_missing::CHECK,
     &img::ceph_versions_mixed::CHECK,
     &img::rook_versions_mixed::CHECK,
     &img::image_overridden::CHECK,

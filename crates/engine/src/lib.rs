@@ -16,6 +16,7 @@
 //! - [`needs`]: what a subject depends on.
 //! - [`status`]: whether a subject is current, in progress or failed.
 //! - [`usage`]: who owns the space, and which OSD is slow.
+//! - [`route`]: the hops of a request, and their tests.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`cure`]: the commands and remedies that several checks offer.
 //! - [`findings`]: the findings that the checks of several areas report in the same way.
@@ -60,6 +61,7 @@ pub mod overview;
 pub mod reading;
 mod reads;
 pub mod references;
+pub mod route;
 mod spec_diffs;
 pub mod status;
 pub mod subject;

@@ -21,7 +21,6 @@ mod explain;
 mod host_path;
 mod looked;
 mod looks;
-mod missing_volume;
 mod mounted;
 mod names;
 mod nearer;

@@ -8,6 +8,7 @@ use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::ceph::{bucket_quota_reached, endpoint_unreachable, object_user_denied};
 use crate::checks::csi::mount_failing::mounting;
 use crate::checks::csi::mount_hangs::mounts;
+use crate::checks::csi::volume_missing;
 use crate::checks::csi::volume_unusable::ready_pods;
 use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::csi::csi_plugins::{Plugin, is_ceph_driver, plugins};
@@ -67,6 +68,7 @@ pub struct Uninspected {
     pub endpoints: bool,
     pub quotas: bool,
     pub users: bool,
+    pub volumes: bool,
 }
 
 pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Placed], degraded: &Degraded) -> Verified {
@@ -92,6 +94,7 @@ pub(crate) fn verified(facts: &Facts<'_>, outcomes: &[Outcome], findings: &[Plac
         incomplete: Uninspected {
             endpoints: is_incomplete(&endpoint_unreachable::CHECK),
             quotas: is_incomplete(&bucket_quota_reached::CHECK),
+            volumes: is_incomplete(&volume_missing::CHECK),
             users: is_incomplete(&object_user_denied::CHECK),
         },
     }

@@ -32,6 +32,7 @@ pub mod recordings;
 pub mod redact;
 pub mod redacted;
 pub mod rows;
+pub mod secret_names;
 pub mod select;
 mod store;
 pub mod tables;
@@ -77,6 +78,8 @@ pub enum Fact {
     Object { kind: Kind, ns: String, name: String },
     /// One object as it is, every field of it: what a fix changes. An empty `ns` for cluster-scoped kinds.
     Whole { kind: Kind, ns: String, name: String },
+    /// The names and ages of some Secrets, from a table without objects. No role of `rbac` allows it.
+    SecretNames { ns: String, select: Select },
     /// The tail of a container's log.
     Log { ns: String, pod: String, container: String, previous: bool },
     /// An application's log lines about files it cannot use.
@@ -100,6 +103,7 @@ impl Fact {
             Self::List { kind, ns, select } => {
                 within(format!("{}{select}", kind.resource()), ns.as_deref().unwrap_or_default())
             }
+            Self::SecretNames { ns, select } => within(format!("secrets{select}"), ns),
             Self::Object { kind, ns, name } | Self::Whole { kind, ns, name } => {
                 within(format!("{} {name}", kind.kind), ns)
             }

@@ -185,7 +185,7 @@ states! {
     Deletion: Cluster, "a deletion that completes", [OperatorRuns, OperatorMay, Definitions];
     Reconciles: Cluster, "an operator that can reconcile", [
         Deletion, OperatorRuns, OperatorReachesMons, Quorum, StorageNetwork, Attachment, OperatorMay,
-        VersionKnown, Dns, Ranges, UpgradeAllowed, Service, Replicas, Bucket, Existence,
+        VersionKnown, Dns, Ranges, UpgradeAllowed, Service, Replicas, Bucket, Existence, Paths,
     ], anywhere [Multus, Admission, Key];
     Progresses: Cluster, "an operator that makes progress", [
         Reconciles, OperatorReachesMons, OperatorRuns, Quorum, StorageNetwork, OperatorMay, VersionKnown,
@@ -210,14 +210,15 @@ states! {
     Keys: Thing, "keys that exist and that Ceph accepts", [Credentials, OperatorRuns, Quorum, External];
     PoolUse: Thing, "the pool's application", [];
     Backend: Thing, "the pool or filesystem of the StorageClass", [PoolUse, OperatorRuns, Reconciles, MonsMade, OsdsMade];
+    Volume: Thing, "the image or subvolume of its PV", [];
     Client: Node, "a node that Ceph accepts and that can reach it", [];
     Bound: Thing, "a provisioned volume", [
         Controller, Driver, CsiConfig, Keys, Backend, PodLives, PodReached, Quorum, Policy, Data, Mgr, Mds, PoolSpace,
-        Key, ExternalAnswers, External, Service, OperatorRuns, Reconciles,
+        Key, ExternalAnswers, External, Service, OperatorRuns, Reconciles, Paths,
     ];
     Mounted: Near, "a mounted volume", [
         Quorum, Data, Mds, MdsKeepsUp, NodePlugin, Controller, Driver, CsiConfig, Keys, Registered, Client, NodeUp,
-        ExternalAnswers, External, Policy, PoolSpace, Key, Files,
+        ExternalAnswers, External, Policy, PoolSpace, Key, Files, Volume,
     ], anywhere [Requests];
     // States with no dependents.
     MonSpare: Thing, "a spare monitor", [InQuorum, NodeUp], anywhere [MonRuns];

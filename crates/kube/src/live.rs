@@ -44,7 +44,7 @@ use self::ceph_exec::CephExec;
 use self::discovery::Discovered;
 use self::exec::Container;
 use self::select_target::TargetSelection;
-use crate::facts::{Answer, Cluster, Cost, Fact, Reading, Source, Table, Why, file_errors, kinds};
+use crate::facts::{Answer, Cluster, Cost, Fact, Reading, Source, Table, Why, file_errors, kinds, secret_names};
 use crate::lock;
 
 pub use api::chain;
@@ -178,13 +178,14 @@ impl Live {
         clusters.iter().any(|cluster| [&cluster.ns, &cluster.operator_ns].contains(&ns))
     }
 
-    /// An inspection in another namespace, such as that of Multus. It only explains a finding, and no role of `rbac` covers it.
+    /// The names of Secrets, or an inspection in another namespace, such as that of Multus. No role of `rbac` covers it.
     fn is_optional(&self, fact: &Fact) -> bool {
         match fact {
             Fact::Socket { ns, command, daemon, .. } => {
                 crate::facts::query::command(command, daemon).is_some() && !self.is_own(ns)
             }
             Fact::Inspect { ns, .. } => !self.is_own(ns),
+            Fact::SecretNames { .. } => true,
             _ => false,
         }
     }
@@ -204,6 +205,7 @@ impl Live {
             Fact::Object { kind, ns, name } | Fact::Whole { kind, ns, name } => {
                 Answer::Objects(self.object(*kind, ns, name).await?)
             }
+            Fact::SecretNames { ns, select } => Answer::Text(secret_names::answer(&self.secrets(ns, select).await?)?),
             Fact::OkToStop { ns, osds } => Answer::Text(self.ok_to_stop(ns, osds).await?),
             Fact::Log { ns, pod, container, previous } => Answer::Text(self.log(ns, pod, container, *previous).await?),
             Fact::FileErrors { ns, .. } if !self.reads_app_logs && !self.is_own(ns) => return Err(Why::no_app_logs()),

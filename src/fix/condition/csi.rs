@@ -1,8 +1,8 @@
 //! Ports and settings of the CSI drivers.
 
 use super::Held;
-use crate::checks::csi::cluster_config_stale::entries as entries_of;
 use crate::checks::csi::host_port_conflict::ports::{host_ports, takers};
+use crate::cluster::csi::config::entries as entries_of;
 use crate::facts::{Facts, Gap};
 use crate::objects::kube::{ConfigMap, Deployment};
 use crate::say;

@@ -3,8 +3,9 @@
 use rookdoctor_knowledge::action;
 
 use super::{Draft, Drafted, Stop, refuse};
-use crate::checks::csi::cluster_config_stale::{self, CLASSIC, Layout, can_be_rewritten, entries};
+use crate::checks::csi::cluster_config_stale::{self, can_be_rewritten};
 use crate::checks::csi::csi_addons_port_conflict::port_key;
+use crate::cluster::csi::config::{CLASSIC, Layout, entries};
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::{Facts, Gap, Select, both};

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::evidence::{self, Room};
 use super::format::severity;
 use super::verdict::verdict_of;
-use super::{Look, ending, head, lifecycle, pasted, suppressed, timeline, tree, unseen};
+use super::{Look, ending, head, pasted, route, suppressed, timeline, tree, unseen};
 use crate::page::{Ink, Page};
 use crate::report::title::Title;
 use crate::report::{Finding, Report, brief, headline, next};
@@ -88,7 +88,7 @@ fn body(page: &mut Page, report: &Report, root: &Finding, layout: Layout, look: 
     space(page, layout);
     evidence::brief(page, report, root, layout.evidence, &[vec![headline], notes].concat().join(" "));
     if let Some(steps) = report.lifecycle.as_ref().filter(|_| layout.has_lifecycle) {
-        lifecycle::draw(page, steps, report.lang);
+        route::draw(page, steps, report.lang);
     }
     if !report.path.is_empty() {
         space(page, layout);

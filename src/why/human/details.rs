@@ -6,7 +6,7 @@ use crate::check::Confidence;
 use crate::clean::{clean, quote, telling};
 use crate::page::{Ink, Node, Page};
 use crate::report::brief::excerpt;
-use crate::report::human::lifecycle;
+use crate::report::human::route;
 use crate::report::{Finding, Report};
 use crate::say;
 use crate::why::Subject;
@@ -20,11 +20,11 @@ const SETTINGS: usize = 2;
 pub(super) fn draw(page: &mut Page, report: &Report, subject: &Subject, root: Option<&Finding>, verbose: bool) {
     let lang = report.lang;
     let steps = |page: &mut Page| {
-        if let Some(steps) = subject.lifecycle.as_ref().filter(|it| verbose || it.has_stopped()) {
-            lifecycle::draw(page, steps, lang);
+        if let Some(steps) = subject.route.as_ref().filter(|it| verbose || it.is_request || it.has_stopped()) {
+            route::draw(page, steps, lang);
         }
     };
-    let Details { status: Some(status), warning_event, errors, path, path_omitted, settings, load } =
+    let Details { status: Some(status), warning_event, errors, path, path_omitted, settings, load, .. } =
         Details::new(subject, &report.concerns, lang, verbose)
     else {
         return steps(page);

@@ -54,6 +54,16 @@ restart_cephfs_plugin() {
         xargs kubectl -n rook-ceph delete
 }
 
+# pod_of SELECTOR FIELD: a field of the first such pod
+pod_of() { k get pod -l "$1" -o "jsonpath={.items[0].$2}"; }
+
+# in_pod_network SELECTOR COMMAND: runs a command of the node in the network namespace of the first such pod
+in_pod_network() {
+    on_node "$(pod_of "$1" spec.nodeName)" "for ns in /run/netns/*; do
+        ! nsenter --net=\$ns ip -o address | grep -qF ' $(pod_of "$1" status.podIP)/' || exec nsenter --net=\$ns sh -c '$2'
+    done; false"
+}
+
 # restart_rbd_controller: without its Lease, the new pod leads at once
 restart_rbd_controller() {
     k delete pod -l app=rook-ceph.rbd.csi.ceph.com-ctrlplugin --grace-period 1
@@ -68,6 +78,8 @@ new_pvc() {
 is_bound() { [[ $(kubectl get pvc new -o 'jsonpath={.status.phase}') == Bound ]]; }
 
 image_of() { kubectl get pv "$(kubectl get pvc "$1" -o 'jsonpath={.spec.volumeName}')" -o 'jsonpath={.spec.csi.volumeAttributes.imageName}'; }
+
+subvolume_of() { kubectl get pv "$(kubectl get pvc "$1" -o 'jsonpath={.spec.volumeName}')" -o 'jsonpath={.spec.csi.volumeAttributes.subvolumeName}'; }
 
 create_pvc() { # NAME [CLASS [SIZE]]
     kubectl apply -f - <<<"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $1},

@@ -3,6 +3,7 @@ base: healthy-classic-podnet
 happens:
 - crash: {pod: rook-ceph-osd-0-qlk7gwxt5-q5htf, since: 35m}
 - osd_down: [0]
+- answer: {to: osd dump, set: {/osds/1/cluster_addrs/addrvec/0/addr: "10.9.0.13:6802"}}
 patch:
 - path: namespaces/rook-ceph/ceph.rook.io/cephclusters.yaml
   name: rook-ceph

@@ -25,6 +25,7 @@ pub mod snapshot_failing;
 pub mod snapshot_support_missing;
 pub mod two_layouts;
 pub mod volume_files_slow;
+pub mod volume_missing;
 pub mod volume_operation_failing;
 pub mod volume_stuck_attached;
 pub mod volume_unusable;

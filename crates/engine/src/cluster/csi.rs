@@ -1,6 +1,7 @@
 //! The CSI drivers, their volumes and their errors.
 
 pub(crate) mod applications;
+pub mod config;
 pub mod csi_plugins;
 pub(crate) mod events;
 pub(crate) mod failing_apps;

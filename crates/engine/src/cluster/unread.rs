@@ -8,10 +8,17 @@ pub fn is_unavailable(why: &Why) -> bool {
     matches!(why, Why::NotCaptured | Why::NotOffered(_) | Why::Failed { rc: COMMAND_NOT_FOUND, .. })
 }
 
-/// Only an inspection or a log can be unavailable, not the objects that lead to it.
+/// Only an inspection, a log or the names of Secrets can be unavailable, not the objects that lead to it.
 pub(crate) fn is_skipped(Unknown { fact, why }: &Unknown) -> bool {
     is_unavailable(why)
-        && matches!(fact, Fact::Socket { .. } | Fact::Inspect { .. } | Fact::Log { .. } | Fact::FileErrors { .. })
+        && matches!(
+            fact,
+            Fact::Socket { .. }
+                | Fact::Inspect { .. }
+                | Fact::Log { .. }
+                | Fact::FileErrors { .. }
+                | Fact::SecretNames { .. }
+        )
 }
 
 /// The gaps of inspections that exist here.

@@ -13,6 +13,7 @@ pub(crate) enum Incomplete {
     Endpoints,
     Buckets,
     Users,
+    Volumes,
 }
 
 impl Incomplete {
@@ -21,13 +22,16 @@ impl Incomplete {
             Self::NoProgram => say!("the image lacks a program that the inspection needs"),
             Self::Endpoints => say!("not every S3 endpoint was tried"),
             Self::Buckets => say!("not every bucket was inspected"),
+            Self::Volumes => say!("not every pool and filesystem was listed"),
             Self::Users => say!("not every S3 user was inspected"),
         }
         .template
     }
 
     pub fn is_reason_of(outcome: &Outcome) -> bool {
-        [Self::NoProgram, Self::Endpoints, Self::Buckets, Self::Users].iter().any(|it| outcome.why() == it.reason())
+        [Self::NoProgram, Self::Endpoints, Self::Buckets, Self::Users, Self::Volumes]
+            .iter()
+            .any(|it| outcome.why() == it.reason())
     }
 }
 

@@ -1,6 +1,5 @@
 //! The way of a disk to an OSD, by the latest prepare job of its node.
 
-use super::{Lifecycle, Outcome};
 use crate::checks::osd::osd_missing::expected_on;
 use crate::checks::osd::osd_missing::skipped_node::{host_osds, refusal};
 use crate::checks::osd::osd_prepare_failed::failure;
@@ -11,18 +10,19 @@ use crate::cluster::osd::prepare_log::{CONTAINER, Verdict, parse};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::Node;
+use crate::route::{Outcome, Route};
 use crate::say;
 use crate::status::{Phase, reconcile};
 use crate::subject::Subject;
 
 /// `None` if the node has every OSD that the CephCluster asks for.
-pub(super) fn walk(facts: &Facts<'_>, node: &str) -> Result<Option<Lifecycle>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, node: &str) -> Result<Option<Route>, Gap> {
     let ((jobs, pods), before) =
         both(both(facts.prepare_jobs(), facts.prepare_pods()), optional(before_job(facts, node)))?;
     let pod = pods.iter().filter(|it| is_of(it, node)).min_by_key(|it| it.is_done());
     let (Some(pod), None) = (pod, before.as_ref().and_then(Option::as_ref)) else { return Ok(before.flatten()) };
     let has_failed = jobs.iter().any(|job| job.name == job_of(pod).name && failure(job, pods).is_some());
-    let start = |subject| Lifecycle::new(subject).then(say!("node selected"), || Ok(Outcome::Passed));
+    let start = |subject| Route::new(subject).then(say!("node selected"), || Ok(Outcome::Passed));
     let at_job = || {
         let job = || if has_failed { Ok(Outcome::Failed) } else { Outcome::unfinished(facts, &Subject::pod(pod)) };
         start(say!("a disk on {}", node))?.then(say!("prepare job ran"), job).map(Some)
@@ -63,11 +63,11 @@ pub(super) fn walk(facts: &Facts<'_>, node: &str) -> Result<Option<Lifecycle>, G
 }
 
 /// Of a node that lacks OSDs, and has had no prepare job for all of its devices.
-fn before_job(facts: &Facts<'_>, name: &str) -> Result<Option<Lifecycle>, Gap> {
+fn before_job(facts: &Facts<'_>, name: &str) -> Result<Option<Route>, Gap> {
     let ((cluster, node), (present, prepare)) =
         both(both(facts.ceph_cluster(), facts.object::<Node>("", name)), both(host_osds(facts), facts.prepare_pods()))?;
     let storage = &cluster.spec.storage;
-    let walk = Lifecycle::new(say!("a disk on {}", name));
+    let walk = Route::new(say!("a disk on {}", name));
     let hostname = node.and_then(|it| it.metadata.labels.get("kubernetes.io/hostname")).map_or(name, String::as_str);
     let (unknown, _) = node_names::unknown(facts, storage, prepare, &present)?;
     if unknown.iter().any(|it| it.name == name || it.meant.as_deref() == Some(hostname)) {

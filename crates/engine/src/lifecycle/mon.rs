@@ -1,6 +1,5 @@
 //! The life of a mon.
 
-use super::{Lifecycle, Outcome};
 use crate::checks::mon::mon_endpoints_mismatch::service;
 use crate::checks::mon::mon_not_running::exits::failed;
 use crate::checks::mon::mon_out_of_quorum::flapping;
@@ -10,12 +9,13 @@ use crate::cluster::mon::{ENDPOINTS, PREFIX, Quorum, mons, quorum};
 use crate::facts::{Facts, Gap, MonPod, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;
+use crate::route::{Outcome, Route};
 use crate::say;
 use crate::status::repeated_starts;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, id: &str) -> Result<Option<Lifecycle>, Gap> {
-    let walk = Lifecycle::new(say!("mon.{}", id));
+pub(super) fn walk(facts: &Facts<'_>, id: &str) -> Result<Option<Route>, Gap> {
+    let walk = Route::new(say!("mon.{}", id));
     let (mons, address) = both(mons(facts), optional(address(facts, id)))?;
     let (mon, canary) = (mons.into_iter().find(|it| it.id == id), format!("{id}-canary"));
     if let Some(pod) = unscheduled(facts)?.into_iter().find(|it| it.daemon_id(PREFIX) == Some(&canary)) {

@@ -1,6 +1,5 @@
 //! The life of an OSD that has an id.
 
-use super::{Lifecycle, Outcome};
 use crate::check::{Finding, Severity};
 use crate::checks::img::upgrade_blocked::{held, refused_osds};
 use crate::checks::opr::reconcile_failing::error_of_cluster;
@@ -10,17 +9,18 @@ use crate::cluster::osd::walk::Stop;
 use crate::cluster::osd::{by_osd, walk};
 use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, both, optional};
+use crate::route::{Outcome, Route};
 use crate::say;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, id: i64) -> Result<Option<Lifecycle>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, id: i64) -> Result<Option<Route>, Gap> {
     let tree = || facts.ceph_status().and_then(|_| facts.osd_tree());
     let (pods, known) = both(facts.osd_pods(), optional(tree()))?;
     let Some(osd) = walk::walk(&by_osd(pods), None, known).into_iter().find(|it| it.id == id) else { return Ok(None) };
     let unfinished = || Outcome::unfinished(facts, &Subject::daemon("osd", id));
     let in_ceph = |stop| tree().map(|_| Outcome::of(osd.stop != Some(stop)));
     let is_destroyed = osd.in_map.is_some_and(|it| it.status == "destroyed");
-    Lifecycle::new(say!("osd.{}", id))
+    Route::new(say!("osd.{}", id))
         .then(say!("ID created"), || if is_destroyed { Ok(Outcome::Failed) } else { in_ceph(Stop::NotInMap) })?
         .then(say!("pod runs"), || match (&osd.pods, osd.stop) {
             (Some(pods), _) if pods.node().is_some_and(|node| facts.nodes().is_ok_and(|all| is_lost(all, node))) => {

@@ -10,6 +10,7 @@ use crate::cure::known::{Whole, is_withheld, quoted_field};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
 use crate::knowledge::{Condition, Meaning, Product, Refutation, Subject, Words, filled};
 use crate::objects::kube::Pod;
+use crate::route::volume::Volume;
 use crate::{plural, say};
 
 pub(super) enum Verdict {
@@ -59,6 +60,7 @@ pub(super) fn test(
                 .map(|status| &status.osdmap)
                 .filter(|map| map.num_osds > 0 && map.num_up_osds == map.num_osds)
                 .map(|map| say!("all {} OSDs are up", map.num_osds)),
+            Refutation::VolumeExists => optional(found_volume(facts, words.get("pv")))?.flatten(),
             Refutation::PodsReady { ns, labels } => ready(facts, &filled(ns, &words), &filled(labels, &words))?,
         };
         if let Some(because) = because {
@@ -73,6 +75,12 @@ fn shown(from: String, condition: &Condition, value: &str) -> Text {
     const SHORT: usize = 80;
     let Evidence { from, field, excerpt, .. } = quoted_field(from, condition, &crate::clean::clean(value, SHORT));
     say!("{}: {}", format!("{from} {field}").trim_end(), excerpt)
+}
+
+fn found_volume(facts: &Facts<'_>, pv: Option<&String>) -> Result<Option<Text>, Gap> {
+    let Some(pv) = pv.map_or(Ok(None), |it| facts.object("", it))? else { return Ok(None) };
+    let Some(volume) = Volume::of(facts, pv)? else { return Ok(None) };
+    Ok(volume.is_there(facts)?.then(|| say!("{} finds it", volume.test())))
 }
 
 /// That there are such pods, and all are Ready.

@@ -6,8 +6,8 @@ use super::candidate::{Candidate, Cause, Proximity, Specificity};
 use super::observations::{self, Observation};
 use super::peers::Suspect;
 use super::{
-    Analysis, Depth, Found, crashes, culprits, deaths, effective, errors, missing_volume, nearer, node, of_message,
-    of_release, only_looks, own_volumes, peers, rejected, removed, scheduler, silence, stale_token, state,
+    Analysis, Depth, Found, crashes, culprits, deaths, effective, errors, nearer, node, of_message, of_release,
+    only_looks, own_volumes, peers, rejected, removed, scheduler, silence, stale_token, state,
 };
 use crate::check::Basis;
 use crate::check::{Confidence, Evidence, Finding, RuledOut, Source};
@@ -72,11 +72,8 @@ pub(super) fn search(facts: &Facts<'_>, found: &Found, depth: Depth) -> Result<A
         analysis.others.extend(removed::candidates(facts, finding, analysis.best())?);
     }
     if analysis.best().rank.specificity < Specificity::Check {
-        let state = state(check, finding);
-        let setting = rejected::candidate(facts, &subjects(state, finding), finding, &said);
-        let volume =
-            if state == State::Mounted { missing_volume::add(facts, finding, &said, &mut analysis) } else { Ok(()) };
-        analysis.others.extend(both(setting, volume)?.0);
+        let subjects = subjects(state(check, finding), finding);
+        analysis.others.extend(rejected::candidate(facts, &subjects, finding, &said)?);
     }
     analysis.others.extend(stale_token::candidate(facts, finding)?);
     analysis.others.extend(deaths::candidate(facts, &around)?);

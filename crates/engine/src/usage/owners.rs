@@ -134,6 +134,11 @@ impl Pvs {
         }
     }
 
+    /// Whether a PV names a volume of this name, wherever it is.
+    pub fn names(&self, name: &str) -> bool {
+        self.by_volume.contains_key(uuid(name).unwrap_or(name))
+    }
+
     /// A bound PV if several name it. A copy in another pool keeps the name.
     pub fn of_image(&self, pool: &str, namespace: &str, name: &str) -> Option<&Pv> {
         self.all_of_image(pool, namespace, name).into_iter().max_by_key(|it| it.is_bound)
@@ -180,7 +185,7 @@ impl Pvs {
         let is_below_static = is_subvolume
             && self.by_path.iter().any(|(own, _)| path(volume).starts_with(own) || own.starts_with(&path(volume)));
         match &volume.details {
-            _ if is_below_static || self.by_volume.contains_key(uuid(name).unwrap_or(name)) => Hint::PossiblyStatic,
+            _ if is_below_static || self.names(name) => Hint::PossiblyStatic,
             _ if ["vm-", "base-"].iter().any(|it| name.starts_with(it)) => Hint::Proxmox,
             Some(it) if !it.clients.is_empty() => Hint::InUse,
             Some(it) if it.has_dependents => Hint::HasDependents,

@@ -97,6 +97,10 @@ impl Bundle {
             Fact::Rows { kind, ns, label } => self.rows(*kind, ns, label),
             Fact::List { kind, ns, select } => self.list(*kind, ns.as_deref(), select),
             Fact::Object { kind, ns, name } | Fact::Whole { kind, ns, name } => self.object(*kind, ns, name),
+            Fact::SecretNames { ns, select } => {
+                let names = self.text(&super::secret_names::path(ns, select))?.ok_or_else(|| self.unseen(fact))?;
+                Ok(self.reading(Answer::Text(names), Vec::new()))
+            }
             // Nobody records an answer that is true for a moment only.
             Fact::OkToStop { .. } => Err(Why::NotCaptured),
             Fact::Log { ns, pod, container, previous } => self.log(fact, &log_path(ns, pod, container), *previous),

@@ -109,6 +109,7 @@ pub fn entry(fact: &Fact) -> String {
         Fact::Inspect { ns, pod, container, inspection } => {
             format!("inspect/{ns}/{pod}/{container}/{}", inspection.name())
         }
+        Fact::SecretNames { ns, select } => format!("names/{ns}/{}{}", select.label, select.field),
         Fact::Discovery | Fact::Rows { .. } | Fact::List { .. } | Fact::OkToStop { .. } => fact.to_string(),
     }
 }

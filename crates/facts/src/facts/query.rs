@@ -8,6 +8,7 @@ mod history;
 mod mounts;
 mod osdmap;
 pub mod usage;
+pub mod volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -78,6 +79,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         OVN_PORTS => LIST_OVN_PORTS.to_owned(),
         ADDRESSES => LIST_ADDRESSES.to_owned(),
         ENDPOINT => gateway::REQUEST.to_owned(),
+        volumes::VOLUME_LISTS => usage::python(include_str!("query/volumes.py")),
         OLDEST_OSDMAP => osdmap::READ_OLDEST.to_owned(),
         _ => usage::script(query)?,
     };
@@ -200,6 +202,11 @@ impl<'s> Facts<'s> {
     fn query_mon<T: 'static>(&self, command: &'static str, subject: &str) -> Result<&'s T, Gap> {
         let mon = self.mon_pods()?.iter().find(|row| row.is_well() && !row.name.contains("canary"));
         self.query(mon.ok_or_else(|| Gap::NotOffered("no mon pod is Ready".into()))?, "mon", command, subject)
+    }
+
+    fn last_mon(&self) -> Result<&'s PodRow, Gap> {
+        let mon = self.mon_pods()?.iter().rfind(|row| row.is_well() && !row.name.contains("canary"));
+        mon.ok_or_else(|| Gap::NotOffered("no mon pod is Ready".into()))
     }
 
     fn query<T: 'static>(

@@ -17,6 +17,7 @@ use super::inspect::network::Seen;
 use super::inspect::node::NodeOutput;
 use super::kinds::{self, Parsed, strip_nulls};
 use super::query;
+use super::secret_names::SecretName;
 use super::tables::{self, FromRow};
 use super::{Answer, Fact, Facts, Gap, Kind, PodRowTable, Row, Select, View};
 use crate::decode::{decoded, is_page};
@@ -297,6 +298,7 @@ pub(super) fn parse(fact: &Fact, mut answer: Answer) -> Result<Parsed, String> {
         // Mostly a program says nothing of files.
         (Fact::FileErrors { .. }, Answer::Text(text)) if text.trim_ascii().is_empty() => Ok(Box::new(Log::default())),
         (Fact::Log { .. } | Fact::FileErrors { .. }, Answer::Text(text)) => Ok(Box::new(Log::parse(&text)?)),
+        (Fact::SecretNames { .. }, Answer::Text(text)) => view::<Vec<SecretName>>(value(&text)?),
         (Fact::OkToStop { .. }, Answer::Text(text)) => view::<ceph::OkToStop>(value(&text)?),
         (Fact::Ceph { command, .. }, Answer::Text(text)) => command.parse(&text),
         (Fact::Socket { command: "ops", .. }, Answer::Text(text)) => view::<ceph::MonOps>(value(&text)?),

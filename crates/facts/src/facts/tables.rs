@@ -136,9 +136,7 @@ impl PodRow {
 
     /// Whether the pod was created, or one of its containers restarted, within this time, judging by the rounded ages.
     pub fn has_started_within(&self, time: SignedDuration) -> bool {
-        // Days and years are no exact durations, and longer than any that is asked for.
-        let ages = [self.age.as_str(), self.restarted.trim_end_matches(" ago")];
-        ages.iter().any(|age| *age == "<invalid>" || age.parse().is_ok_and(|age: SignedDuration| age < time))
+        is_within(&self.age, time) || is_within(self.restarted.trim_end_matches(" ago"), time)
     }
 
     pub fn is_pending(&self) -> bool {
@@ -348,6 +346,12 @@ impl FromRow for AttachmentRow {
             attached: row.text("Attached")? == "true",
         })
     }
+}
+
+/// Whether an age as Kubernetes prints it is below this time.
+pub(super) fn is_within(age: &str, time: SignedDuration) -> bool {
+    // Days and years are no exact durations, and longer than any that is asked for.
+    age == "<invalid>" || age.parse().is_ok_and(|age: SignedDuration| age < time)
 }
 
 /// Whether an age as Kubernetes or Ceph prints it is below five minutes.

@@ -242,6 +242,14 @@ messages:
   - {changes: 'kubectl -n {ns} patch cephfilesystemsubvolumegroup <name> --type merge -p ''{"spec":{"quota":"<size>"}}''', if: 'for the quota of a subvolume group, with a size above the present one'}
   seen: 'rpc error: code = Internal desc = failed to create rbd image: rbd: ret=-122, Disk quota exceeded'
   source: 'https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst'
+- id: volume-missing
+  says: 'subvolume ''{subvolume}'' does not exist'
+  refuted_by: ['volume exists']
+  lasts: true
+  means: 'subvolume {subvolume} of its PV does not exist in Ceph'
+  cure: 'Look for it in the other subvolume groups. If it is gone, restore the files from a backup into a new PVC: a restored PV and PVC alone hold no data.'
+  seen: 'rados: ret=-2, No such file or directory: "subvolume ''csi-vol-7da8a9da-58d3-43c0-866c-6e82611470a4'' does not exist"'
+  source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/versions/subvolume_base.py
 - id: csi-subvolume-group-does-not-exist
   says: 'subvolume group ''{group}'' does not exist'
   means: 'CephFS has no subvolume group {group}, in which the CSI driver puts its volumes'

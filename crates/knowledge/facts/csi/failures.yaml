@@ -118,7 +118,7 @@ failures:
   name: backend
   means: a pool, filesystem or subvolume group does not exist in Ceph
   cure: recreate the StorageClass with a pool and an fsName that `ceph osd pool ls` and `ceph fs ls` list; if both are right, create the subvolume group with a CephFilesystemSubVolumeGroup
-  lacks: [Backend, Mds]
+  lacks: [Backend, Mds, Volume]
   seen: 'pool not found: pool ID(4) not found in Ceph cluster'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/cephcmds.go
 - id: csi-volume-call-no-mds

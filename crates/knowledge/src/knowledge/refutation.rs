@@ -10,6 +10,8 @@ use super::Condition;
 pub enum Refutation {
     /// `OSDs up`: Ceph counts every OSD as up.
     OsdsUp,
+    /// `volume exists`: Ceph has the image or subvolume of the PV.
+    VolumeExists,
     /// `Pods kube-system k8s-app=kube-dns ready`: there are such pods, and all are Ready.
     PodsReady { ns: String, labels: String },
     /// Any condition.
@@ -32,6 +34,7 @@ impl TryFrom<String> for Refutation {
     fn try_from(text: String) -> Result<Self, String> {
         match text.split(' ').collect::<Vec<_>>()[..] {
             ["OSDs", "up"] => Ok(Self::OsdsUp),
+            ["volume", "exists"] => Ok(Self::VolumeExists),
             ["Pods", ns, labels, "ready"] => Ok(Self::PodsReady { ns: ns.to_owned(), labels: labels.to_owned() }),
             _ => text.parse().map(Self::Field),
         }

@@ -16,6 +16,7 @@ use tokio::sync::Semaphore;
 use super::connect::ConnectError;
 use super::connection::Connection;
 use super::exec_queue::ExecQueues;
+use super::lists::is_bare_table;
 use super::paths::is_secret;
 use crate::facts::{MALFORMED, NOT_CAPTURED, NOT_WHOLE, Why, redact};
 
@@ -293,7 +294,7 @@ impl Api {
 
     /// Every request goes through here, so this is where Secret reads are blocked for all callers.
     async fn respond(&self, request: Request<Vec<u8>>) -> Result<Body, Failure> {
-        if is_secret(request.uri().path()) {
+        if is_secret(request.uri().path()) && !is_bare_table(&request) {
             return Err(refused(StatusCode::FORBIDDEN, "", "this program never reads Secrets".to_owned()));
         }
         let (method, uri) = (request.method().clone(), request.uri().clone());

@@ -117,8 +117,17 @@ impl Live {
 
     /// The same, plus the version to resume a watch from.
     pub(super) async fn table_and_version(&self, kind: Kind, ns: &str, label: &str) -> Result<(Table, String), Why> {
-        let selection = [("includeObject", "None"), ("labelSelector", label), ("limit", ROWS_PER_PAGE)];
-        let pages: Vec<TablePage> = self.pages(&self.path(kind, non_empty(ns)).await, TABLE, &selection).await?;
+        self.table_at(&self.path(kind, non_empty(ns)).await, &Select::label(label)).await
+    }
+
+    pub(super) async fn secrets(&self, ns: &str, select: &Select) -> Result<Table, Why> {
+        self.table_at(&format!("/api/v1/namespaces/{}/secrets", encode(ns)), select).await.map(|(table, _)| table)
+    }
+
+    async fn table_at(&self, path: &str, Select { label, field }: &Select) -> Result<(Table, String), Why> {
+        let selection =
+            [("includeObject", "None"), ("labelSelector", label), ("fieldSelector", field), ("limit", ROWS_PER_PAGE)];
+        let pages: Vec<TablePage> = self.pages(path, TABLE, &selection).await?;
         let (mut table, mut version) = (Table::default(), String::new());
         for page in pages {
             if table.columns.is_empty() {
@@ -292,6 +301,14 @@ impl Live {
     }
 }
 
+/// Whether the server can answer this request only with cells: it has no other format to fall back on, and attaches no metadata.
+pub(super) fn is_bare_table<B>(request: &http::Request<B>) -> bool {
+    let pairs = request.uri().query().unwrap_or_default().split('&');
+    request.method() == http::Method::GET
+        && request.headers().get_all(http::header::ACCEPT).iter().eq([TABLE])
+        && pairs.filter(|it| it.starts_with("includeObject=")).eq(["includeObject=None"])
+}
+
 /// The path of a kind, in one namespace or in all.
 pub(super) fn path_of(resource: &Resource, ns: Option<&str>) -> String {
     let Resource { group, version, plural, namespaced } = resource;
@@ -311,5 +328,23 @@ fn page_of<P: Page>(body: &[u8]) -> Result<P, Why> {
     match page.kind() {
         (_, true) => Ok(page),
         (kind, false) => Err(Why::Malformed(format!("the server answered with kind {kind:.60?}"))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_table_without_objects_is_bare() {
+        let is_bare = |query: &str, accept: &str| {
+            let request = http::Request::get(format!("/api/v1/namespaces/a/secrets{query}"));
+            is_bare_table(&request.header(http::header::ACCEPT, accept).body(()).unwrap())
+        };
+        assert!(is_bare("?includeObject=None&limit=5", TABLE));
+        for query in ["", "?includeObject=Metadata", "?includeObject=Object&includeObject=None"] {
+            assert!(!is_bare(query, TABLE), "{query}");
+        }
+        assert!(!is_bare("?includeObject=None", &format!("{TABLE},application/json")));
     }
 }

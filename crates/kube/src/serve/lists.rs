@@ -12,7 +12,8 @@ use super::resources::{Resource, Target};
 use super::state::Part;
 use super::tables::Printer;
 use super::{Asked, Server};
-use crate::facts::{NOT_WHOLE, Select, Why};
+use crate::facts::secret_names::SecretName;
+use crate::facts::{self, Fact, NOT_WHOLE, Select, Source, Why};
 
 /// Larger lists are streamed, so that no client causes another copy of a large list.
 const AT_ONCE: usize = 500;
@@ -21,6 +22,9 @@ impl Server {
     /// The object that the path names, or a page of the list; for a pod's log, the log.
     pub(super) async fn object_or_list(&self, target: &Target<'_>, asked: &Asked) -> Response {
         let state = self.state();
+        if target.resource.is("", "secrets") && asked.accept.contains("as=Table") {
+            return self.secret_names(target, asked).await.into_response();
+        }
         let part = match state.listing(target.resource, target.ns.as_deref()).await {
             Ok(part) => part,
             Err(why) => return Answer::unknown(&why, target).into_response(),
@@ -46,6 +50,23 @@ impl Server {
             (Some(object), _) => Answer::json(&self.form(target.resource, object, asked)),
         };
         answer.into_response()
+    }
+
+    /// The names that a diagnosis has asked for.
+    async fn secret_names(&self, target: &Target<'_>, asked: &Asked) -> Answer {
+        let fact = Fact::SecretNames { ns: target.ns.clone().unwrap_or_default(), select: selection(asked) };
+        let names = self.state().bundle.fetch(&fact).await.and_then(|it| match it.answer {
+            facts::Answer::Text(text) => {
+                serde_json::from_slice::<Vec<SecretName>>(&text).map_err(|error| Why::Malformed(error.to_string()))
+            }
+            _ => Err(Why::NotCaptured),
+        });
+        let table = |names: Vec<SecretName>| {
+            let columns = ["Name", "Age"].map(|it| json!({"name": it, "type": "string"}));
+            let rows = Vec::from_iter(names.iter().map(|it| json!({"cells": [it.name, it.age]})));
+            json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "columnDefinitions": columns, "rows": rows})
+        };
+        names.map_or_else(|why| Answer::unknown(&why, target), |names| Answer::json(&table(names)))
     }
 
     /// An object as the client wants to see it.

@@ -98,7 +98,7 @@ type Rule = (String, String, String);
 fn rule(fact: &Fact) -> Option<Rule> {
     let read = || "get,list".to_owned();
     Some(match fact {
-        Fact::Discovery => return None,
+        Fact::Discovery | Fact::SecretNames { .. } => return None,
         Fact::Rows { kind, ns, .. } | Fact::Object { kind, ns, .. } | Fact::Whole { kind, ns, .. } => {
             (ns.clone(), read(), kind.resource())
         }

@@ -1,6 +1,7 @@
 mod dns_name;
 mod endpoint_history;
 mod old_endpoint;
+mod operator_dns;
 mod silent_clients;
 
 use crate::action::{Mutation, Object};
@@ -44,7 +45,7 @@ check! {
     /// # References
     /// Rook: Storage-Configuration/Object-Storage-RGW/object-storage, "Object Store Endpoint".
     "CEPH023" "endpoint-unreachable" Ceph,
-    needs: [Discovery, RgwPods, OperatorPods, Objects],
+    needs: [Discovery, RgwPods, Operators, OperatorPods, Objects],
     breaks: Service,
 }
 
@@ -130,6 +131,12 @@ fn finding(
     let summary = Summary::quoting(say!("the S3 endpoint {} fails, although its gateway is Ready", url), &cause);
     let evidence =
         Evidence::field(&object, "status.info", format!("HEAD {url} from the operator's pod: {}", error.english()));
+    if remedy.basis == Basis::Unknown
+        && curl_exit == head_request::UNRESOLVED
+        && let Some(finding) = operator_dns::finding(facts, &object, &evidence)?
+    {
+        return Ok(finding);
+    }
     let lacks = (remedy.basis == Basis::Unknown).then_some(&[State::Dns, State::Paths, State::Quorum, State::Data][..]);
     let nodes = facts
         .operator_pods()?

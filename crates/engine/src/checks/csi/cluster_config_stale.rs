@@ -2,7 +2,6 @@ mod own_config;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Deserialize;
 use serde_json::json;
 
 use crate::action::{Mutation, Object};
@@ -10,14 +9,14 @@ use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Text};
 use crate::check::{Cause, Joint};
 use crate::checks::csi::edit;
-use crate::cluster::csi::csi_plugins::{Plugin, plugins};
+use crate::cluster::csi::config::{CLASSIC, CSI_OPERATOR, Entry, Layout, addresses, entries};
+use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::csi::{ceph_classes, driver_object};
 use crate::cluster::names::{class_objects, grouped};
 use crate::facts::{Facts, Gap, both, kinds, masked, optional};
 use crate::findings::about;
 use crate::lang::listed;
 use crate::objects::address::is_masked;
-use crate::objects::ceph::host;
 use crate::objects::ceph_csi::CephConnection;
 use crate::objects::kube::{ConfigMap, StorageClass};
 use crate::products::rook::MON_ENDPOINTS as ENDPOINTS;
@@ -60,48 +59,6 @@ check! {
     breaks: CsiConfig,
     cures: RestartOperator,
 }
-
-/// An entry of the file, by the `clusterID`.
-#[derive(Deserialize)]
-pub struct Entry {
-    #[serde(rename = "clusterID")]
-    pub id: String,
-    #[serde(default)]
-    pub monitors: Vec<String>,
-}
-
-impl Entry {
-    /// Its monitors that the cluster does not have.
-    pub fn stale(&self, endpoints: &BTreeSet<&str>) -> Vec<&str> {
-        let is_gone = |mon: &&str| !endpoints.contains(host(mon)) && !is_masked(mon);
-        self.monitors.iter().map(String::as_str).filter(is_gone).collect()
-    }
-}
-
-/// The monitors that Rook knows, by their addresses.
-pub fn addresses(endpoints: Option<&ConfigMap>) -> BTreeSet<&str> {
-    let endpoints = endpoints.and_then(|map| map.data.get("data")).map_or("", String::as_str);
-    endpoints.split(',').filter_map(|mon| Some(host(mon.split_once('=')?.1))).collect()
-}
-
-/// The ConfigMap, its key, and who writes it.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Layout {
-    pub config: &'static str,
-    pub key: &'static str,
-    pub writer: &'static str,
-}
-
-impl Layout {
-    pub fn of(plugins: &[Plugin<'_>]) -> Self {
-        if plugins.iter().any(Plugin::is_of_csi_operator) { CSI_OPERATOR } else { CLASSIC }
-    }
-}
-
-pub const CLASSIC: Layout =
-    Layout { config: "rook-ceph-csi-config", key: "csi-cluster-config-json", writer: "rook-ceph-operator" };
-const CSI_OPERATOR: Layout =
-    Layout { config: "ceph-csi-config", key: "config.json", writer: "ceph-csi-controller-manager" };
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     let cluster = facts.cluster()?;
@@ -155,13 +112,6 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         }
     }
     Ok(Answered::judged(findings))
-}
-
-pub fn entries(config: Option<&ConfigMap>, key: &str) -> Result<Vec<Entry>, Text> {
-    let Some(config) = config else { return Err(say!("the ConfigMap does not exist")) };
-    let text = config.data.get(key).map(|text| text.trim()).filter(|text| !text.is_empty());
-    let Some(text) = text else { return Err(say!("there is no {}", key)) };
-    serde_json::from_str(text).map_err(|error| say!("CSI cannot read {}: {}", key, error))
 }
 
 /// Rook adds its entries to what is there: it stops at what it cannot parse, and at a ConfigMap without any data. Where

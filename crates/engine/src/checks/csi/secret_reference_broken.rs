@@ -12,13 +12,15 @@ use crate::cluster::csi::events::{current, pod_of, quoted_after, refused_pvcs, s
 use crate::cluster::csi::pending_pvcs::{provisioner_line, unprovisioned};
 use crate::cluster::names::{class_objects, grouped};
 use crate::cluster::rook::operator::{clusters, restart, rook_version};
+use crate::cluster::unread;
 use crate::cure::commands::import_again;
 use crate::cure::storage_class::recreate_class;
-use crate::facts::{Cluster, Facts, Gap, Settled, both, kinds, known, optional};
+use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known, optional};
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::products::version::Version;
 use crate::reads::if_offered;
 use crate::references::{self};
+use crate::route::secret;
 use crate::shell::{Command, quoted};
 use crate::{plural, say, time};
 
@@ -30,7 +32,7 @@ check! {
     /// ProvisioningFailed and FailedMount events from the last fifteen minutes, for Pending PVCs and waiting pods, in
     /// which the provisioner or the kubelet reports that the Secret named by a StorageClass does not exist (which
     /// includes one in a nonexistent namespace) or lacks the keys that CSI expects. Without such an Event, the
-    /// provisioner's log. Secrets themselves are never read.
+    /// provisioner's log. Where the user may list Secrets, their names decide whether one exists. No value is read.
     ///
     /// # Why it matters
     /// CSI has no key of its own: it authenticates to Ceph with the Secret that the class names for each step. Rook
@@ -107,6 +109,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         complaints.extend(waiting.map(|((_, complaint), _)| complaint));
         gaps.extend(pods.blind);
     }
+    test_secrets(&facts.fresh(), overdue.values().copied(), &mut complaints, &mut gaps)?;
     let by_secret = grouped(complaints.into_iter().map(|it| ((it.flaw, it.secret.clone()), it)));
     // Without Rook there is no import script either.
     let external = !cluster.without_rook && facts.ceph_cluster()?.spec.external.enable;
@@ -135,6 +138,40 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         findings.extend(of_another_driver(facts, class)?);
     }
     Ok(Answered::judged(findings).blind(gaps))
+}
+
+/// Where the names of Secrets may be listed, that decides whether one is absent, with or without a message.
+fn test_secrets<'s>(
+    facts: &Facts<'s>,
+    pvcs: impl Iterator<Item = (&'s Claim, &'s StorageClass)>,
+    complaints: &mut Vec<Complaint<'s>>,
+    gaps: &mut Vec<Unknown>,
+) -> Result<(), Gap> {
+    let of_pvcs = pvcs.map(|(pvc, class)| {
+        let [ns, name] = ["provisioner-secret-namespace", "provisioner-secret-name"].map(|it| parameter(class, it));
+        Complaint {
+            message: Evidence::field(
+                &ObjectRef::of::<StorageClass>(&class.metadata),
+                "parameters",
+                format!("{}: not found", secret::repeat(ns, name)),
+            ),
+            since: pvc.metadata.creation_timestamp,
+            is_of_mount: false,
+            waiting: (&pvc.metadata.namespace, &pvc.metadata.name),
+            class,
+            flaw: Flaw::Absent,
+            secret: (ns.to_owned(), name.to_owned()),
+        }
+    });
+    let mut of_pvcs = Vec::from_iter(of_pvcs);
+    let named = complaints.iter().chain(&of_pvcs).filter(|it| it.flaw == Flaw::Absent).map(|it| it.secret.clone());
+    let tested = facts.each(BTreeSet::from_iter(named), |facts, (ns, name)| secret::exists(facts, ns, name))?;
+    gaps.extend(unread::failed(tested.blind));
+    let exists = BTreeMap::from_iter(tested.seen);
+    complaints.retain(|it| it.flaw != Flaw::Absent || exists.get(&it.secret) != Some(&true));
+    of_pvcs.retain(|it| exists.get(&it.secret) == Some(&false));
+    complaints.extend(of_pvcs);
+    Ok(())
 }
 
 /// Anyone in its namespace can write the Events of a PVC, so a fix needs the provisioner's own word.

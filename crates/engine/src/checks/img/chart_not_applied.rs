@@ -1,8 +1,11 @@
+mod revisions;
+
 use std::collections::BTreeMap;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::facts::{Facts, Gap, Select, both};
+use crate::cluster::unread;
+use crate::facts::{Facts, Gap, Select, Settled, Unknown, both, known};
 use crate::objects::kube::Event;
 use crate::say;
 use crate::shell::Command;
@@ -10,11 +13,12 @@ use crate::time;
 
 check! {
     /// # What it finds
-    /// A Flux HelmRelease for Rook failed to install or upgrade.
+    /// A Helm release or Flux HelmRelease for Rook failed to install or upgrade.
     ///
     /// # What it looks at
     /// Events on the HelmReleases through which Flux installs Rook and its clusters: whether the newest reports a
-    /// failed install or upgrade.
+    /// failed install or upgrade. Where the user may list Secrets, also the `status` label of the last revision of the
+    /// releases of the operator and the CephCluster: `failed`, or pending for half an hour. No value is read.
     ///
     /// # Why it matters
     /// The cluster keeps running with the previous values, and looks healthy. Anything changed since, even a fix, has
@@ -30,13 +34,26 @@ check! {
     /// # References
     /// Flux: HelmRelease, "Configuring failure handling".
     "IMG008" "chart-not-applied" Img,
-    needs: [ClusterEvents, OperatorEvents, Objects],
+    needs: [Discovery, CephClusters, Operators, ClusterEvents, OperatorEvents, Objects],
     breaks: Release,
 }
 
 const FAILED: &[&str] = &["UpgradeFailed", "InstallFailed", "RollbackFailed"];
 
 fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let releases = if facts.is_without_rook() { Ok(Default::default()) } else { revisions::releases(facts) };
+    let of_helm = releases.and_then(|all| facts.each(all, |facts, (ns, name)| revisions::finding(facts, ns, name)));
+    let (of_flux, of_helm) = both(of_flux(facts), of_helm.settled())?;
+    let (mut findings, mut gaps) = of_flux;
+    // Flux's Event has the error.
+    if let Some(of_helm) = known(of_helm, &mut gaps).filter(|_| findings.is_empty()) {
+        findings.extend(of_helm.seen.into_iter().filter_map(|(_, it)| it));
+        gaps.extend(unread::failed(of_helm.blind));
+    }
+    Ok(Answered::judged(findings).blind(gaps))
+}
+
+fn of_flux(facts: &Facts<'_>) -> Result<(Vec<Finding>, Vec<Unknown>), Gap> {
     let (cluster, operator) = both(facts.cluster_events(), facts.operator_events())?;
     let mut newest: BTreeMap<(&str, &str), &Event> = BTreeMap::new();
     let told = cluster.iter().chain(operator).filter(|event| event.involved_object.kind == "HelmRelease");
@@ -60,7 +77,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         all.iter().any(|event| event.reason.ends_with("Succeeded") && event.last_seen() > failure.last_seen())
     };
     let open = told.seen.iter().filter(|(failure, all)| !is_over(failure, all));
-    Ok(Answered::judged(open.map(|(event, _)| finding(event)).collect()).blind(told.blind))
+    Ok((open.map(|(event, _)| finding(event)).collect(), told.blind))
 }
 
 fn finding(event: &Event) -> Finding {

@@ -1,44 +1,47 @@
-mod path_faults;
 mod path_remedies;
-mod short_probe;
 mod suspects;
+mod waiting;
 
+use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
 use serde_json::Value;
 
-use self::path_faults::{Failure, Fault, Mechanism, faults};
-use self::path_remedies::{OddLink, describe, measured, restore_route};
-use self::short_probe::{Endpoint, probe};
+use self::path_remedies::{OddLink, describe, measured, of_pod, restore_route};
 use self::suspects::suspects;
+use self::waiting::{Waiting, waiting};
 use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Severity};
-use crate::checks::csi::mount_hangs::mounts::hanging_nodes;
 use crate::cluster::mon::EXTERNAL;
 use crate::cluster::net::pod_cidrs;
 use crate::cluster::node::node_access;
 use crate::cluster::node::node_access::Access;
 use crate::cluster::rook::daemons::daemon_of;
+use crate::cluster::unread::is_skipped;
 use crate::facts::inspect::node::{Link, NodeOutput};
 use crate::facts::tables::PodRow;
 use crate::facts::{Fact, Facts, Gap, Inspection, Why, both, kinds, optional};
 use crate::objects::kube::Node;
+use crate::route::connect::{Endpoint, probe};
+use crate::route::faults::{Failure, Fault, Mechanism, faults};
+use crate::route::requester::Role;
 use crate::say;
 use crate::shell::Command;
 
 check! {
     /// # What it finds
-    /// Connections or full-size packets from a node do not reach a mon or OSD.
+    /// Connections or full-size packets from a node or a pod do not reach a Ceph daemon.
     ///
     /// # What it looks at
-    /// Only when a symptom points to the network: a running monitor out of quorum, a running OSD that is down, PGs that
+    /// A symptom that points to the network: a running monitor out of quorum, a running OSD that is down, PGs that
     /// wait for a peer, slow heartbeats or slow ops. It then connects to the monitors and OSDs from a Ceph pod on each of up
     /// to four nodes, and sends full-size packets.
     ///
-    /// Where a mount hangs, it also connects from the CSI node plugin of that node.
+    /// For a request that waits, whatever its error, it also connects from the pod that makes it: from the provisioner
+    /// for a PVC, from the CSI node plugin for a mount, and from the operator for an OBC or a resource of Rook.
     ///
     /// # Why it matters
     /// A blocked port, a lost route or a wrong MTU looks like broken daemons. Restarting them does not help.
@@ -63,18 +66,25 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable(EXTERNAL));
     }
-    let (suspects, (clients, gaps)) = both(suspects(facts), hanging_nodes(facts))?;
-    if suspects.is_none() && clients.is_empty() {
+    let (suspects, Waiting { requesters, resources, gaps }) = both(suspects(facts), waiting(facts))?;
+    if suspects.is_none() && requesters.is_empty() {
         return Ok(Answered::passed().blind(gaps));
     }
-    let (endpoints, origins, unread) = probe(facts, &suspects.unwrap_or_default(), &clients)?;
-    if origins.is_empty()
-        && unread.iter().all(|it| it.why == Why::NotCaptured && !matches!(it.fact, Fact::Object { .. }))
+    let mut probed = probe(facts, suspects.as_deref().unwrap_or_default(), &requesters)?;
+    if probed.origins.is_empty()
+        && probed.unread.iter().all(|it| it.why == Why::NotCaptured && !matches!(it.fact, Fact::Object { .. }))
     {
         return Ok(Answered::NotApplicable("the network was not probed"));
     }
-    let findings = facts.each(faults(&origins, &endpoints), |facts, fault| finding(facts, fault, &endpoints))?;
-    let gaps = [unread, findings.blind, gaps].concat();
+    // An earlier version has probed from fewer pods.
+    probed.unread.retain(|it| !(is_skipped(it) && it.why == Why::NotCaptured));
+    let findings = facts.each(faults(&probed), |facts, fault| {
+        let blocked = || fault.failures.iter().filter_map(|it| it.from.requester.as_ref());
+        let resources = resources.iter().filter(|_| blocked().any(|it| it.role == Role::Operator)).cloned();
+        let objects = BTreeSet::from_iter(blocked().filter_map(|it| it.object()).chain(resources));
+        Ok(finding(facts, fault, &probed.endpoints)?.map(|it| it.also(objects)))
+    })?;
+    let gaps = [probed.unread.clone(), findings.blind, gaps].concat();
     Ok(Answered::judged(findings.seen.into_iter().filter_map(|(_, finding)| finding).collect()).blind(gaps))
 }
 
@@ -82,6 +92,9 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
     let Some(first) = fault.failures.first() else { return Ok(None) };
     if are_gone(facts, fault)? {
         return Ok(None);
+    }
+    if let Some(finding) = of_pod(fault) {
+        return Ok(Some(finding));
     }
     let node = fault.node;
     let other = if first.from.node == node { first.to.node } else { first.from.node };
@@ -108,13 +121,15 @@ fn finding(facts: &Facts<'_>, fault: &Fault<'_, '_>, endpoints: &[Endpoint<'_>])
 /// Whether the pods that did not answer were stopped after they were listed, as in an upgrade. They are read after the probe.
 fn are_gone(facts: &Facts<'_>, fault: &Fault<'_, '_>) -> Result<bool, Gap> {
     let (replaced, _) = both(Replaced::read(facts), facts.operator_pods())?;
-    let pods =
-        facts.each(&fault.failures, |facts, it| optional(facts.whole(kinds::POD, &it.to.pod.ns, &it.to.pod.name)))?;
+    let read = |pod: &PodRow| optional(facts.whole(kinds::POD, &pod.ns, &pod.name));
+    let client = fault.pod.and_then(|it| it.requester.as_ref()).map_or(Ok(None), |it| read(it.pod));
+    let (pods, client) = both(facts.each(&fault.failures, |_, it| read(it.to.pod)), client)?;
     let is_gone = |pod: Option<&Value>| pod.is_none_or(|pod| !pod["metadata"]["deletionTimestamp"].is_null());
     // The mons are replaced one after another, and a capture probes long after it has read the log.
     let is_replaced =
         |pod: &PodRow| replaced.has(pod) || (replaced.has_mon() && pod.name.starts_with("rook-ceph-mon-"));
-    Ok(pods.seen.iter().all(|(it, read)| read.is_some_and(is_gone) || is_replaced(it.to.pod)))
+    Ok(client.is_some_and(is_gone)
+        || pods.seen.iter().all(|(it, read)| read.is_some_and(is_gone) || is_replaced(it.to.pod)))
 }
 
 /// Adds the measurements, and the nodes and daemons that are affected.

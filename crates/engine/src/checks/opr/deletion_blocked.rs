@@ -13,9 +13,12 @@ use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity, Tex
 use crate::cluster::age::ago;
 use crate::cluster::rook::failures::{Said, newest, said};
 use crate::cluster::rook::operator::operator_log;
+use crate::facts::optional;
 use crate::facts::{Facts, Gap, Kind, Settled, Unknown, both, kinds, known};
+use crate::lang::listed;
 use crate::objects::kube::{Definition, Event, Meta, condition};
 use crate::objects::rook::{BlockPool, CephCluster, Filesystem, ObjectStore};
+use crate::route::volume::images_without_pv;
 use crate::say;
 use crate::shell::Command;
 use crate::state::State;
@@ -80,7 +83,8 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     for (said, meta) in others.seen {
         let Some((kind, meta)) = meta.filter(|(_, meta)| meta.deletion_timestamp.is_some()) else { continue };
         let object = ObjectRef::new(kind, &meta.namespace, &meta.name);
-        findings.push(finding(facts, object, meta, dependents(said.words), said.evidence));
+        let why = optional(orphans(&facts.fresh(), &object))?.flatten().unwrap_or_else(|| dependents(said.words));
+        findings.push(finding(facts, object, meta, why, said.evidence));
     }
     for finding in &mut findings {
         let steps = restore::resource(facts, &finding.objects[0])?;
@@ -159,6 +163,21 @@ fn definition_leaves(facts: &Facts<'_>, cluster: &CephCluster) -> Result<Option<
     let object = ObjectRef::of::<Definition>(&definition.metadata);
     let stamp = Evidence::field(&object, "metadata.deletionTimestamp", since.to_string()).at(Some(since));
     Ok(Some(Finding::critical(object, summary, remedy).since(Some(since)).evidence([stamp]).denies(State::Definitions)))
+}
+
+/// The images of a CephBlockPool that will not go with a PV. They may be another cluster's.
+fn orphans(facts: &Facts<'_>, object: &ObjectRef) -> Result<Option<Text>, Gap> {
+    const SHOWN: usize = 3;
+    let is_pool = object.kind == kinds::BLOCK_POOL.kind;
+    let pool = if is_pool { facts.object::<BlockPool>(&object.namespace, &object.name)? } else { None };
+    let Some(pool) = pool else { return Ok(None) };
+    let images = images_without_pv(facts, if pool.spec.name.is_empty() { &object.name } else { &pool.spec.name })?;
+    let names = listed(images.iter().take(SHOWN));
+    Ok(match images.len() {
+        0 => None,
+        ..=SHOWN => Some(say!("it still has images that no PV of this cluster names: {}", names)),
+        count => Some(say!("it still has {} images that no PV of this cluster names, such as {}", count, names)),
+    })
 }
 
 /// `CephBlockPool: [rbd], CephFilesystem: [cephfs]`, as the operator lists them.

@@ -23,8 +23,11 @@ pub(in crate::facts) const BUCKETS: &str = "buckets";
 const READ_THROTTLING: &str = r#"while read -r line; do case $line in 0::*) own=${line#0::};; esac; done </proc/self/cgroup; cd /sys/fs/cgroup || exit; if [ -e cpu/cpu.stat ]; then file=cpu/cpu.stat; elif [ -e ".${own:?}/cpu.stat" ]; then file=.$own/cpu.stat; elif [ -e cpu.max ]; then file=cpu.stat; else exit 1; fi; load() { while read -r key value; do case $key in nr_periods) all=$value;; nr_throttled) throttled=$value;; esac; done <"$file"; }; set -e; load; set -- "${all:?}" "$throttled"; sleep 1; load; echo "[$((all - $1)), $((throttled - $2))]""#;
 const LIST_BUCKETS: &str = r#"require python3; admin bucket stats | python3 -I -S -c 'import json, sys; json.dump([{key: it[key] for key in ("bucket", "usage", "bucket_quota")} for it in json.load(sys.stdin)], sys.stdout)'"#;
 
+pub(super) fn python(script: &str) -> String {
+    format!("unset CEPH_ARGS; exec python3 -I -c '{script}' \"$1\"")
+}
+
 pub(super) fn script(query: &str) -> Option<String> {
-    let python = |script: &str| format!("unset CEPH_ARGS; exec python3 -I -c '{script}' \"$1\"");
     Some(match query {
         RBD_IO => python(include_str!("rbd_io.py")),
         CEPHFS_IO => python(include_str!("cephfs_io.py")),
@@ -282,12 +285,11 @@ impl<'s> Facts<'s> {
 
     /// Without a mgr it would wait for its timeout. The last mon leaves the first to the short queries.
     pub(super) fn sample<T: 'static>(&self, query: &'static str, subject: &str) -> Result<&'s T, Gap> {
-        let (status, mons) = both(self.ceph_status(), self.mon_pods())?;
+        let (status, _) = both(self.ceph_status(), self.mon_pods())?;
         if !status.mgrmap.available {
             return Err(Gap::NotOffered("no mgr is active".into()));
         }
-        let mon = mons.iter().rfind(|row| row.is_well() && !row.name.contains("canary"));
-        self.query(mon.ok_or_else(|| Gap::NotOffered("no mon pod is Ready".into()))?, "mon", query, subject)
+        self.query(self.last_mon()?, "mon", query, subject)
     }
 
     fn ceph_query<T: 'static>(&self, command: &'static str) -> Result<&'s T, Gap> {

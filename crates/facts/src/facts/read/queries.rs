@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::{Parsed, value, view};
-use crate::facts::query::{self, usage};
+use crate::facts::query::{self, usage, volumes};
 use crate::objects::ceph;
 
 pub(super) fn parse(name: &str, text: &[u8]) -> Result<Parsed, String> {
@@ -23,6 +23,10 @@ pub(super) fn parse(name: &str, text: &[u8]) -> Result<Parsed, String> {
         query::SAFE_TO_DESTROY => view::<Vec<i64>>(value(text)?["safe_to_destroy"].clone()),
         query::MON_LATENCY => view::<query::MonLatency>(value(text)?),
         query::VOLUME => Ok(Box::new(serde_json::from_slice::<bool>(text).map_err(|error| error.to_string())?)),
+        // Null stands for a list that was not read.
+        volumes::VOLUME_LISTS => {
+            view::<volumes::VolumeLists>(serde_json::from_slice(text).map_err(|it| it.to_string())?)
+        }
         query::SYSCTLS => view::<BTreeMap<String, i64>>(value(text)?),
         query::OVN_PORTS => {
             let table = value(text)?;

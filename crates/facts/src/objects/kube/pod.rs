@@ -138,6 +138,7 @@ pub fn lies_in(path: &str, directory: &str) -> bool {
 pub struct PodSpec {
     pub node_name: String,
     pub host_network: bool,
+    pub dns_policy: String,
     pub containers: Vec<Container>,
     pub init_containers: Vec<Container>,
     pub node_selector: BTreeMap<String, String>,

@@ -140,6 +140,7 @@ pub struct CsiSource {
     /// The driver's ID for it; for a static volume, the image name.
     pub volume_handle: String,
     pub fs_type: String,
+    pub node_stage_secret_ref: NameRef,
     /// Attributes that the provisioner passes to the node plugin, including the StorageClass parameters.
     pub volume_attributes: BTreeMap<String, String>,
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy};
-use crate::checks::csi::cluster_config_stale::{Entry, by_id, entries, of_id, unusable};
+use crate::checks::csi::cluster_config_stale::{by_id, of_id, unusable};
 use crate::checks::csi::edit;
 use crate::cluster::csi::ceph_classes;
+use crate::cluster::csi::config::{Entry, entries};
 use crate::cluster::csi::csi_plugins::Plugin;
 use crate::cluster::names::class_objects;
 use crate::facts::{Facts, Gap, kinds, masked};

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::path_faults::{Failure, Fault, Mechanism};
-use super::short_probe::Endpoint;
-use crate::check::{Evidence, ObjectRef, Place, Remedy, Source, Text};
+use crate::action::{Mutation, Object};
+use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source, Text};
 use crate::checks::node::service_proxy_down::restart_proxy;
 use crate::facts::inspect::node::Link;
 use crate::lang::listed;
+use crate::route::connect::Endpoint;
+use crate::route::faults::{Failure, Fault, Mechanism};
+use crate::route::requester::Role;
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -30,7 +32,7 @@ impl OddLink<'_> {
 pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Option<&OddLink<'_>>) -> (Text, Remedy) {
     let node = fault.node;
     let network = first.to.network.map_or_else(|| say!("the pod network"), |role| say!("the {} network", role));
-    let network = if first.from.access.is_on_host_network() && !first.from.is_client {
+    let network = if first.from.access.is_on_host_network() && !first.from.is_client() {
         say!("the host network")
     } else {
         network
@@ -86,8 +88,9 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
                 "firewall-cmd --add-service=ceph --add-service=ceph-mon && firewall-cmd --permanent --add-service=ceph --add-service=ceph-mon",
             );
             let open = open.on(node).when("if the node runs firewalld");
-            let is_outgoing = first.from.is_client && first.from.node == node;
- let chain = if is_outgoing { "OUTPUT" } else if first.from.access.is_on_host_network() { "INPUT" } else { "FORWARD" };
+            let is_on_host = first.from.access.is_on_host_network();
+ let is_outgoing = first.from.is_client() && is_on_host && first.from.node == node;
+ let chain = if is_outgoing { "OUTPUT" } else if first.to.is_on_host_network { "INPUT" } else { "FORWARD" };
             let accept = format!("iptables -I {chain} -p tcp -m multiport --dports 3300,6789,6800:7568 -j ACCEPT");
             let accept = Command::changes(accept).on(node).when("with plain iptables, until the next boot");
             (summary, Remedy::proved(remedy).steps([look("iptables-save"), look("nft list ruleset"), open, accept]))
@@ -134,6 +137,36 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
     }
 }
 
+/// `None` unless the fault is in one pod.
+pub(crate) fn of_pod(fault: &Fault<'_, '_>) -> Option<Finding> {
+    let (origin, first) = (fault.pod?, fault.failures.first()?);
+    let requester = origin.requester.as_ref()?;
+    let alike = || fault.failures.iter().filter(|it| it.mechanism == first.mechanism);
+    let daemons = alike().filter_map(|it| if let Place::Daemon(name) = &it.to.daemon { Some(name) } else { None });
+    let (who, daemons) = (requester.name(), listed(BTreeSet::from_iter(daemons)));
+    let ports = listed(BTreeSet::from_iter(alike().map(|it| it.to.address.port())).iter().map(u16::to_string));
+    let symptom = match first.mechanism {
+        Mechanism::PortBlocked => say!("{} cannot connect to port {} of {}", who, ports, daemons),
+        Mechanism::NoServiceRouting => say!("{} cannot connect to the ClusterIP of {}", who, daemons),
+        Mechanism::LargePacketsDropped | Mechanism::MtuDiffers => {
+            say!("{} loses full-size packets to {}", who, daemons)
+        }
+        Mechanism::LinkDown | Mechanism::NoRoute | Mechanism::Unreachable => say!("{} cannot reach {}", who, daemons),
+    };
+    let summary = say!("{}, unlike a Ceph pod on that node", symptom);
+    let pod = requester.pod;
+    let remedy = Remedy::proved(say!(
+        "remove the NetworkPolicy or firewall rule that applies to pod {} ({}). If there is none, its own interface or routes are broken: delete the pod",
+        pod.name,
+        pod.ip
+    ))
+    .step(Command::reads(format!("kubectl -n {} describe networkpolicies", pod.ns)))
+    .steps((!first.result.error.is_empty()).then(|| Command::reads(origin.repeat(first.result))))
+    .step(Command::from(Mutation::Restart(Object::pod(&pod.ns, &pod.name))).when("if no rule applies to it"));
+    let object = ObjectRef::pod_row(pod, &pod.ns, origin.access.pod.stable_name());
+    Some(Finding::critical(object, summary, remedy).evidence(fault.failures.iter().take(3).map(measured)))
+}
+
 fn set_mtu<'l>(links: impl Iterator<Item = &'l Link>, mtu: u64) -> String {
     links.map(|link| format!("ip link set {} mtu {mtu}", quoted(&link.name))).collect::<Vec<_>>().join(" && ")
 }
@@ -147,7 +180,8 @@ pub(crate) fn measured(Failure { mechanism, from, to, result, interface }: &Fail
         _ => result.error.clone(),
     };
     let Place::Daemon(daemon) = &to.daemon else { return Evidence::new(Source::Other(from.node), "", outcome) };
-    let from = format!("probe from {} to {daemon} on {}", from.node, to.node);
+    let pod = from.requester.as_ref().filter(|it| it.role != Role::NodePlugin).map(|it| it.pod.name.as_str());
+    let from = format!("probe from {} to {daemon} on {}", pod.unwrap_or(from.node), to.node);
     Evidence::new(Source::Other(&from), "", format!("{}: {outcome}", result.to.replace(' ', " port ")))
 }
 

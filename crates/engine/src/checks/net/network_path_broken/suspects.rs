@@ -8,6 +8,7 @@ use crate::cluster::osd::{by_osd, nodes_by_osd};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, Settled, Why, both};
 use crate::objects::ceph::Status;
+use crate::route::connect::has_network;
 
 /// Health codes that lost packets can cause.
 const CODES: &[&str] =
@@ -55,9 +56,4 @@ fn unheard_osds<'s>(facts: &Facts<'s>, status: &Status, rows: &'s [PodRow]) -> R
     let pods = by_osd(rows);
     let down = facts.osd_tree()?.osds().filter(|osd| osd.is_down()).filter_map(|osd| pods.get(&osd.id));
     Ok(down.flat_map(|osd| &osd.rows).filter(|row| has_network(row)).map(|row| row.node.as_str()).collect())
-}
-
-/// Whether a pod has an address, and a container that may be using it.
-pub(crate) fn has_network(row: &PodRow) -> bool {
-    !row.ip.is_empty() && (row.status == "Running" || row.is_initializing())
 }

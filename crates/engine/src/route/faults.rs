@@ -1,10 +1,11 @@
-//! From the results of a short probe to the node and the mechanism at fault.
+//! From the results of test connections to the end and the mechanism at fault.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
-use super::short_probe::{CLOSED_PORT, Endpoint, Origin};
+use super::Outcome;
+use super::connect::{CLOSED_PORT, Endpoint, Origin, Probed};
 use crate::facts::inspect::network::{Interface, Way};
 
 /// How a path fails. Of several on one node the first is reported, because it explains the others.
@@ -31,19 +32,59 @@ pub(crate) struct Failure<'p, 's> {
     pub interface: Option<&'s Interface>,
 }
 
-/// The failures that one node has in common.
+/// The failures that one node or one pod has in common.
 pub(crate) struct Fault<'p, 's> {
     pub node: &'s str,
     /// The other node, if only the path between the two fails.
     pub peer: Option<&'s str>,
+    /// The requester, if a daemon on its node gets through where it does not.
+    pub pod: Option<&'p Origin<'s>>,
     pub failures: Vec<Failure<'p, 's>>,
 }
 
-pub(crate) fn faults<'p, 's>(origins: &'p [Origin<'s>], endpoints: &'p [Endpoint<'s>]) -> Vec<Fault<'p, 's>> {
-    let paths = origins.iter().flat_map(|from| endpoints.iter().map(move |to| (from, to)));
-    let mut failures: Vec<Failure<'p, 's>> = paths.filter_map(|(from, to)| failure(origins, from, to)).collect();
-    failures.sort_by_key(|failure| failure.mechanism);
-    let mut faults = Vec::new();
+/// The gravest first.
+fn failures<'p, 's>(Probed { origins, endpoints, .. }: &'p Probed<'s>) -> Vec<Failure<'p, 's>> {
+    let to_one = |to: &'p Endpoint<'s>| {
+        let all = Vec::from_iter(origins.iter().filter_map(|from| failure(origins, from, to)));
+        if to.is_for_clients && !all.iter().any(|it| it.from.is_client()) { Vec::new() } else { all }
+    };
+    let mut failures = Vec::from_iter(endpoints.iter().flat_map(to_one));
+    failures.sort_by_key(|it| (it.mechanism, origins.iter().position(|origin| std::ptr::eq(origin, it.from))));
+    failures
+}
+
+/// Whether the requesters reach the daemons of this kind, and the command that repeats a connection that fails.
+pub(super) fn of_hop(probed: &Probed<'_>, kind: &str) -> (Outcome, Option<String>) {
+    if let Some(failure) = failures(probed).iter().find(|it| it.from.is_client() && it.to.is_of(kind)) {
+        return (Outcome::Failed, (!connects(failure.result)).then(|| failure.from.repeat(failure.result)));
+    }
+    let endpoints = Vec::from_iter(probed.endpoints.iter().filter(|it| it.is_of(kind)));
+    let reaches = |from: &Origin<'_>| {
+        let mut each = endpoints
+            .iter()
+            .map(|to| to.service.into_iter().chain([to.address]).all(|it| from.result(it).is_some_and(connects)));
+        // A standby mgr does not listen.
+        if kind == "mgr" { each.any(|it| it) } else { !endpoints.is_empty() && each.all(|it| it) }
+    };
+    let mut clients = probed.origins.iter().filter(|it| it.is_client()).peekable();
+    let has_passed = clients.peek().is_some() && clients.all(reaches) && probed.unread.is_empty();
+    (if has_passed { Outcome::Passed } else { Outcome::Unknown }, None)
+}
+
+pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
+    let (mut failures, mut faults) = (failures(probed), Vec::new());
+    for pod in probed.origins.iter().filter(|it| it.is_client() && !it.access.is_on_host_network()) {
+        let neighbour = probed.origins.iter().find(|it| it.node == pod.node && !it.is_client());
+        let gets_through = |to: &Way| {
+            let mut ways = neighbour.into_iter().flat_map(|it| &it.seen.ways);
+            ways.any(|it| it.to == to.to && connects(it) && it.whole != Some(false))
+        };
+        let is_own = |it: &mut Failure<'_, '_>| {
+            it.from.access.pod.metadata.name == pod.access.pod.metadata.name && gets_through(it.result)
+        };
+        let own = Vec::from_iter(failures.extract_if(.., is_own));
+        faults.extend((!own.is_empty()).then_some(Fault { node: pod.node, peer: None, pod: Some(pod), failures: own }));
+    }
     while let Some(first) = failures.first() {
         let mechanism = first.mechanism;
         // These are seen on the node itself; for the others either end may be at fault.
@@ -65,7 +106,7 @@ pub(crate) fn faults<'p, 's>(origins: &'p [Origin<'s>], endpoints: &'p [Endpoint
         };
         let (explained, rest) = failures.into_iter().partition(is_explained);
         failures = rest;
-        faults.push(Fault { node, peer, failures: explained });
+        faults.push(Fault { node, peer, pod: None, failures: explained });
     }
     faults
 }
@@ -86,7 +127,7 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
             }
         }
     }
-    if from.node == to.node {
+    if from.node == to.node && !from.is_client() {
         return None;
     }
     if connects(direct) {
@@ -94,7 +135,7 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
         return match interface.zip(other_end) {
             _ if direct.whole == Some(false) && direct.fits > 0 => failed(Mechanism::LargePacketsDropped, direct),
             // A host and a pod may have different MTUs.
-            _ if from.is_client => None,
+            _ if from.is_client() => None,
             Some((one, other)) if one.mtu == other.mtu && is_narrower(direct, one, origins) => {
                 failed(Mechanism::LargePacketsDropped, direct)
             }

@@ -1,0 +1,55 @@
+//! The pods whose requests to Ceph wait.
+
+use std::collections::BTreeSet;
+
+use crate::check::ObjectRef;
+use crate::checks::ceph::bucket_claim_pending::unbound;
+use crate::checks::csi::mount_failing::mounting;
+use crate::checks::csi::mount_hangs::mounts::hanging_nodes;
+use crate::checks::opr::reconcile_failing::unfinished_resources;
+use crate::cluster::csi::pending_pvcs::unprovisioned;
+use crate::facts::{Facts, Gap, Unknown};
+use crate::reads::{Reads, has_failed};
+use crate::route::requester::{Requester, node_plugin, operator, provisioners};
+use crate::subject::Subject;
+use crate::time;
+
+/// The node plugins of so many nodes are tested.
+const NODES: usize = 3;
+/// So many of the resources that wait for the operator are named.
+const RESOURCES: usize = 8;
+
+pub(super) struct Waiting<'s> {
+    pub requesters: Vec<Requester<'s>>,
+    /// Those of the operator's requests.
+    pub resources: Vec<ObjectRef>,
+    pub gaps: Vec<Unknown>,
+}
+
+/// By the state of the requests, whatever their errors say.
+pub(super) fn waiting<'s>(facts: &Facts<'s>) -> Result<Waiting<'s>, Gap> {
+    let (facts, mut reads) = (&facts.fresh(), Reads::default());
+    let has_waited = |since| time::older(facts, since, time::FIRST_RETRIES);
+    let pvcs = reads.take(unprovisioned(facts)).unwrap_or_default().into_iter();
+    let pvcs = pvcs.filter(|(pvc, _)| has_waited(pvc.metadata.creation_timestamp));
+    let drivers = BTreeSet::from_iter(pvcs.map(|(_, class)| class.provisioner.as_str()));
+    let pods = reads.take(mounting(facts)).unwrap_or_default().into_iter().map(|(pod, _)| pod);
+    let starting = BTreeSet::from_iter(pods.filter(|it| has_waited(it.unready_since())).map(|it| &*it.spec.node_name));
+    let resources = [unfinished_resources(facts, &mut reads.failed), unbound(facts)].map(|it| reads.take(it));
+    let resources = Vec::from_iter(resources.iter().flatten().flatten().filter_map(Subject::to_object).take(RESOURCES));
+    let status = reads.take(facts.ceph_cluster()).map(|it| &it.status);
+    let is_reconciling = status.is_some_and(|it| it.phase != "Ready" || it.ceph.details.contains_key("error"));
+
+    let mut requesters =
+        Vec::from_iter(drivers.into_iter().filter_map(|it| reads.take(provisioners(facts, it))).flatten());
+    if is_reconciling || !resources.is_empty() {
+        requesters.extend(reads.take(operator(facts)).flatten());
+    }
+    // The Service rules of a node that has just booted may not be there yet.
+    requesters.retain(|it| !it.pod.has_started_within(time::FIRST_RETRIES));
+    let (hanging, mut gaps) = reads.take(hanging_nodes(facts)).unwrap_or_default();
+    let nodes = hanging.iter().chain(starting.difference(&hanging)).take(NODES);
+    requesters.extend(nodes.filter_map(|node| reads.take(node_plugin(facts, node))?));
+    gaps.extend(std::mem::take(&mut reads.failed).into_iter().filter(has_failed));
+    reads.finish(Waiting { requesters, resources, gaps })
+}

@@ -1,0 +1,79 @@
+//! The file from which the drivers take the mons of each `clusterID`.
+
+use std::collections::BTreeSet;
+
+use serde::Deserialize;
+
+use super::csi_plugins::{Plugin, plugins};
+use crate::check::Text;
+use crate::facts::{Facts, Gap, both};
+use crate::objects::address::is_masked;
+use crate::objects::ceph::host;
+use crate::objects::kube::ConfigMap;
+use crate::products::rook::MON_ENDPOINTS;
+use crate::say;
+
+/// An entry of the file, by the `clusterID`.
+#[derive(Deserialize)]
+pub struct Entry {
+    #[serde(rename = "clusterID")]
+    pub id: String,
+    #[serde(default)]
+    pub monitors: Vec<String>,
+}
+
+impl Entry {
+    /// Its monitors that the cluster does not have.
+    pub fn stale(&self, endpoints: &BTreeSet<&str>) -> Vec<&str> {
+        let is_gone = |mon: &&str| !endpoints.contains(host(mon)) && !is_masked(mon);
+        self.monitors.iter().map(String::as_str).filter(is_gone).collect()
+    }
+}
+
+/// The monitors that Rook knows, by their addresses.
+pub fn addresses(endpoints: Option<&ConfigMap>) -> BTreeSet<&str> {
+    let endpoints = endpoints.and_then(|map| map.data.get("data")).map_or("", String::as_str);
+    endpoints.split(',').filter_map(|mon| Some(host(mon.split_once('=')?.1))).collect()
+}
+
+/// The ConfigMap, its key, and who writes it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Layout {
+    pub config: &'static str,
+    pub key: &'static str,
+    pub writer: &'static str,
+}
+
+impl Layout {
+    pub fn of(plugins: &[Plugin<'_>]) -> Self {
+        if plugins.iter().any(Plugin::is_of_csi_operator) { CSI_OPERATOR } else { CLASSIC }
+    }
+}
+
+pub const CLASSIC: Layout =
+    Layout { config: "rook-ceph-csi-config", key: "csi-cluster-config-json", writer: "rook-ceph-operator" };
+pub(crate) const CSI_OPERATOR: Layout =
+    Layout { config: "ceph-csi-config", key: "config.json", writer: "ceph-csi-controller-manager" };
+
+pub fn entries(config: Option<&ConfigMap>, key: &str) -> Result<Vec<Entry>, Text> {
+    let Some(config) = config else { return Err(say!("the ConfigMap does not exist")) };
+    let text = config.data.get(key).map(|text| text.trim()).filter(|text| !text.is_empty());
+    let Some(text) = text else { return Err(say!("there is no {}", key)) };
+    serde_json::from_str(text).map_err(|error| say!("CSI cannot read {}: {}", key, error))
+}
+
+/// The entries that the drivers have now; none if they cannot read the file.
+pub(crate) fn current(facts: &Facts<'_>) -> Result<Vec<Entry>, Gap> {
+    let layout = Layout::of(&plugins(facts)?);
+    let config = facts.object::<ConfigMap>(&facts.cluster()?.operator_ns, layout.config)?;
+    Ok(entries(config, layout.key).unwrap_or_default())
+}
+
+/// The `clusterID`s that lead to this cluster's mons. Rook adds one for each RADOS namespace and subvolume group.
+pub(crate) fn own_ids(facts: &Facts<'_>) -> Result<BTreeSet<String>, Gap> {
+    let (entries, endpoints) = both(current(facts), facts.object(&facts.cluster()?.ns, MON_ENDPOINTS))?;
+    let mons = addresses(endpoints);
+    let own =
+        entries.into_iter().filter(|it| it.monitors.iter().any(|mon| !is_masked(mon) && mons.contains(host(mon))));
+    Ok(own.map(|it| it.id).collect())
+}

@@ -1,0 +1,129 @@
+//! Test connections to Ceph's daemons: from the pods whose requests wait, and from a Ceph pod on each of a few nodes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::SocketAddr;
+
+pub(crate) use super::endpoints::Endpoint;
+use super::endpoints::{of_mds_or_mgr, of_mon, of_osd};
+use super::requester::{Requester, Role};
+use crate::cluster::mon::{ENDPOINTS, mons};
+use crate::cluster::net::networks::storage_networks;
+use crate::cluster::node::node_access::Access;
+use crate::facts::inspect::network::{Seen, Way};
+use crate::facts::tables::PodRow;
+use crate::facts::{Facts, Gap, Unknown, both, optional};
+use crate::objects::kube::ConfigMap;
+
+/// Nodes with symptoms that are probed, and nodes in all.
+const SUSPECTS: usize = 3;
+const NODES: usize = 4;
+/// A requester connects to one OSD on each of so many nodes.
+const OSD_NODES: usize = 16;
+/// Nothing listens on the discard port, so "connection refused" shows that the address is reachable.
+pub(crate) const CLOSED_PORT: u16 = 9;
+
+/// A container that the probe ran in.
+pub(crate) struct Origin<'s> {
+    pub node: &'s str,
+    pub access: Access<'s>,
+    pub seen: &'s Seen,
+    /// `None` for a daemon.
+    pub requester: Option<Requester<'s>>,
+}
+
+impl<'s> Origin<'s> {
+    /// The result for an address, if it was tried.
+    pub fn result(&self, address: SocketAddr) -> Option<&'s Way> {
+        self.seen.ways.iter().find(|way| way.to == key(address) && way.error != "not tried")
+    }
+
+    pub fn is_client(&self) -> bool {
+        self.requester.is_some()
+    }
+
+    /// The command that connects from here to this address.
+    pub fn repeat(&self, to: &Way) -> String {
+        let (pod, container) = (&self.access.pod.metadata, &self.access.container.name);
+        let test = format!("timeout 3 bash -c ': </dev/tcp/{}'", to.to.replace(' ', "/"));
+        format!("kubectl -n {} exec {} -c {container} -- {test}", pod.namespace, pod.name)
+    }
+}
+
+pub(crate) struct Probed<'s> {
+    pub endpoints: Vec<Endpoint<'s>>,
+    /// The daemons come first.
+    pub origins: Vec<Origin<'s>>,
+    pub unread: Vec<Unknown>,
+}
+
+fn key(address: SocketAddr) -> String {
+    format!("{} {}", address.ip(), address.port())
+}
+
+/// Whether a pod has an address, and a container that may be using it.
+pub(crate) fn has_network(row: &PodRow) -> bool {
+    !row.ip.is_empty() && (row.status == "Running" || row.is_initializing())
+}
+
+/// One exec in each pod. A daemon on the node of a requester tells a fault of that pod from one of the node.
+pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Requester<'s>]) -> Result<Probed<'s>, Gap> {
+    let ((nodes, networks), (osds, mons)) =
+        both(both(facts.nodes(), storage_networks(facts)), both(facts.osd_pods(), mons(facts)))?;
+    let is_usable = |row: &&PodRow| has_network(row) && nodes.iter().any(|it| it.name == row.node && it.is_ready());
+    let from = Vec::from_iter(from.iter().filter(|it| is_usable(&it.pod)));
+    let is_wanted = |kind| from.iter().any(|it| it.role.daemons().contains(&kind));
+    let mon_rows: Vec<&PodRow> = mons.iter().map(|mon| mon.pod).filter(is_usable).collect();
+    // An OSD has all networks, so it stands for its node.
+    let mut by_node: BTreeMap<&str, &PodRow> = BTreeMap::new();
+    let mut rows: Vec<&PodRow> = osds.iter().filter(is_usable).chain(mon_rows.iter().copied()).collect();
+    rows.sort_by_key(|row| row.status != "Running");
+    for row in rows {
+        by_node.entry(&row.node).or_insert(row);
+    }
+    let first = suspects.iter().copied().chain(from.iter().map(|it| it.pod.node.as_str()));
+    let mut chosen: Vec<&PodRow> = first.filter_map(|node| by_node.remove(node)).take(SUSPECTS).collect();
+    chosen.extend(by_node.into_values().take(if is_wanted("osd") { OSD_NODES } else { NODES } - chosen.len()));
+
+    let aside = facts.fresh();
+    let of_kind = |kind, rows: Result<&'s [PodRow], Gap>| if is_wanted(kind) { optional(rows) } else { Ok(None) };
+    let others: [_; 2] = both(of_kind("mgr", aside.mgr_pods()), of_kind("mds", aside.mds_pods()))?.into();
+    let others = Vec::from_iter(others.into_iter().flatten().flatten().filter(|it| it.is_well() && is_usable(it)));
+    let filesystems = if is_wanted("mds") && !others.is_empty() { optional(aside.fs_dump()) } else { Ok(None) };
+    let open = |rows: &[&'s PodRow]| facts.each(rows.to_vec(), |facts, row| facts.pod(&row.ns, &row.name));
+    let clients = facts.each(from.iter().copied(), |facts, it| {
+        Ok(Access::all_of(facts.pod(&it.pod.ns, &it.pod.name)?).find(|access| access.container.name == it.container))
+    });
+    let map = optional(facts.object::<ConfigMap>(&facts.cluster()?.ns, ENDPOINTS));
+    let (((hosts, mon_pods), (others, clients)), (map, (dump, filesystems))) = both(
+        both(both(open(&chosen), open(&mon_rows)), both(open(&others), clients)),
+        both(map, both(optional(facts.osd_dump()), filesystems)),
+    )?;
+    let listed = map.flatten().and_then(|map| map.data.get("data")).map_or("", String::as_str);
+    let of_osds = hosts.seen.iter().filter(|(row, _)| row.status == "Running");
+    let mut endpoints: Vec<Endpoint<'s>> = of_osds.flat_map(|(row, pod)| of_osd(row, pod, &networks, dump)).collect();
+    let running = mon_pods.seen.iter().filter(|(row, _)| row.status == "Running");
+    endpoints.extend(running.flat_map(|(row, pod)| of_mon(row, pod, listed)));
+    endpoints.extend(others.seen.iter().filter_map(|(row, pod)| of_mds_or_mgr(row, pod, &networks, filesystems)));
+    endpoints.retain(|it| !it.is_for_clients || !from.is_empty());
+
+    let daemons = hosts.seen.iter().take(NODES).filter_map(|(_, pod)| Some((Access::all_of(pod).next()?, None)));
+    let requesters = clients.seen.iter().filter_map(|(it, access)| Some(((*access)?, Some((*it).clone()))));
+    let results = facts.each(daemons.chain(requesters), |facts, (access, requester)| {
+        let role = requester.as_ref().map(|it| it.role);
+        let is_attached = |network| match role {
+            Some(role) => network == "public" && role != Role::Operator,
+            None => networks.iter().any(|it| it.role == network && it.interface_of(access.pod).is_some()),
+        };
+        let is_needed = |to: &&Endpoint<'_>| role.is_none_or(|it| it.daemons().iter().any(|kind| to.is_of(kind)));
+        let reachable = || endpoints.iter().filter(is_needed).filter(|to| to.network.is_none_or(is_attached));
+        let others = reachable().flat_map(|it| [Some(SocketAddr::new(it.address.ip(), CLOSED_PORT)), it.service]);
+        let connect: BTreeSet<String> = others.flatten().map(key).collect();
+        let measure = reachable().map(|endpoint| key(endpoint.address)).collect();
+        facts.probe(access.pod, &access.container.name, Vec::from_iter(connect), measure)
+    })?;
+    let origins = results.seen.into_iter();
+    let origins =
+        origins.map(|((access, requester), seen)| Origin { node: &access.pod.spec.node_name, access, seen, requester });
+    let unread = [results.blind, hosts.blind, mon_pods.blind, others.blind, clients.blind].concat();
+    Ok(Probed { origins: origins.collect(), endpoints, unread })
+}
