@@ -311,7 +311,7 @@ fn answer(text: &str) -> Result<(String, String), String> {
 
 /// Flags of `capture`.
 ///
-/// Read-only: creates no pods and reads no Secrets. `--bundle` reads the bundle on any machine, and gives the same
+/// Read-only: creates no pods and reads no value of a Secret. `--bundle` reads the bundle on any machine, and gives the same
 /// diagnosis as the live cluster did.
 #[derive(Clone, Debug, Args)]
 #[command(next_help_heading = "Capture")]

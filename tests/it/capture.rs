@@ -132,10 +132,11 @@ fn compared(tree: Tree, faults: &Faults, all: bool) -> (Vec<String>, Captured) {
     (found, captured)
 }
 
-/// Whether a request is for Secrets.
+/// Whether a request is for more of a Secret than its name.
 fn is_secret(request: &str) -> bool {
     let path = request.split(' ').nth(1).unwrap().split('?').next().unwrap();
     path.split('/').any(|segment| segment.to_lowercase().starts_with("secret"))
+        && !request.contains("/secrets?includeObject=None&")
 }
 
 #[test]

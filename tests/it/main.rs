@@ -76,6 +76,7 @@ mod registry;
 mod release;
 mod resources;
 mod rollback;
+mod routes;
 mod routine;
 mod saved;
 mod scenarios;

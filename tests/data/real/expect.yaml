@@ -233,3 +233,9 @@ operator-requests-too-much-cpu: {truth: The operator requests 500 CPUs in place 
 operator-image-missing-beside-fuse: {truth: The operator's new image does not exist. A PV has the mounter fuse., roots: [NODE010], says: [v1.20.66], lacks_data: true}
 operator-image-missing-again: {truth: 'Helm has set an image that does not exist for the second time, which reuses its ReplicaSet.', roots: [NODE010], says: [v1.20.66], lacks_data: true}
 mds-sent-to-tainted-node-again: {truth: 'The MDS is bound to a tainted node for the second time, and the operator''s log is gone.', roots: [NODE008], says: [dedicated-mds], remedy: toleration}
+helm-release-failed: {truth: The last helm upgrade of rook-ceph-cluster was rejected by the CRD., roots: [IMG008], confidence: high, says: [rook-ceph-cluster, failed]}
+operator-without-cluster-dns: {truth: 'The operator is on the host network with dnsPolicy ClusterFirst. The capture has a timeout, and does not show that it was the resolver''s.', roots: [CEPH023]}
+orphan-image-keeps-pool: {truth: The image leftover has no PV and keeps the deleted pool old., roots: [OPR008], says: [leftover]}
+provisioner-port-blocked: {truth: 'A firewall rule drops port 3300 for the CephFS provisioner, and a PVC is Pending.', roots: [NET027], confidence: high, says: [provisioner, '3300'], never: [pool init]}
+subvolume-removed: {truth: The subvolume of the PVC new was removed., roots: [CSI029], confidence: high, says: [default/new]}
+gateway-back-after-drain: {truth: 'Healthy. A quarter of an hour ago, during a rolling restart, the operator could not connect to the gateway.', roots: [], past: [OPR004]}

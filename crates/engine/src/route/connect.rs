@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
-pub(crate) use super::endpoints::Endpoint;
+pub(crate) use super::endpoints::{Endpoint, Peers};
 use super::endpoints::{of_mds_or_mgr, of_mon, of_osd};
 use super::requester::{Requester, Role};
+use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::mon::{ENDPOINTS, mons};
 use crate::cluster::net::networks::storage_networks;
 use crate::cluster::node::node_access::Access;
@@ -104,18 +105,29 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     let running = mon_pods.seen.iter().filter(|(row, _)| row.status == "Running");
     endpoints.extend(running.flat_map(|(row, pod)| of_mon(row, pod, listed)));
     endpoints.extend(others.seen.iter().filter_map(|(row, pod)| of_mds_or_mgr(row, pod, &networks, filesystems)));
-    endpoints.retain(|it| !it.is_for_clients || !from.is_empty());
+    endpoints.retain(|it| it.peers != Peers::Clients || !from.is_empty());
 
+    // Then the mounts use the network of a holder pod, and not that of the host.
+    let has_holders =
+        !networks.is_empty() && plugins(&aside)?.iter().any(|it| it.metadata.name.contains("plugin-holder-"));
     let daemons = hosts.seen.iter().take(NODES).filter_map(|(_, pod)| Some((Access::all_of(pod).next()?, None)));
     let requesters = clients.seen.iter().filter_map(|(it, access)| Some(((*access)?, Some((*it).clone()))));
     let results = facts.each(daemons.chain(requesters), |facts, (access, requester)| {
         let role = requester.as_ref().map(|it| it.role);
         let is_attached = |network| match role {
-            Some(role) => network == "public" && role != Role::Operator,
+            Some(Role::Provisioner(_)) => network == "public",
+            Some(Role::NodePlugin) => network == "public" && !has_holders,
+            Some(Role::Operator) => false,
             None => networks.iter().any(|it| it.role == network && it.interface_of(access.pod).is_some()),
         };
         let is_needed = |to: &&Endpoint<'_>| role.is_none_or(|it| it.daemons().iter().any(|kind| to.is_of(kind)));
-        let reachable = || endpoints.iter().filter(is_needed).filter(|to| to.network.is_none_or(is_attached));
+        let reachable = || {
+            endpoints
+                .iter()
+                .filter(is_needed)
+                .filter(|to| to.is_open_to(access.pod))
+                .filter(|to| to.network.is_none_or(is_attached))
+        };
         let others = reachable().flat_map(|it| [Some(SocketAddr::new(it.address.ip(), CLOSED_PORT)), it.service]);
         let connect: BTreeSet<String> = others.flatten().map(key).collect();
         let measure = reachable().map(|endpoint| key(endpoint.address)).collect();

@@ -28,8 +28,16 @@ pub(crate) struct Endpoint<'s> {
     /// A monitor's ClusterIP.
     pub service: Option<SocketAddr>,
     pub is_on_host_network: bool,
-    /// Only clients need to reach it, so a NetworkPolicy may keep the daemons out.
-    pub is_for_clients: bool,
+    pub peers: Peers,
+}
+
+/// The pods that have to reach an address. A NetworkPolicy or the lack of a route may keep out the others.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Peers {
+    All,
+    Clients,
+    /// It is on the cluster network.
+    Osds,
 }
 
 impl<'s> Endpoint<'s> {
@@ -42,8 +50,13 @@ impl<'s> Endpoint<'s> {
             address,
             service: None,
             is_on_host_network: whole.spec.host_network,
-            is_for_clients: false,
+            peers: Peers::All,
         }
+    }
+
+    /// Whether this pod can be expected to have a route to it.
+    pub fn is_open_to(&self, pod: &Pod) -> bool {
+        self.peers != Peers::Osds || pod.metadata.name.starts_with("rook-ceph-osd-")
     }
 
     pub fn is_of(&self, kind: &str) -> bool {
@@ -73,7 +86,10 @@ pub(super) fn of_osd<'s>(
     }
     let endpoint = |(ip, network)| {
         let address = listed.iter().copied().find(|it| it.ip() == ip).unwrap_or(SocketAddr::new(ip, FIRST_PORT));
-        Endpoint { network, ..Endpoint::new((row, pod), Place::daemon("osd", id), address) }
+        let mut public = osd.into_iter().flat_map(|it| &it.public_addrs.addrvec);
+        let is_public = !pod.spec.host_network || public.any(|it| it.host().parse() == Ok(ip));
+        let peers = if is_public && network != Some("cluster") { Peers::All } else { Peers::Osds };
+        Endpoint { network, peers, ..Endpoint::new((row, pod), Place::daemon("osd", id), address) }
     };
     addresses.into_iter().map(endpoint).collect()
 }
@@ -89,7 +105,7 @@ pub(super) fn of_mon<'s>(row: &'s PodRow, pod: &Pod, listed: &str) -> Vec<Endpoi
         let (address, service) =
             if pod.spec.host_network { (known?, None) } else { (own, known.filter(|it| *it != own)) };
         let endpoint = Endpoint::new((row, pod), Place::daemon("mon", id), address);
-        Some(Endpoint { service, is_for_clients: port == MSGR1_PORT, ..endpoint })
+        Some(Endpoint { service, peers: if port == MSGR1_PORT { Peers::Clients } else { Peers::All }, ..endpoint })
     };
     let msgr1 = known.map(|it| it.port()).filter(|port| *port == MSGR1_PORT);
     [MSGR2_PORT].into_iter().chain(msgr1).filter_map(at).collect()
@@ -118,7 +134,7 @@ pub(super) fn of_mds_or_mgr<'s>(
     };
     Some(Endpoint {
         network: public.map(|it| it.role),
-        is_for_clients: true,
+        peers: Peers::Clients,
         ..Endpoint::new((row, pod), daemon, address)
     })
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
 use super::Outcome;
-use super::connect::{CLOSED_PORT, Endpoint, Origin, Probed};
+use super::connect::{CLOSED_PORT, Endpoint, Origin, Peers, Probed};
 use crate::facts::inspect::network::{Interface, Way};
 
 /// How a path fails. Of several on one node the first is reported, because it explains the others.
@@ -37,16 +37,20 @@ pub(crate) struct Fault<'p, 's> {
     pub node: &'s str,
     /// The other node, if only the path between the two fails.
     pub peer: Option<&'s str>,
-    /// The requester, if a daemon on its node gets through where it does not.
+    /// The requester, if a daemon gets through where it does not.
     pub pod: Option<&'p Origin<'s>>,
+    /// That daemon is on the same node.
+    pub has_neighbour: bool,
     pub failures: Vec<Failure<'p, 's>>,
 }
 
 /// The gravest first.
 fn failures<'p, 's>(Probed { origins, endpoints, .. }: &'p Probed<'s>) -> Vec<Failure<'p, 's>> {
     let to_one = |to: &'p Endpoint<'s>| {
-        let all = Vec::from_iter(origins.iter().filter_map(|from| failure(origins, from, to)));
-        if to.is_for_clients && !all.iter().any(|it| it.from.is_client()) { Vec::new() } else { all }
+        let all = Vec::from_iter(
+            origins.iter().filter(|it| to.is_open_to(it.access.pod)).filter_map(|from| failure(origins, from, to)),
+        );
+        if to.peers == Peers::Clients && !all.iter().any(|it| it.from.is_client()) { Vec::new() } else { all }
     };
     let mut failures = Vec::from_iter(endpoints.iter().flat_map(to_one));
     failures.sort_by_key(|it| (it.mechanism, origins.iter().position(|origin| std::ptr::eq(origin, it.from))));
@@ -58,7 +62,7 @@ pub(super) fn of_hop(probed: &Probed<'_>, kind: &str) -> (Outcome, Option<String
     if let Some(failure) = failures(probed).iter().find(|it| it.from.is_client() && it.to.is_of(kind)) {
         return (Outcome::Failed, (!connects(failure.result)).then(|| failure.from.repeat(failure.result)));
     }
-    let endpoints = Vec::from_iter(probed.endpoints.iter().filter(|it| it.is_of(kind)));
+    let endpoints = Vec::from_iter(probed.endpoints.iter().filter(|it| it.is_of(kind) && it.peers != Peers::Osds));
     let reaches = |from: &Origin<'_>| {
         let mut each = endpoints
             .iter()
@@ -74,16 +78,23 @@ pub(super) fn of_hop(probed: &Probed<'_>, kind: &str) -> (Outcome, Option<String
 pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
     let (mut failures, mut faults) = (failures(probed), Vec::new());
     for pod in probed.origins.iter().filter(|it| it.is_client() && !it.access.is_on_host_network()) {
-        let neighbour = probed.origins.iter().find(|it| it.node == pod.node && !it.is_client());
-        let gets_through = |to: &Way| {
-            let mut ways = neighbour.into_iter().flat_map(|it| &it.seen.ways);
-            ways.any(|it| it.to == to.to && connects(it) && it.whole != Some(false))
+        let daemons = || probed.origins.iter().filter(|it| !it.is_client());
+        let has_neighbour = daemons().any(|it| it.node == pod.node);
+        let gets_through = |Failure { to, result, .. }: &Failure<'_, '_>| {
+            let others = daemons().filter(|it| if has_neighbour { it.node == pod.node } else { it.node != to.node });
+            others.flat_map(|it| &it.seen.ways).any(|it| it.to == result.to && connects(it) && it.whole != Some(false))
         };
         let is_own = |it: &mut Failure<'_, '_>| {
-            it.from.access.pod.metadata.name == pod.access.pod.metadata.name && gets_through(it.result)
+            it.from.access.pod.metadata.name == pod.access.pod.metadata.name && gets_through(it)
         };
         let own = Vec::from_iter(failures.extract_if(.., is_own));
-        faults.extend((!own.is_empty()).then_some(Fault { node: pod.node, peer: None, pod: Some(pod), failures: own }));
+        faults.extend((!own.is_empty()).then_some(Fault {
+            node: pod.node,
+            peer: None,
+            pod: Some(pod),
+            has_neighbour,
+            failures: own,
+        }));
     }
     while let Some(first) = failures.first() {
         let mechanism = first.mechanism;
@@ -106,7 +117,7 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
         };
         let (explained, rest) = failures.into_iter().partition(is_explained);
         failures = rest;
-        faults.push(Fault { node, peer, pod: None, failures: explained });
+        faults.push(Fault { node, peer, pod: None, has_neighbour: false, failures: explained });
     }
     faults
 }

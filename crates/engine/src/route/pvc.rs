@@ -2,9 +2,11 @@
 
 use super::requester::{Role, provisioners};
 use super::{Outcome, Route, secret};
+use crate::cluster::csi::pending_pvcs::is_waiting;
 use crate::cluster::csi::{ceph_classes, config};
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::objects::kube::Claim;
+use crate::products::ceph_csi::family;
 use crate::say;
 use crate::subject::Subject;
 
@@ -12,9 +14,9 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Option<Rou
     let (pvc, classes) = both(facts.object::<Claim>(ns, name), ceph_classes(facts))?;
     let class = pvc.and_then(|pvc| {
         let class = *classes.get(pvc.spec.storage_class_name.as_str())?;
-        crate::cluster::csi::pending_pvcs::is_waiting(pvc, class).then_some(class)
+        is_waiting(pvc, class).then_some(class)
     });
-    let Some(class) = class else { return Ok(None) };
+    let Some(class) = class.filter(|it| family(&it.provisioner) != Some("nfs")) else { return Ok(None) };
     let parameter = |key: &str| class.parameters.get(key).map_or("", String::as_str);
     let [secret, secret_ns] =
         ["name", "namespace"].map(|it| parameter(&format!("csi.storage.k8s.io/provisioner-secret-{it}")));
@@ -34,7 +36,7 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Option<Rou
     let route = route.then(say!("{} {}", "clusterID", id), || {
         Ok(Outcome::of(config::current(facts)?.iter().any(|it| it.id == id && !it.monitors.is_empty())))
     })?;
-    if route.has_stopped() || !(id == cluster.ns || config::own_ids(facts)?.contains(id)) {
+    if route.has_stopped() || !config::is_own(facts, id)? {
         return route.then_connects(facts, &[], &["mon"]).map(Some);
     }
     let (name, backend) = match parameter("fsName") {

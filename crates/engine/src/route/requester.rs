@@ -7,6 +7,7 @@ use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, kinds};
 use crate::products::ceph_csi::family;
+use crate::reads::if_offered;
 use crate::say;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -60,7 +61,7 @@ impl Requester<'_> {
 pub(crate) fn provisioners<'s>(facts: &Facts<'s>, driver: &'s str) -> Result<Vec<Requester<'s>>, Gap> {
     const REPLICAS: usize = 2;
     let (plugins, rows) = both(plugins(facts), facts.csi_pods())?;
-    let Some(family) = family(driver).filter(|it| *it != "nfs") else { return Ok(Vec::new()) };
+    let Some(family) = family(driver) else { return Ok(Vec::new()) };
     let own = Vec::from_iter(plugins.iter().filter(|it| it.is_controller() && it.driver() == driver));
     let pods = rows.iter().filter(|row| row.is_well() && own.iter().any(|it| it.owns(row))).take(REPLICAS);
     let container = format!("csi-{family}plugin");
@@ -68,7 +69,7 @@ pub(crate) fn provisioners<'s>(facts: &Facts<'s>, driver: &'s str) -> Result<Vec
 }
 
 pub(crate) fn node_plugin<'s>(facts: &Facts<'s>, node: &str) -> Result<Option<Requester<'s>>, Gap> {
-    let found = crate::reads::if_offered(node_mounts::node_plugin(facts, node))?;
+    let found = if_offered(node_mounts::node_plugin(facts, node))?;
     Ok(found.map(|(pod, container)| Requester { role: Role::NodePlugin, pod, container }))
 }
 

@@ -1,9 +1,9 @@
 //! The RBD image or CephFS subvolume behind a PV.
 
-use crate::cluster::csi::config::own_ids;
+use crate::cluster::csi::config::is_own;
 use crate::cluster::names::is_name;
 use crate::facts::query::volumes::{VolumeList, VolumeLists};
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, Unknown, Why};
 use crate::objects::kube::PersistentVolume;
 use crate::products::ceph_csi::family;
 use crate::usage::owners::Pvs;
@@ -41,7 +41,7 @@ impl<'s> Volume<'s> {
         else {
             return Ok(None);
         };
-        Ok((*id == cluster.ns || own_ids(facts)?.contains(id)).then_some(volume))
+        Ok(is_own(facts, id)?.then_some(volume))
     }
 
     fn named_by(pv: &'s PersistentVolume) -> Option<Self> {
@@ -96,10 +96,18 @@ impl<'s> Volume<'s> {
         format!("kubectl -n {ns} exec deploy/rook-ceph-tools -- {}", self.test())
     }
 
-    /// By the list, or else by asking for it.
+    /// The same for a request that waits. The list has a static image whose PV does not name its RADOS namespace.
     pub fn is_there(self, facts: &Facts<'_>) -> Result<bool, Gap> {
-        let list = crate::facts::optional(facts.volume_lists())?.and_then(|it| self.list(it)?);
-        if list.is_some_and(|it| it.names.contains(self.name)) { Ok(true) } else { self.exists(facts) }
+        let list = match facts.volume_lists() {
+            Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => return self.exists(facts),
+            lists => self.list(lists?).flatten().filter(|it| it.error.is_none()),
+        };
+        match (list, self.kind) {
+            // A request that waits for an MDS would hold up the mgr.
+            (None, _) => Err(Gap::NotOffered("its pool or filesystem was not listed".into())),
+            (Some(list), Backing::Image) if list.names.contains(self.name) => Ok(true),
+            (Some(_), _) => self.exists(facts),
+        }
     }
 }
 

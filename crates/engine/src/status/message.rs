@@ -6,8 +6,10 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::{Phase, alone, resources};
 use crate::check::Activity;
+use crate::cluster::ceph::head_request;
 use crate::cluster::rook::operator::operator_log;
-use crate::facts::{Facts, Gap, kinds, optional};
+use crate::facts::{Facts, Gap, Select, kinds, optional};
+use crate::objects::rook::ObjectStore;
 use crate::reads::Reads;
 use crate::subject::{Subject, metadata, of_message};
 use crate::time;
@@ -23,7 +25,20 @@ pub(crate) fn activity(facts: &Facts<'_>, owner: Option<Subject>, error: &str, a
     let (facts, mut reads) = (&facts.fresh(), Reads::default());
     let own = owner.or_else(|| of_message::owner(error)).and_then(|it| reads.take(by_owner(facts, &it, error, at)));
     let blamed = reads.take(by_blamed(facts, error, Some(at)));
-    reads.finish(own.max(blamed).unwrap_or_default())
+    let tested = reads.take(connects_now(facts, error)).and_then(|does| does.then_some(Activity::Over));
+    reads.finish(own.max(blamed).max(tested).unwrap_or_default())
+}
+
+/// Whether it is a failed connection to an S3 endpoint that the operator's pod reaches now.
+fn connects_now(facts: &Facts<'_>, error: &str) -> Result<bool, Gap> {
+    if !error.contains("dial tcp") {
+        return Ok(false);
+    }
+    let stores = facts.list::<ObjectStore>(Some(&facts.cluster()?.ns), Select::all())?;
+    let mut urls =
+        stores.iter().flat_map(|it| ["endpoint", "secureEndpoint"].map(|key| it.status.info.get(key))).flatten();
+    let Some(url) = urls.find(|url| error.contains(&format!("{url}/"))) else { return Ok(false) };
+    Ok(head_request::error(head_request::send(facts, url)?).is_none())
 }
 
 /// Every edit of the CephCluster makes the operator cancel all reconciles, and start them again.

@@ -45,7 +45,7 @@ check! {
     /// # References
     /// Rook: Storage-Configuration/Object-Storage-RGW/object-storage, "Object Store Endpoint".
     "CEPH023" "endpoint-unreachable" Ceph,
-    needs: [Discovery, RgwPods, Operators, OperatorPods, Objects],
+    needs: [Discovery, RgwPods, OperatorPods, Objects],
     breaks: Service,
 }
 
@@ -133,7 +133,7 @@ fn finding(
         Evidence::field(&object, "status.info", format!("HEAD {url} from the operator's pod: {}", error.english()));
     if remedy.basis == Basis::Unknown
         && curl_exit == head_request::UNRESOLVED
-        && let Some(finding) = operator_dns::finding(facts, &object, &evidence)?
+        && let Some(finding) = operator_dns::finding(&facts.fresh(), &object, &evidence)?
     {
         return Ok(finding);
     }

@@ -1,10 +1,13 @@
+use std::collections::BTreeMap;
+
+use super::mount_failing::failing_mounts;
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Severity};
 use crate::cluster::csi::ceph_classes;
 use crate::cluster::names::{grouped, name_some};
 use crate::facts::query::volumes::VolumeList;
 use crate::facts::tables::VolumeRow;
-use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why, both, kinds};
+use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why, both, kinds, optional};
 use crate::findings::about;
 use crate::findings::inspections::{self, Incomplete};
 use crate::objects::kube::PersistentVolume;
@@ -20,7 +23,7 @@ check! {
     /// # What it looks at
     /// The images of every pool and the subvolumes of every filesystem, compared with all Bound PVs of this cluster.
     /// Ceph is then asked for a missing one by its name, and the PV is read again. External clusters, static CephFS
-    /// volumes and snapshots are not compared.
+    /// volumes and snapshots are not compared, and a subvolume that was removed with `--retain-snapshots` is still listed.
     ///
     /// # Why it matters
     /// The PV and the PVC stay Bound, and a pod that has a removed subvolume mounted stays Ready. The next mount fails.
@@ -56,6 +59,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable(NOT_LISTED));
     }
     let lists = match facts.volume_lists() {
+        Err(Gap::Unknown(unknown)) if unknown.why == Why::NotCaptured => return of_failing_mounts(&facts.fresh()),
         Err(Gap::Unknown(unknown)) => return Ok(inspections::result(Vec::new(), vec![unknown], false, NOT_LISTED)),
         lists => lists?,
     };
@@ -80,6 +84,18 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     gaps.extend(findings.blind);
     let findings = findings.seen.into_iter().filter_map(|(_, it)| it).collect();
     Ok(inspections::result(findings, gaps, is_complete, Incomplete::Volumes.reason()))
+}
+
+/// A capture without the lists may have Ceph's answer for the volume of a mount that fails.
+fn of_failing_mounts(facts: &Facts<'_>) -> Result<Answered, Gap> {
+    let pods = optional(failing_mounts(facts))?.into_iter().flat_map(|it| it.groups.into_values()).flatten();
+    let rows = BTreeMap::from_iter(pods.flat_map(|it| it.volumes).map(|row| (&row.name, row)));
+    let tested = facts.each(rows.into_values(), |facts, row| {
+        let volume = facts.object("", &row.name)?.map_or(Ok(None), |pv| Volume::of(facts, pv))?;
+        volume.map_or(Ok(None), |volume| confirmed(facts, &[Missing { row, volume, is_in_trash: false }]))
+    })?;
+    let findings = tested.seen.into_iter().filter_map(|(_, it)| it).collect();
+    Ok(inspections::result(findings, Vec::new(), false, NOT_LISTED))
 }
 
 fn failed(pv: &PersistentVolume, error: &str) -> Unknown {

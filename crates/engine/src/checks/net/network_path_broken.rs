@@ -66,7 +66,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable(EXTERNAL));
     }
-    let (suspects, Waiting { requesters, resources, gaps }) = both(suspects(facts), waiting(facts))?;
+    let (suspects, Waiting { requesters, resources, has_hung, gaps }) = both(suspects(facts), waiting(facts))?;
     if suspects.is_none() && requesters.is_empty() {
         return Ok(Answered::passed().blind(gaps));
     }
@@ -78,7 +78,10 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     }
     // An earlier version has probed from fewer pods.
     probed.unread.retain(|it| !(is_skipped(it) && it.why == Why::NotCaptured));
-    let findings = facts.each(faults(&probed), |facts, fault| {
+    // Without a symptom of their own, the daemons only show which end is at fault.
+    let mut faults = faults(&probed);
+    faults.retain(|fault| suspects.is_some() || has_hung || fault.failures.iter().any(|it| it.from.is_client()));
+    let findings = facts.each(faults, |facts, fault| {
         let blocked = || fault.failures.iter().filter_map(|it| it.from.requester.as_ref());
         let resources = resources.iter().filter(|_| blocked().any(|it| it.role == Role::Operator)).cloned();
         let objects = BTreeSet::from_iter(blocked().filter_map(|it| it.object()).chain(resources));

@@ -175,7 +175,7 @@ fn orphans(facts: &Facts<'_>, object: &ObjectRef) -> Result<Option<Text>, Gap> {
     let names = listed(images.iter().take(SHOWN));
     Ok(match images.len() {
         0 => None,
-        ..=SHOWN => Some(say!("it still has images that no PV of this cluster names: {}", names)),
+        1..=SHOWN => Some(say!("it still has images that no PV of this cluster names: {}", names)),
         count => Some(say!("it still has {} images that no PV of this cluster names, such as {}", count, names)),
     })
 }

@@ -69,11 +69,13 @@ pub(crate) fn current(facts: &Facts<'_>) -> Result<Vec<Entry>, Gap> {
     Ok(entries(config, layout.key).unwrap_or_default())
 }
 
-/// The `clusterID`s that lead to this cluster's mons. Rook adds one for each RADOS namespace and subvolume group.
-pub(crate) fn own_ids(facts: &Facts<'_>) -> Result<BTreeSet<String>, Gap> {
-    let (entries, endpoints) = both(current(facts), facts.object(&facts.cluster()?.ns, MON_ENDPOINTS))?;
-    let mons = addresses(endpoints);
-    let own =
-        entries.into_iter().filter(|it| it.monitors.iter().any(|mon| !is_masked(mon) && mons.contains(host(mon))));
-    Ok(own.map(|it| it.id).collect())
+/// Whether a `clusterID` leads to this cluster's mons. Rook adds one for each RADOS namespace and subvolume group.
+pub(crate) fn is_own(facts: &Facts<'_>, id: &str) -> Result<bool, Gap> {
+    let ns = &facts.cluster()?.ns;
+    if id == ns {
+        return Ok(true);
+    }
+    let (entries, endpoints) = both(current(facts), facts.object(ns, MON_ENDPOINTS))?;
+    let mut mons = entries.iter().filter(|it| it.id == id).flat_map(|it| &it.monitors);
+    Ok(mons.any(|mon| !is_masked(mon) && addresses(endpoints).contains(host(mon))))
 }

@@ -10,8 +10,8 @@ pub(super) const AS_GATEWAY: &str = r#"require grep radosgw-admin tr; for p in /
 pub(super) const READ_BUCKET: &str = r#"admin bucket stats --bucket="$1""#;
 /// The keys never leave the pod. `user stats` lags by minutes, so it is used only where reading every bucket's index takes too long.
 pub(super) const READ_USER: &str = r#"require python3; uid=$1; user=$(admin user info --uid="$uid"); names=$(admin bucket list --uid="$uid"); set -- $names; scope=bucket; [ $(($# - 2)) -le 20 ] || scope=user; stats=$(admin $scope stats --uid="$uid"); printf '[%s,%s]' "$user" "$stats" | python3 -I -S -c 'import json, sys; user, stats = json.load(sys.stdin); buckets = stats if isinstance(stats, list) else [dict(user, bucket="*", usage={"rgw.main": stats["stats"]})]; only = lambda it, *keys: {key: it[key] for key in keys}; json.dump(dict(only(user, "suspended", "user_quota", "bucket_quota"), buckets=[only(it, "bucket", "usage", "bucket_quota") for it in buckets]), sys.stdout)'"#;
-/// The certificate is not verified: the clients' CAs are not known here, and nothing is sent.
-pub(super) const REQUEST: &str = r#"status=$(exec curl -gksI -o /dev/null -m 3 --proto =http,https -w '%{http_code}' --url "$1"); exit=$?; [ $exit -lt 126 ] || exit $exit; echo "{\"curl_exit\": $exit, \"status\": $((status))}""#;
+/// The certificate is not verified: the clients' CAs are not known here, and nothing is sent. A timeout of the resolver counts as a name that does not resolve.
+pub(super) const REQUEST: &str = r#"out=$(exec curl -gksI -o /dev/null -m 3 --proto =http,https -w '%{http_code} %{time_namelookup}' --url "$1"); exit=$?; [ $exit -lt 126 ] || exit $exit; status=${out%% *}; [ "$exit ${out#* }" != '28 0.000000' ] || exit=6; echo "{\"curl_exit\": $exit, \"status\": $((status))}""#;
 
 #[derive(Clone, Debug, Deserialize)]
 #[non_exhaustive]

@@ -146,25 +146,30 @@ pub(crate) fn of_pod(fault: &Fault<'_, '_>) -> Option<Finding> {
     let (who, daemons) = (requester.name(), listed(BTreeSet::from_iter(daemons)));
     let ports = listed(BTreeSet::from_iter(alike().map(|it| it.to.address.port())).iter().map(u16::to_string));
     let symptom = match first.mechanism {
-        Mechanism::PortBlocked => say!("{} cannot connect to port {} of {}", who, ports, daemons),
+        Mechanism::PortBlocked => say!("{} cannot connect to {} at port {}", who, daemons, ports),
         Mechanism::NoServiceRouting => say!("{} cannot connect to the ClusterIP of {}", who, daemons),
         Mechanism::LargePacketsDropped | Mechanism::MtuDiffers => {
             say!("{} loses full-size packets to {}", who, daemons)
         }
         Mechanism::LinkDown | Mechanism::NoRoute | Mechanism::Unreachable => say!("{} cannot reach {}", who, daemons),
     };
-    let summary = say!("{}, unlike a Ceph pod on that node", symptom);
+    let summary = match fault.has_neighbour {
+        true => say!("{}, unlike a Ceph pod on that node", symptom),
+        false => say!("{}, unlike Ceph pods on other nodes", symptom),
+    };
     let pod = requester.pod;
+    let restart = Command::from(Mutation::Restart(Object::pod(&pod.ns, &pod.name)));
     let remedy = Remedy::proved(say!(
-        "remove the NetworkPolicy or firewall rule that applies to pod {} ({}). If there is none, its own interface or routes are broken: delete the pod",
-        pod.name,
+        "allow this connection from {} in the NetworkPolicies of both ends, and in any firewall rule or route between them",
         pod.ip
     ))
     .step(Command::reads(format!("kubectl -n {} describe networkpolicies", pod.ns)))
     .steps((!first.result.error.is_empty()).then(|| Command::reads(origin.repeat(first.result))))
-    .step(Command::from(Mutation::Restart(Object::pod(&pod.ns, &pod.name))).when("if no rule applies to it"));
+    .steps(fault.has_neighbour.then(|| restart.when("if no policy or rule of the node blocks it")));
     let object = ObjectRef::pod_row(pod, &pod.ns, origin.access.pod.stable_name());
-    Some(Finding::critical(object, summary, remedy).evidence(fault.failures.iter().take(3).map(measured)))
+    let finding = Finding::critical(object, summary, remedy).evidence(fault.failures.iter().take(3).map(measured));
+    // Without a neighbour, its node may be at fault as well.
+    Some(if fault.has_neighbour { finding } else { finding.inferred() })
 }
 
 fn set_mtu<'l>(links: impl Iterator<Item = &'l Link>, mtu: u64) -> String {

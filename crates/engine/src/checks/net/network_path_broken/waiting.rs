@@ -7,8 +7,11 @@ use crate::checks::ceph::bucket_claim_pending::unbound;
 use crate::checks::csi::mount_failing::mounting;
 use crate::checks::csi::mount_hangs::mounts::hanging_nodes;
 use crate::checks::opr::reconcile_failing::unfinished_resources;
+use crate::cluster::csi::config::is_own;
 use crate::cluster::csi::pending_pvcs::unprovisioned;
 use crate::facts::{Facts, Gap, Unknown};
+use crate::objects::kube::StorageClass;
+use crate::products::ceph_csi::family;
 use crate::reads::{Reads, has_failed};
 use crate::route::requester::{Requester, node_plugin, operator, provisioners};
 use crate::subject::Subject;
@@ -23,6 +26,8 @@ pub(super) struct Waiting<'s> {
     pub requesters: Vec<Requester<'s>>,
     /// Those of the operator's requests.
     pub resources: Vec<ObjectRef>,
+    /// I/O gets no answer, which a fault between two daemons can cause too.
+    pub has_hung: bool,
     pub gaps: Vec<Unknown>,
 }
 
@@ -32,9 +37,13 @@ pub(super) fn waiting<'s>(facts: &Facts<'s>) -> Result<Waiting<'s>, Gap> {
     let has_waited = |since| time::older(facts, since, time::FIRST_RETRIES);
     let pvcs = reads.take(unprovisioned(facts)).unwrap_or_default().into_iter();
     let pvcs = pvcs.filter(|(pvc, _)| has_waited(pvc.metadata.creation_timestamp));
+    let pvcs = pvcs.filter(|(_, class)| reads.take(is_served_here(facts, class)) == Some(true));
     let drivers = BTreeSet::from_iter(pvcs.map(|(_, class)| class.provisioner.as_str()));
-    let pods = reads.take(mounting(facts)).unwrap_or_default().into_iter().map(|(pod, _)| pod);
-    let starting = BTreeSet::from_iter(pods.filter(|it| has_waited(it.unready_since())).map(|it| &*it.spec.node_name));
+    let pods = reads.take(mounting(facts)).unwrap_or_default().into_iter();
+    let pods = pods.filter(|(pod, class)| {
+        has_waited(pod.unready_since()) && reads.take(is_served_here(facts, class)) == Some(true)
+    });
+    let starting = BTreeSet::from_iter(pods.map(|(pod, _)| pod.spec.node_name.as_str()));
     let resources = [unfinished_resources(facts, &mut reads.failed), unbound(facts)].map(|it| reads.take(it));
     let resources = Vec::from_iter(resources.iter().flatten().flatten().filter_map(Subject::to_object).take(RESOURCES));
     let status = reads.take(facts.ceph_cluster()).map(|it| &it.status);
@@ -51,5 +60,11 @@ pub(super) fn waiting<'s>(facts: &Facts<'s>) -> Result<Waiting<'s>, Gap> {
     let nodes = hanging.iter().chain(starting.difference(&hanging)).take(NODES);
     requesters.extend(nodes.filter_map(|node| reads.take(node_plugin(facts, node))?));
     gaps.extend(std::mem::take(&mut reads.failed).into_iter().filter(has_failed));
-    reads.finish(Waiting { requesters, resources, gaps })
+    reads.finish(Waiting { requesters, resources, has_hung: !hanging.is_empty(), gaps })
+}
+
+/// Whether its driver connects to this cluster's daemons. That of NFS connects to a gateway.
+fn is_served_here(facts: &Facts<'_>, class: &StorageClass) -> Result<bool, Gap> {
+    let id = class.parameters.get("clusterID").filter(|_| family(&class.provisioner) != Some("nfs"));
+    id.map_or(Ok(false), |id| is_own(facts, id))
 }

@@ -1,0 +1,169 @@
+//! The hops of a request: what is tested, from where, and which end gets the blame.
+
+use rookdoctor::facts::archive::Tree;
+use serde_json::{Value, json};
+
+use crate::fixes::{Fixture, capture};
+use crate::support;
+
+const BLOCKED: &str = "provisioner-port-blocked";
+const NAMES: &str = "rookdoctor/names/rook-ceph";
+const PROBE: &str = "inspect_network.stdout";
+
+/// Changes each JSON file whose path has all of these parts.
+fn edited(mut tree: Tree, parts: &[&str], edit: impl Fn(&mut Value)) -> Tree {
+    let files = tree.below("").filter(|(path, _)| parts.iter().all(|it| path.contains(it)));
+    let files = Vec::from_iter(files.map(|(path, file)| (path.to_owned(), file.bytes().unwrap().into_owned())));
+    assert!(!files.is_empty(), "{parts:?}");
+    for (path, bytes) in files {
+        let mut value = serde_json::from_slice(&bytes).unwrap();
+        edit(&mut value);
+        tree.write(&path, value.to_string().into());
+    }
+    tree
+}
+
+fn each(list: &mut Value, edit: impl FnMut(&mut Value)) {
+    list.as_array_mut().unwrap().iter_mut().for_each(edit);
+}
+
+/// The PVC still waits, and every connection succeeds.
+fn unblocked() -> Tree {
+    edited(capture(BLOCKED), &[PROBE], |seen| {
+        each(&mut seen["ways"], |way| way["error"] = way["error"].as_str().unwrap().replace("timeout", "").into());
+    })
+}
+
+/// The code, summary and commands of each root cause.
+fn roots(tree: Tree) -> String {
+    let diagnosis = support::run(&support::bundle(tree));
+    let roots = diagnosis.roots.iter().map(|at| &diagnosis.findings[*at]);
+    roots
+        .map(|it| format!("{} {} {:?}\n", it.check.code, it.finding.summary.english(), it.finding.remedy.commands()))
+        .collect()
+}
+
+/// The exit status of `why` for the Pending PVC, and its hops.
+fn walk(tree: Tree) -> (Option<i32>, Vec<Value>) {
+    let ran = Fixture::serve(tree).run("why pvc/default/new -o json");
+    (ran.code, ran.json()["items"][0]["hops"].as_array().unwrap().clone())
+}
+
+fn outcomes(hops: &[Value]) -> Vec<&str> {
+    hops.iter().map(|it| it["outcome"].as_str().unwrap()).collect()
+}
+
+#[test]
+fn walk_ends_at_the_first_hop_that_fails_and_gives_its_command() {
+    let (code, hops) = walk(capture(BLOCKED));
+    assert_eq!((code, outcomes(&hops)), (Some(2), vec!["passed", "passed", "passed", "failed"]));
+    let repeat = hops[3]["repeat"].as_str().unwrap();
+    assert!(repeat.contains("cephfs.csi.ceph.com-ctrlplugin") && repeat.contains("/3300"), "{repeat}");
+}
+
+#[test]
+fn request_that_waits_is_not_healthy_although_its_hops_pass() {
+    let (code, hops) = walk(unblocked());
+    assert!(outcomes(&hops).iter().all(|it| *it == "passed") && hops.len() == 7, "{hops:?}");
+    assert_eq!(code, Some(1));
+}
+
+#[test]
+fn hop_that_was_not_tested_is_unknown() {
+    let (_, hops) = walk(edited(capture(BLOCKED), &[PROBE, "ctrlplugin"], |seen| *seen = json!({})));
+    assert_eq!(outcomes(&hops)[3..6], ["unknown"; 3]);
+}
+
+#[test]
+fn missing_secret_is_found_without_a_message() {
+    assert!(!roots(unblocked()).contains("CSI008"));
+    let roots = roots(edited(unblocked(), &[NAMES, "rook-csi-cephfs-provisioner"], |names| *names = json!([])));
+    assert!(roots.starts_with("CSI008") && roots.contains("rook-csi-cephfs-provisioner"), "{roots}");
+}
+
+#[test]
+fn firewall_of_a_node_is_not_opened_for_one_pod() {
+    let without_neighbour = edited(capture(BLOCKED), &["core/pods.yaml", "/rook-ceph/"], |pods| {
+        each(&mut pods["items"], |pod| {
+            if pod["metadata"]["name"].as_str().unwrap().starts_with("rook-ceph-osd-1-") {
+                pod["spec"]["nodeName"] = "node2".into();
+            }
+        });
+    });
+    for (tree, peer) in [(capture(BLOCKED), "on that node"), (without_neighbour, "on other nodes")] {
+        let roots = roots(tree);
+        assert!(roots.starts_with("NET027 the provisioner") && roots.contains(peer), "{roots}");
+        assert!(!roots.contains("iptables"), "{roots}");
+    }
+}
+
+#[test]
+fn request_for_another_cluster_is_not_tested_against_this_one() {
+    let tree = edited(capture(BLOCKED), &["storageclasses.yaml"], |classes| {
+        each(&mut classes["items"], |class| class["parameters"]["clusterID"] = "elsewhere".into());
+    });
+    assert!(!roots(tree).contains("NET027"));
+}
+
+#[test]
+fn client_need_not_reach_the_cluster_network() {
+    let is_blamed = |network: &str| {
+        let tree = edited(unblocked(), &["core/pods.yaml", "/rook-ceph/"], |pods| {
+            each(&mut pods["items"], |pod| pod["spec"]["hostNetwork"] = true.into());
+        });
+        let tree = edited(tree, &["ceph_osd_dump"], |dump| {
+            dump["osds"][0][network]["addrvec"][0]["addr"] = "192.168.200.1:6802".into();
+        });
+        let tree = edited(tree, &[PROBE, "ctrlplugin"], |seen| {
+            seen["ways"].as_array_mut().unwrap().push(json!({"to": "192.168.200.1 6802", "error": "timeout"}));
+        });
+        roots(tree).contains("NET027")
+    };
+    assert_eq!(["public_addrs", "cluster_addrs"].map(is_blamed), [true, false]);
+}
+
+#[test]
+fn dns_policy_is_the_culprit_only_if_the_name_does_not_resolve() {
+    let with_curl_exit = |code: u8| {
+        let answer = ["inspect_endpoint", ".stdout"];
+        roots(edited(capture("operator-without-cluster-dns"), &answer, |it| it["curl_exit"] = code.into()))
+    };
+    assert!(with_curl_exit(6).contains("dnsPolicy ClusterFirst"));
+    assert!(!with_curl_exit(7).contains("dnsPolicy"));
+}
+
+#[test]
+fn failed_connection_to_a_gateway_is_over_only_if_it_connects_now() {
+    let refused =
+        edited(capture("gateway-back-after-drain"), &["inspect_endpoint", ".stdout"], |it| it["curl_exit"] = 7.into());
+    let diagnosis = support::run(&support::bundle(refused));
+    let error = diagnosis.findings.iter().find(|it| it.check.code == "OPR004").unwrap();
+    assert_eq!(error.finding.activity, rookdoctor::check::Activity::Current);
+}
+
+#[test]
+fn only_the_last_revision_of_a_release_counts() {
+    let with = |file: &str, edit: &dyn Fn(&mut Value)| edited(capture("helm-release-failed"), &[NAMES, file], edit);
+    let later = json!({"name": "sh.helm.release.v1.rook-ceph-cluster.v10", "age": "1s"});
+    assert_eq!(roots(with("rook-ceph-cluster.json", &|it| it.as_array_mut().unwrap().push(later.clone()))), "");
+    let pending_for = |age: &str| {
+        let tree = with("status=failed", &|it| *it = json!([]));
+        roots(edited(tree, &[NAMES, "cluster,status_in"], |names| each(names, |it| it["age"] = age.into())))
+    };
+    assert_eq!(pending_for("4m10s"), "");
+    assert!(pending_for("3d2h").contains("still pending"));
+}
+
+#[test]
+fn secrets_are_only_listed_by_name_and_a_denial_changes_nothing_else() {
+    let fixture = Fixture::serve(capture("helm-release-failed"));
+    assert!(fixture.run("diagnose").says("IMG008"));
+    let requests = Vec::from_iter(fixture.double.requests().into_iter().filter(|it| it.contains("/secrets")));
+    assert!(
+        !requests.is_empty() && requests.iter().all(|it| it.contains("/secrets?includeObject=None&")),
+        "{requests:?}"
+    );
+    fixture.double.deny("list", "secrets");
+    let ran = fixture.run("diagnose");
+    assert!(ran.code == Some(0) && !ran.says("ACC002"), "{ran:?}");
+}
