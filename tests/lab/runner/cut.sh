@@ -55,7 +55,8 @@ inject() {
     remember node "$(node)"
     case $to/$way in
     secret/*) put_class "$(class)" "$NAME" '.parameters["csi.storage.k8s.io/provisioner-secret-name"] = "tenant"' && pvc "$NAME" ;;
-    image/*) create_pvc "$NAME" && toolbox rbd ${way/trash/trash mv} "replicapool/$(image_of "$NAME")" ;;
+    image/rm) create_pvc "$NAME" && toolbox rbd rm "replicapool/$(image_of "$NAME")" ;;
+    image/trash) create_pvc "$NAME" && toolbox rbd trash mv "replicapool/$(image_of "$NAME")" ;;
     subvolume/*) create_pvc "$NAME" files && ceph fs subvolume rm shared "$(subvolume_of "$NAME")" csi ;;
     release/*) ! helm_upgrade rook-ceph-cluster --set cephClusterSpec.mgr.count=99 ;;
     *) remember addresses "$(addresses)" && network -I && request ;;
