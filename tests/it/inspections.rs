@@ -67,7 +67,11 @@ fn missing_program_is_not_verified_and_other_errors_are_unknown() {
         let output = program().env("KUBECONFIG", double.kubeconfig()).output().unwrap();
         let screen = stdout(&output).split_whitespace().collect::<Vec<_>>().join(" ");
         assert_eq!(output.status.code(), Some(exit), "{screen}");
-        assert_eq!(screen.contains("not verified: mounts, S3 endpoints, bucket quotas"), exit == 0, "{screen}");
+        assert_eq!(
+            screen.contains("not verified: images and subvolumes, mounts, S3 endpoints, bucket quotas"),
+            exit == 0,
+            "{screen}"
+        );
     }
 }
 

@@ -215,7 +215,9 @@ impl Passed {
 
     fn pass(&mut self, requests: &[String], roles: &[Role], places: &Places) {
         let granted = granted(roles, places);
-        let asked: BTreeSet<Permission> = requests.iter().filter_map(|request| needs(request)).collect();
+        // The names of Secrets are optional, and no role may allow them.
+        let required = requests.iter().filter(|request| !request.contains("/secrets?includeObject=None&"));
+        let asked: BTreeSet<Permission> = required.filter_map(|request| needs(request)).collect();
         self.refused.extend(asked.iter().filter(|asked| !granted.iter().any(|right| right.allows(asked))).cloned());
         // Inspecting the CNI files from Multus' pod is optional, and no role allows exec in kube-system.
         self.refused.retain(|it| it.resource != "pods/exec" || it.ns != "kube-system");
