@@ -13,6 +13,7 @@ pub(crate) mod diff;
 mod explanation;
 mod fill;
 pub(crate) mod headline;
+pub(crate) mod hops;
 pub mod html;
 pub mod human;
 pub mod json;
@@ -192,7 +193,7 @@ pub struct Report {
     pub(crate) path: Vec<crate::page::Node>,
     /// How far its mon, OSD or disk has got.
     #[serde(skip)]
-    pub(crate) lifecycle: Option<rookdoctor_engine::route::Route>,
+    pub(crate) route: Option<rookdoctor_engine::route::Route>,
     #[serde(skip)]
     pub(crate) lacks_data: bool,
     #[serde(skip)]

@@ -14,6 +14,7 @@ mod sight;
 
 use std::collections::BTreeSet;
 
+use rookdoctor_engine::route::Route;
 use serde::Serialize;
 
 use crate::check::{Severity, Text};
@@ -76,6 +77,8 @@ pub struct Volume {
     /// `namespace/name` of each pod that mounts it.
     pub pods: Vec<String>,
     pub links: Vec<Link>,
+    /// The hops of its request, while that waits.
+    pub route: Option<Route>,
 }
 
 /// One link of the chain.

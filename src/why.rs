@@ -12,9 +12,8 @@ pub(crate) mod target;
 
 use std::collections::BTreeSet;
 
-use rookdoctor_engine::lifecycle;
 use rookdoctor_engine::reading::{CurrentError, current_errors};
-use rookdoctor_engine::route::{self, Route};
+use rookdoctor_engine::route::{self, Connections, Route};
 
 use self::consumer::{Conclusion, Outcome};
 use self::path::Path;
@@ -235,17 +234,12 @@ pub fn subject(facts: &Facts<'_>, wanted: &Wanted) -> Result<Subject, Gap> {
         first.gaps.extend(events.blind.iter().cloned().map(Gap::Unknown));
     }
     let conclusions = facts.each(&found, |facts, it| consumer::of_found(facts, it));
-    let place = match found.first().and_then(|it| it.subject.as_ref()) {
-        Some(Part::Daemon { kind, id }) => Some(Place::daemon(kind, id)),
-        Some(node @ Part::Object { name, .. }) if node.is(kinds::NODE) => Some(Place::node(name)),
+    let walked = match found.first() {
+        Some(first) => first.subject.clone(),
         // An OSD that has never been up is not in the CRUSH tree.
-        None if found.is_empty() => daemon(&wanted.name).map(Place::Daemon),
-        _ => None,
+        None => daemon(&wanted.name).and_then(|it| Part::of_place(&Place::Daemon(it))),
     };
-    let route = match (place, found.first().and_then(|it| it.subject.as_ref())) {
-        (Some(place), _) => lifecycle::of(facts, &place),
-        (None, subject) => subject.map_or(Ok(None), |it| route::of(facts, it)),
-    };
+    let route = walked.map_or(Ok(None), |it| route::of(facts, &it, Connections::Tested));
     let own = Vec::from_iter(found.iter().flat_map(|it| it.subject.iter().chain(&it.members)).cloned());
     let state = both(both(Path::read(facts, &found), route), current_errors(facts, &own));
     let (((path, route), errors), (events, conclusions)) = both(state, both(events, conclusions))?;

@@ -3,8 +3,7 @@
 
 use std::time::Duration;
 
-use rookdoctor_engine::lifecycle;
-use rookdoctor_engine::route::Route;
+use rookdoctor_engine::route::{self, Connections, Route};
 
 use crate::check::{Area, Confidence};
 use crate::diagnosis::{Diagnosis, Placed, ask};
@@ -23,7 +22,7 @@ pub(super) async fn illustrate(source: &dyn Source, diagnosis: &Diagnosis, repor
     let at = report.findings.iter().position(|it| report.root_causes.first() == Some(&it.id));
     let (Some(placed), Some(cluster)) = (at.map(|at| &diagnosis.findings[at]), &diagnosis.cluster) else { return };
     let (timeout, lang) = (time_left.min(TIMEOUT), report.lang);
-    report.lifecycle = ask(source, cluster, timeout, |facts| first_to_stop(facts, placed)).await.unwrap_or_default();
+    report.route = ask(source, cluster, timeout, |facts| first_to_stop(facts, placed)).await.unwrap_or_default();
     if placed.finding.explanation.confidence > Confidence::Low {
         if headline::first_root(report).is_some_and(|it| it.remedy.can_apply) {
             report.diff = ask(source, cluster, timeout, |facts| Diff::read(facts, placed)).await.unwrap_or_default();
@@ -60,6 +59,8 @@ fn first_to_stop(facts: &Facts<'_>, placed: &Placed) -> Result<Option<Route>, Ga
         Area::Osd => of_kind("osd"),
         _ => Vec::new(),
     };
-    let read = facts.each(places.into_iter().take(PLACES), |facts, it| lifecycle::of(facts, it))?;
+    let subjects = places.into_iter().filter_map(Subject::of_place).take(PLACES);
+    // The diagnosis has tested them.
+    let read = facts.each(subjects, |facts, it| route::of(facts, it, Connections::Skipped))?;
     Ok(read.seen.into_iter().filter_map(|(_, it)| it).filter(Route::has_stopped).min_by_key(|it| it.hops.len()))
 }

@@ -16,6 +16,7 @@ use crate::exit::{Exit, Failed};
 use crate::lang::Lang;
 use crate::lookup;
 use crate::preflight::node;
+use crate::report::hops::{Hop, hops};
 use crate::report::{ApiVersion, Report};
 use crate::screen::Screen;
 use crate::trace::human::{loss, volumes};
@@ -44,6 +45,9 @@ struct Followed<'t> {
     state: &'static str,
     pods: &'t [String],
     links: Vec<Step<'t>>,
+    /// The tests of its request, while that waits.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    hops: Vec<Hop>,
     /// Ids of findings, from the root cause down to that about the first broken link.
     because: Vec<&'t str>,
 }
@@ -239,6 +243,7 @@ impl<'t> Followed<'t> {
             state: volume.state().word(),
             pods: &volume.pods,
             links: links.collect(),
+            hops: hops(volume.route.as_ref(), Lang::English),
             because: way.into_iter().map(|finding| finding.id.as_str()).collect(),
         }
     }

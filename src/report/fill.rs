@@ -122,7 +122,7 @@ impl Report {
             planned: None,
             diff: None,
             path: Vec::new(),
-            lifecycle: None,
+            route: None,
             lacks_data: seen.blind,
             concerns: Concerns::of(&diagnosis.findings),
         }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use rookdoctor_engine::route::{self, Connections};
+
 use super::chain::BROKEN;
 use super::sight::{Asking, Sight};
 use super::{Link, Part, State, Volume, data};
@@ -9,6 +11,7 @@ use crate::cluster::ceph::gateways::{clients, ready_gateway, store_of};
 use crate::facts::Facts;
 use crate::objects::object_bucket::BucketClaim;
 use crate::say;
+use crate::subject::Subject;
 use crate::why::consumer::{Outcome, of_obc};
 
 pub(super) fn chain<'s>(facts: &Facts<'s>, sight: &Sight<'s>, obc: &BucketClaim, asking: &mut Asking) -> Volume {
@@ -36,5 +39,6 @@ pub(super) fn chain<'s>(facts: &Facts<'s>, sight: &Sight<'s>, obc: &BucketClaim,
         let about = &BTreeMap::from_iter(pool.map(|it| ("pool".to_owned(), it)));
         links.extend(data::links(facts, sight, &data::Image { about, handle: None, mounted: None }, asking));
     }
-    Volume { name, is_here: store.is_some(), pods, links }
+    let route = route::of(facts, &Subject::of::<BucketClaim>(&obc.metadata), Connections::Tested);
+    Volume { name, is_here: store.is_some(), pods, links, route: asking.ask(route).ok().flatten() }
 }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use rookdoctor_engine::route::{self, Connections};
+
 use super::data;
 use super::find::Seed;
 use super::sight::{Asking, Known, Sight};
@@ -60,7 +62,13 @@ pub(super) fn volume<'s>(facts: &Facts<'s>, sight: &Sight<'s>, seed: &Seed<'s>, 
         links.extend(data::links(facts, sight, &data::Image { about, handle, mounted }, asking));
     }
     let is_here = about.get("clusterID").is_none_or(|id| *id == sight.cluster.ns);
-    Volume { name: clean(&name, 2 * NAME), is_here, pods: pods.iter().map(full).collect(), links }
+    let route = match (&seed.claim, pods.first().filter(|_| matches!(known.volume, Ok(Some(_))))) {
+        (Some((_, pvc)), Some(pod)) => route::of_mount(facts, pod, pvc),
+        (Some((ns, pvc)), None) => route::of(facts, &Subject::object(kinds::CLAIM, ns, pvc), Connections::Tested),
+        (None, _) => Ok(None),
+    };
+    let route = asking.ask(route).ok().flatten();
+    Volume { name: clean(&name, 2 * NAME), is_here, pods: pods.iter().map(full).collect(), links, route }
 }
 
 fn known<'s>(facts: &Facts<'s>, sight: &Sight<'s>, seed: &Seed<'s>, asking: &mut Asking) -> Parts<'s> {

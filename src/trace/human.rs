@@ -9,7 +9,7 @@ use crate::lang::{Lang, Text, clauses, listed};
 use crate::page::{Ink, Page};
 use crate::report::human::format::severity;
 use crate::report::human::head::signs;
-use crate::report::human::{Look, ending};
+use crate::report::human::{Look, ending, route};
 use crate::report::title::Title;
 use crate::report::{Finding, Report, brief, headline};
 use crate::{plural, say};
@@ -126,6 +126,9 @@ fn chain(page: &mut Page, report: &Report, volume: &Volume, look: Look) {
         let said = link.told(report.lang);
         let text = if look.verbose { joined(&link.name, &said) } else { fitted(&link.name, &said, room) };
         page.hang_unwrapped(&[(Ink::Plain, "  "), (ink, mark), (Ink::Dim, &label)], Ink::Plain, &text);
+    }
+    if let Some(hops) = &volume.route {
+        route::draw(page, hops, report.lang);
     }
 }
 

@@ -1,7 +1,6 @@
 //! The state, the current errors and the path of an object, sanitized and bounded for output.
 
 use jiff::Timestamp;
-use rookdoctor_engine::route::Outcome;
 use serde::Serialize;
 
 use super::Subject;
@@ -11,6 +10,7 @@ use crate::clean::{clean, quote, sentence};
 use crate::lang::Lang;
 use crate::page::Ink;
 use crate::report::concerns::Concerns;
+use crate::report::hops::{Hop, hops};
 
 /// Parts and settings in the short form.
 const PARTS: usize = 12;
@@ -54,14 +54,6 @@ pub(super) struct Line {
 }
 
 #[derive(Serialize)]
-struct Hop {
-    name: String,
-    outcome: Outcome,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    repeat: Option<String>,
-}
-
-#[derive(Serialize)]
 pub(super) struct Warning {
     pub object: String,
     pub reason: String,
@@ -101,11 +93,7 @@ impl Details {
                 count: it.count,
                 at: it.evidence.at,
             })),
-            hops: Vec::from_iter(subject.route.iter().flat_map(|it| &it.hops).map(|it| Hop {
-                name: sentence(it.name.told(lang)),
-                outcome: it.outcome,
-                repeat: it.repeat.as_ref().map(sentence),
-            })),
+            hops: hops(subject.route.as_ref(), lang),
             path: lines.collect(),
             load: subject.load.iter().map(|it| sentence(it.told(lang))).collect(),
             path_omitted: subject.path.omitted + count - parts.len(),

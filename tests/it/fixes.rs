@@ -8,6 +8,7 @@ mod core;
 mod csi;
 mod cures;
 mod dialog;
+mod fields;
 mod goals;
 pub mod heal;
 mod interrupted;

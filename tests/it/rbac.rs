@@ -281,6 +281,7 @@ fn the_roles_to_look_allow_what_is_asked_and_nothing_else() {
         Look::Field(field) => Some(&field.subject),
         Look::Pods { .. } => None,
     });
+    let quoted = quoted.chain(knowledge::all().messages().flat_map(|it| it.fields()).map(|it| &it.subject));
     let is_of_network = |it: &&Subject| {
         matches!(it, Subject::Named { kind, .. }
             if ["NetworkAttachmentDefinition", "Subnet", "Vpc", "ProviderNetwork"].contains(&kind.as_str()))

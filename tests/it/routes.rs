@@ -64,8 +64,28 @@ fn walk_ends_at_the_first_hop_that_fails_and_gives_its_command() {
 #[test]
 fn request_that_waits_is_not_healthy_although_its_hops_pass() {
     let (code, hops) = walk(unblocked());
-    assert!(outcomes(&hops).iter().all(|it| *it == "passed") && hops.len() == 7, "{hops:?}");
+    assert!(outcomes(&hops).iter().all(|it| *it == "passed") && hops.len() == 8, "{hops:?}");
     assert_eq!(code, Some(1));
+}
+
+#[test]
+fn trace_prints_the_same_walk() {
+    let fixture = Fixture::serve(capture(BLOCKED));
+    assert_eq!(
+        fixture.run("trace pvc/default/new -o json").json()["volumes"][0]["hops"],
+        json!(walk(capture(BLOCKED)).1)
+    );
+    let screen = fixture.run("trace pvc/default/new");
+    assert!(screen.says("✖ connects to mon") && screen.says("/3300"), "{screen:?}");
+}
+
+#[test]
+fn caps_are_a_hop() {
+    let without_mgr = edited(unblocked(), &["csi-users", ".stdout"], |users| {
+        each(users, |user| user["caps"]["mgr"] = "allow r".into());
+    });
+    let (_, hops) = walk(without_mgr);
+    assert_eq!(hops.last(), Some(&json!({"name": "caps", "outcome": "failed"})));
 }
 
 #[test]

@@ -17,7 +17,7 @@ use std::fmt;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-pub use self::remedy::{Basis, FixKind, Remedy};
+pub use self::remedy::{Basis, FixKind, NamedField, Remedy};
 use crate::facts::tables::PodRow;
 use crate::facts::{Cluster, Facts, Gap, Kind, Log, LogLine, Row, Unknown, View, kinds};
 

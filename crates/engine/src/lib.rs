@@ -13,15 +13,15 @@
 //! - `spec_diffs`: the edits of Rook's resources that the operator has logged.
 //! - `references`: what names what, and the names that resolve to nothing.
 //! - [`subject`]: an object, daemon, pool or setting; and those that a finding or a message is about.
+//! - [`usage`]: who owns the space, and which OSD is slow.
+//! - `hop`: the tests of a request's hops.
 //! - [`needs`]: what a subject depends on.
 //! - [`status`]: whether a subject is current, in progress or failed.
-//! - [`usage`]: who owns the space, and which OSD is slow.
-//! - [`route`]: the hops of a request, and their tests.
 //! - `activity`: whether a finding is current, recovering or over.
 //! - [`cure`]: the commands and remedies that several checks offer.
 //! - [`findings`]: the findings that the checks of several areas report in the same way.
 //! - [`checks`]: one file a check, below its area and above its own parts, and the list of all.
-//! - [`lifecycle`]: how far a mon, an OSD or a disk has got.
+//! - [`route`]: the hops of a request, a mon, an OSD or a disk in order, up to the first that fails.
 //! - [`inspect`]: one inspection of a node, on request.
 //! - [`lookup`]: finds checks by name.
 //! - [`overview`]: tables of what there is, for `-v`.
@@ -51,8 +51,8 @@ pub mod degraded;
 pub mod diagnosis;
 pub mod findings;
 pub mod hazards;
+mod hop;
 pub mod inspect;
-pub mod lifecycle;
 pub mod lookup;
 mod movement;
 pub mod needs;

@@ -2,33 +2,30 @@
 //!
 //! The checks report from the same tests, so a walk after a diagnosis reads little that is new.
 
-pub(crate) mod connect;
-mod endpoints;
-pub(crate) mod faults;
+mod disk;
+mod mon;
 mod mount;
+mod osd;
 mod pvc;
-pub(crate) mod requester;
 mod resource;
-pub(crate) mod secret;
-pub(crate) mod volume;
 
-use serde::Serialize;
-
-use self::connect::probe;
-use self::requester::Requester;
 use crate::check::Text;
+use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, kinds, optional};
+pub use crate::hop::Outcome;
+use crate::hop::connect::probe;
+use crate::hop::faults;
+use crate::hop::requester::Requester;
+use crate::objects::kube::Pod;
 use crate::say;
 use crate::status::{self, Phase};
 use crate::subject::Subject;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Outcome {
-    Passed,
-    Unknown,
-    InProgress,
-    Failed,
+/// Whether the walk of a mon or an OSD that waits for its peers also connects to them, which may take seconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Connections {
+    Tested,
+    Skipped,
 }
 
 impl Outcome {
@@ -99,6 +96,14 @@ impl Route {
         Ok(route)
     }
 
+    /// From the pod of a daemon that waits for its peers.
+    fn then_peers<'s>(self, facts: &Facts<'s>, pod: Option<&'s PodRow>, are: Connections) -> Result<Self, Gap> {
+        match pod.filter(|_| are == Connections::Tested).map(Requester::daemon) {
+            Some(from) => self.then_connects(facts, std::slice::from_ref(&from), &["mon"]),
+            None => Ok(self),
+        }
+    }
+
     /// One hop for each kind of daemon that these pods connect to.
     fn then_connects<'s>(mut self, facts: &Facts<'s>, from: &[Requester<'s>], to: &[&str]) -> Result<Self, Gap> {
         if self.has_stopped() {
@@ -107,26 +112,54 @@ impl Route {
         let is_own = facts.cluster().is_ok_and(|it| !it.external && !it.without_rook);
         let probed = if is_own && !from.is_empty() { optional(probe(facts, &[], from))? } else { None };
         for kind in to {
-            let (outcome, repeat) = probed.as_ref().map_or((Outcome::Unknown, None), |it| faults::of_hop(it, kind));
+            let (outcome, repeat) =
+                probed.as_ref().map_or((Outcome::Unknown, None), |it| faults::of_hop(it, from, kind));
             self = self.then_by(say!("connects to {}", kind), repeat.unwrap_or_default(), || Ok(outcome))?;
         }
         Ok(self)
     }
 }
 
-/// Of a PVC, a pod, an OBC or one of Rook's resources that waits for Ceph. `None` for anything else.
-pub fn of(facts: &Facts<'_>, waiting: &Subject) -> Result<Option<Route>, Gap> {
+/// Of a mon or an OSD; of a node's disk that has not become an OSD; or of a PVC, a pod, an OBC or one of Rook's resources that waits for Ceph.
+pub fn of(facts: &Facts<'_>, subject: &Subject, connections: Connections) -> Result<Option<Route>, Gap> {
     let facts = &facts.fresh();
-    let Subject::Object { kind, ns, name } = waiting else { return Ok(None) };
-    let is_of_rook = kind.group == kinds::CEPH_CLUSTER.group || waiting.is(kinds::BUCKET_CLAIM);
-    if !(is_of_rook || waiting.is(kinds::CLAIM) || waiting.is(kinds::POD)) {
-        return Ok(None);
-    }
-    let read = || match status::status(facts, waiting)?.phase {
-        Phase::Current | Phase::NotFound => Ok(None),
-        _ if is_of_rook => resource::walk(facts).map(Some),
-        _ if waiting.is(kinds::CLAIM) => pvc::walk(facts, ns, name),
-        _ => mount::walk(facts, ns, name),
+    let has_daemons = facts.cluster().is_ok_and(|it| !it.external && !it.without_rook);
+    let read = match subject {
+        Subject::Daemon { kind, id } if has_daemons && kind == "mon" => mon::walk(facts, id, connections),
+        Subject::Daemon { kind, id } if has_daemons && kind == "osd" => {
+            id.parse().map_or(Ok(None), |id| osd::walk(facts, id, connections))
+        }
+        Subject::Object { name, .. } if has_daemons && subject.is(kinds::NODE) => disk::walk(facts, name),
+        Subject::Object { ns, name, .. } if subject.is(kinds::CLAIM) => {
+            request(facts, subject, || pvc::walk(facts, ns, name))
+        }
+        Subject::Object { ns, name, .. } if subject.is(kinds::POD) => {
+            request(facts, subject, || mount::walk(facts, ns, name, None))
+        }
+        Subject::Object { kind, ns, name }
+            if kind.group == kinds::CEPH_CLUSTER.group || subject.is(kinds::BUCKET_CLAIM) =>
+        {
+            request(facts, subject, || resource::walk(facts, *kind, ns, name).map(Some))
+        }
+        _ => Ok(None),
     };
-    Ok(optional(read())?.flatten().map(|route| Route { is_request: true, ..route }))
+    Ok(optional(read)?.flatten())
+}
+
+/// The same for one PVC of a pod.
+pub fn of_mount(facts: &Facts<'_>, pod: &Pod, pvc: &str) -> Result<Option<Route>, Gap> {
+    let (facts, ns, name) = (&facts.fresh(), &pod.metadata.namespace, &pod.metadata.name);
+    let read = request(facts, &Subject::of::<Pod>(&pod.metadata), || mount::walk(facts, ns, name, Some(pvc)));
+    Ok(optional(read)?.flatten())
+}
+
+fn request(
+    facts: &Facts<'_>,
+    subject: &Subject,
+    walk: impl FnOnce() -> Result<Option<Route>, Gap>,
+) -> Result<Option<Route>, Gap> {
+    match status::status(facts, subject)?.phase {
+        Phase::Current | Phase::NotFound => Ok(None),
+        _ => Ok(walk()?.map(|route| Route { is_request: true, ..route })),
+    }
 }

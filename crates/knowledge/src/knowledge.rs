@@ -32,7 +32,7 @@ pub use failures::{Failure, Step};
 pub use files::FileError;
 pub use health::{health_code, health_message};
 use index::LazyMessage;
-pub use look::Look;
+pub use look::{Field, Look};
 pub use options::{Choice, Mclock, choices};
 pub use pattern::{Pattern, Sentence, Words};
 use rank::Match;
@@ -93,6 +93,12 @@ pub struct Message {
     /// Data to read and quote with it.
     #[serde(default)]
     pub look: Vec<Look>,
+    /// The field whose value it complains about.
+    #[serde(default)]
+    pub field: Option<Field>,
+    /// The fields that its fix may change, where none is known to be wrong.
+    #[serde(default)]
+    pub possible_fields: Vec<Field>,
     /// The fixed state, if one reversible change is the complete fix.
     #[serde(default)]
     pub fix: Vec<Condition>,
@@ -102,6 +108,15 @@ pub struct Message {
 }
 
 impl Message {
+    /// Its `field`, and its `possible_fields`.
+    pub fn fields(&self) -> impl Iterator<Item = &Condition> {
+        self.field.iter().chain(&self.possible_fields).map(|it| &it.0)
+    }
+
+    pub fn has_lookups(&self) -> bool {
+        !self.look.is_empty() || self.fields().next().is_some()
+    }
+
     /// Whether its cure is a change of the CephCluster.
     pub fn is_cured_in_rook(&self) -> bool {
         self.cure.parts().any(|it| ["CephCluster", "dataDirHostPath"].iter().any(|name| it.template().contains(name)))

@@ -85,7 +85,7 @@ pub fn report(told: &[SampleFinding<'_>]) -> Report {
         planned: None,
         diff: None,
         path: Vec::new(),
-        lifecycle: None,
+        route: None,
         purposes: Default::default(),
         again: String::new(),
         aim: Default::default(),

@@ -27,7 +27,7 @@ struct Layout {
     rows: usize,
     has_blank_lines: bool,
     /// It takes only rows that are left over.
-    has_lifecycle: bool,
+    has_route: bool,
 }
 
 const fn layout(evidence: [usize; 3], [consequences, other_causes, rows]: [usize; 3], has_blank_lines: bool) -> Layout {
@@ -38,7 +38,7 @@ const fn layout(evidence: [usize; 3], [consequences, other_causes, rows]: [usize
         other_causes,
         rows,
         has_blank_lines,
-        has_lifecycle: false,
+        has_route: false,
     }
 }
 
@@ -69,8 +69,8 @@ pub(super) fn draw(page: &mut Page, report: &Report, root: &Finding, look: Look)
     let choices = [true, false].into_iter().filter(|it| if *it { is_short || needs_remedy } else { !needs_remedy });
     let mut choices = choices.flat_map(|has_remedy| LAYOUTS.map(|layout| (layout, has_remedy)));
     let (layout, has_remedy) = choices.find(fits).unwrap_or((SMALLEST, needs_remedy));
-    let has_lifecycle = fits(&(Layout { has_lifecycle: true, ..layout }, has_remedy));
-    body(page, report, root, Layout { has_lifecycle, ..layout }, look);
+    let has_route = fits(&(Layout { has_route: true, ..layout }, has_remedy));
+    body(page, report, root, Layout { has_route, ..layout }, look);
     timeline::draw(page, report, look);
     pasted::draw(page, report, look);
     end(page, report, root, has_remedy);
@@ -87,7 +87,7 @@ fn body(page: &mut Page, report: &Report, root: &Finding, layout: Layout, look: 
     head::notes(page, report);
     space(page, layout);
     evidence::brief(page, report, root, layout.evidence, &[vec![headline], notes].concat().join(" "));
-    if let Some(steps) = report.lifecycle.as_ref().filter(|_| layout.has_lifecycle) {
+    if let Some(steps) = report.route.as_ref().filter(|_| layout.has_route) {
         route::draw(page, steps, report.lang);
     }
     if !report.path.is_empty() {

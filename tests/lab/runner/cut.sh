@@ -3,6 +3,8 @@
 read -r from to way <<<"$CUT"
 case $from in
 rbd | cephfs) pod=app=rook-ceph.$from.csi.ceph.com-ctrlplugin ;;
+mon) pod=app=rook-ceph-mon,mon=b ;;
+osd) pod=app=rook-ceph-osd,osd=1 ;;
 *) pod=app=rook-ceph-operator ;;
 esac
 
@@ -13,7 +15,7 @@ node() {
 
 addresses() {
     case $to in
-    msgr2 | mon) k get service,pod -l app=rook-ceph-mon -o 'jsonpath={.items[*].spec.clusterIP} {.items[*].status.podIP}' ;;
+    msgr2 | mon | rgw) k get service,pod -l "app=rook-ceph-${to/msgr2/mon}" -o 'jsonpath={.items[*].spec.clusterIP} {.items[*].status.podIP}' ;;
     *) k get pod -l "app=rook-ceph-$to" -o 'jsonpath={.items[*].status.podIP}' ;;
     esac
 }
@@ -23,6 +25,7 @@ network() {
     local ports=6800:7568 verdict=DROP route=add address script=''
     [[ $to != msgr2 ]] || ports=3300
     [[ $to != mon ]] || ports=3300,6789
+    [[ $to != rgw ]] || ports=80,8080
     [[ $way != reject ]] || verdict=REJECT
     [[ $1 == -I ]] || route=del
     for address in $(recall addresses); do
@@ -47,6 +50,11 @@ request() {
     case $from in
     mount) run_reader files "$(recall node)" ;;
     operator) k apply -f - <<<"{apiVersion: ceph.rook.io/v1, kind: CephClient, metadata: {name: $NAME}, spec: {caps: {mon: profile rbd}}}" ;;
+    bucket) kubectl apply -f - <<<"{apiVersion: objectbucket.io/v1alpha1, kind: ObjectBucketClaim, metadata: {name: $NAME},
+        spec: {generateBucketName: cut, storageClassName: bucket}}" ;;
+    mon) ;;
+    # It has to reach a mon to be marked up again.
+    osd) ceph osd down 1 ;;
     *) pvc "$(class)" ;;
     esac
 }
@@ -67,6 +75,9 @@ has_symptom() {
     case $from/$to in
     */image | */subvolume | */release) ;;
     mount/*) ! reader_runs ;;
+    mon/*) ! ceph quorum_status | jq -e '.quorum_names | index("b")' ;;
+    osd/*) ceph osd tree down | grep -F osd.1 ;;
+    bucket/*) [[ $(kubectl get obc "$NAME" -o 'jsonpath={.status.phase}') != Bound ]] ;;
     operator/*) [[ $(k get cephclient "$NAME" -o 'jsonpath={.status.phase}') != Ready ]] ;;
     *) [[ $(kubectl get pvc "$NAME" -o 'jsonpath={.status.phase}') == Pending ]] ;;
     esac
@@ -80,4 +91,9 @@ heal() {
     esac
     kubectl delete "pvc/$NAME" "storageclass/$NAME" pod/reader --ignore-not-found --timeout 40s
     k delete cephclient "$NAME" --ignore-not-found --wait=false
+    kubectl delete obc "$NAME" --ignore-not-found --wait=false
+    [[ $from != mon && $from != osd ]] || for _ in {1..60}; do
+        has_symptom || break
+        sleep 2
+    done
 }

@@ -19,4 +19,4 @@ expect:
   finds:
     - code: CSI011
       reason: csi-mount-error-22-invalid-argument
-      says: ["kubectl edit pv pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0", "kubectl edit storageclass rook-cephfs", "status.nodeInfo.kernelVersion 5.15.0-112-generic", "spec.mountOptions [\"noatme\"]"]
+      says: ["PersistentVolume pvc-09336ca9-1a51-4ff1-ac3c-055839ccecc0 spec.mountOptions", "StorageClass rook-cephfs mountOptions", "status.nodeInfo.kernelVersion 5.15.0-112-generic", "spec.mountOptions [\"noatme\"]"]

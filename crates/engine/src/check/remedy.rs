@@ -18,6 +18,8 @@ pub struct Remedy {
     pub basis: Basis,
     /// The field that it corrects.
     pub culprit: Option<Box<Culprit>>,
+    /// The field that its known message names.
+    pub field: Option<NamedField>,
     /// The fields that `fix` changes, if the knowledge base has a complete fix.
     pub changes: Vec<Change>,
     /// The writes of the action that its check declares.
@@ -26,6 +28,14 @@ pub struct Remedy {
     pub obstacle: Option<Text>,
     /// Why the action of its check does not apply. A person may still choose its steps.
     pub withheld: Option<Text>,
+}
+
+/// A field for which no right value is known.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedField {
+    pub culprit: Box<Culprit>,
+    /// The message complains about it. Otherwise the fix only may be there.
+    pub is_blamed: bool,
 }
 
 /// What is known of the cause that a remedy is for.
@@ -80,6 +90,7 @@ impl Remedy {
             fix: FixKind::Guided,
             basis: Basis::Likely,
             culprit: None,
+            field: None,
             changes: Vec::new(),
             cure: Vec::new(),
             obstacle: None,

@@ -3,7 +3,6 @@
 pub(crate) mod crush;
 pub(crate) mod gateway_logs;
 pub mod gateways;
-pub(crate) mod head_request;
 pub(crate) mod health;
 pub mod held;
 pub mod host_loss;

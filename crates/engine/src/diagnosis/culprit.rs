@@ -1,4 +1,4 @@
-//! The culprit of a remedy that names none: the field that its cure would set.
+//! The culprit of a remedy that names none: the field that its cure would set, or else the one that its message blames.
 
 use serde_json::Value;
 
@@ -36,6 +36,8 @@ pub(super) fn name(facts: &Facts<'_>, remedy: &mut Remedy, confidence: Confidenc
     };
     if remedy.culprit.is_none() {
         remedy.culprit = first.map_or_else(agreed, |it| only(it)).map(Box::new);
+        let blamed = remedy.field.as_ref().filter(|it| it.is_blamed);
+        remedy.culprit = remedy.culprit.take().or_else(|| Some(blamed?.culprit.clone()));
         // The cure of a probable cause is only a candidate.
         let fits = remedy.culprit.iter_mut().filter(|_| confidence < Confidence::High).flat_map(|it| &mut it.fits);
         fits.for_each(|it| it.source = ValueSource::User);

@@ -37,7 +37,12 @@ impl<'f, 's> Owners<'f, 's> {
                 self.objects.iter().find(|(of, it)| of.kind == kind && it.namespace == *namespace && it.name == *name);
             culprit.owner = own.and_then(|(_, meta)| Owner::of(meta));
         }
-        if let Some(note) = remedy.steps.iter().find_map(|step| self.of_step(step)) {
+        let of_field = || {
+            let ObjectRef { kind, namespace, name, .. } = &remedy.field.as_ref()?.culprit.object;
+            let (kind, _) = self.objects.iter().find(|(of, _)| of.kind == kind)?;
+            self.note(&Object::new(&kind.resource(), namespace, name), None)
+        };
+        if let Some(note) = remedy.steps.iter().find_map(|step| self.of_step(step)).or_else(of_field) {
             remedy.summary = say!("{}. {}", remedy.summary, note);
         }
     }

@@ -143,7 +143,7 @@ impl Candidate {
     /// The current values of what its remedy is about.
     pub(super) fn looked(&self, facts: &Facts<'_>, finding: &Finding) -> Result<Vec<Evidence>, Gap> {
         match (&self.cause, self.evidence.first()) {
-            (Cause::Message { meaning, .. }, Some(evidence)) if !meaning.message.look.is_empty() => {
+            (Cause::Message { meaning, .. }, Some(evidence)) if meaning.message.has_lookups() => {
                 looked::at(facts, finding, evidence, meaning.message, &self.words(facts, finding))
             }
             _ => Ok(Vec::new()),

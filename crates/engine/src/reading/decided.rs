@@ -8,9 +8,9 @@ use crate::cluster::names::is_name;
 use crate::cure::known;
 use crate::cure::known::{Whole, is_withheld, quoted_field};
 use crate::facts::{Facts, Gap, Kind, kinds, optional};
+use crate::hop::volume::Volume;
 use crate::knowledge::{Condition, Meaning, Product, Refutation, Subject, Words, filled};
 use crate::objects::kube::Pod;
-use crate::route::volume::Volume;
 use crate::{plural, say};
 
 pub(super) enum Verdict {

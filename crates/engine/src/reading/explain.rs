@@ -2,7 +2,7 @@
 
 use super::candidate::{Candidate, Cause, Specificity};
 use super::of_message::PERMISSION_DENIED;
-use super::{Analysis, only_looks, other_program};
+use super::{Analysis, looked, only_looks, other_program};
 use crate::action::{Mutation, Object};
 use crate::check::Basis;
 use crate::check::Cause::{Found, Own, Stated};
@@ -91,7 +91,8 @@ impl Candidate {
                 let changes: Option<Vec<Change>> = message.fix.iter().map(|it| it.change(&words)).collect();
                 let remedy =
                     remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default());
-                (cause, other_program::fit(facts, finding, message, remedy))
+                let field = self.evidence.first().and_then(|it| looked::field(facts, finding, it, message, &words));
+                (cause, other_program::fit(facts, finding, message, Remedy { field, ..remedy }))
             }
             Cause::Missing(object, origin) => {
                 (say!("{} does not exist or is incomplete", object), remedy_by(&origin.cure, &origin.run, &words()))
@@ -117,7 +118,8 @@ impl Candidate {
             remedy.culprit.as_ref().zip(finding.remedy.culprit.as_ref()).is_some_and(|(one, other)| one.is_at(other));
         let keeps_remedy = match &self.cause {
             Cause::Message { meaning, .. } => {
-                let drops_steps = !self.is_specific() && remedy.steps.is_empty() && !finding.remedy.steps.is_empty();
+                let has_no_fix = remedy.steps.is_empty() && meaning.message.fields().next().is_none();
+                let drops_steps = !self.is_specific() && has_no_fix && !finding.remedy.steps.is_empty();
                 drops_steps || (meaning.message.restart_cures && !only_looks(&finding.remedy))
             }
 

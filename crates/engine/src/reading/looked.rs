@@ -4,11 +4,11 @@ use serde_json::Value;
 
 use super::decided;
 use super::observations::{PODS, of_pod};
-use crate::check::{Evidence, Finding};
+use crate::check::{Culprit, Evidence, Finding, Flaw, NamedField, ObjectRef};
 use crate::cluster::log_levels::is_fault;
 use crate::cluster::names::is_name;
 use crate::cure::known::quoted_field;
-use crate::facts::{Facts, Gap};
+use crate::facts::{Facts, Gap, both, kinds};
 use crate::knowledge::{Condition, Look, Message, Subject, Words, filled};
 
 /// Results of the lookups. One that cannot run yields nothing.
@@ -19,14 +19,44 @@ pub(super) fn at(
     message: &Message,
     words: &Words,
 ) -> Result<Vec<Evidence>, Gap> {
-    let seen = facts.each(&message.look, |facts, look| {
+    let or_nothing = |gap| if matches!(gap, Gap::Wanted(_)) { Err(gap) } else { Ok(Vec::new()) };
+    let fields =
+        facts.each(message.fields(), |facts, it| of_field(facts, finding, said, it, words).or_else(or_nothing));
+    let looks = facts.each(&message.look, |facts, look| {
         let seen = match look {
             Look::Field(field) => of_field(facts, finding, said, field, words),
             Look::Pods { ns, labels } => of_pods(facts, &filled(ns, words), &filled(labels, words)),
         };
-        seen.or_else(|gap| if matches!(gap, Gap::Wanted(_)) { Err(gap) } else { Ok(Vec::new()) })
+        seen.or_else(or_nothing)
+    });
+    let (fields, looks) = both(fields, looks)?;
+    Ok(fields.seen.into_iter().flat_map(|it| it.1).chain(looks.seen.into_iter().flat_map(|it| it.1)).collect())
+}
+
+/// The first of its fields that is in an object which `at` has read.
+pub(super) fn field(
+    facts: &Facts<'_>,
+    finding: &Finding,
+    said: &Evidence,
+    message: &Message,
+    words: &Words,
+) -> Option<NamedField> {
+    let culprit = message.fields().find_map(|field| {
+        let (_, whole) = decided::subject(facts, finding, said, &field.subject, words).ok()??;
+        let object = match &field.subject {
+            Subject::CephCluster if !whole.is_null() => ObjectRef::cluster(facts.cluster().ok()?),
+            Subject::Named { kind, .. } => {
+                let kind = kinds::ALL.iter().find(|it| it.kind == kind)?;
+                let metadata = &whole["metadata"];
+                ObjectRef::new(*kind, metadata["namespace"].as_str().unwrap_or_default(), metadata["name"].as_str()?)
+            }
+            Subject::Node => ObjectRef::node(whole["metadata"]["name"].as_str()?),
+            _ => return None,
+        };
+        let (field, value) = field.outermost(&whole);
+        Some(Culprit::new(object, field, value, Flaw::Differs))
     })?;
-    Ok(seen.seen.into_iter().flat_map(|(_, evidence)| evidence).collect())
+    Some(NamedField { culprit: Box::new(culprit), is_blamed: message.field.is_some() && !message.weak })
 }
 
 fn of_field(

@@ -12,7 +12,7 @@ use crate::say;
 use crate::shell::Command;
 
 pub(crate) fn narrow_to_origin(facts: &Facts<'_>, finding: &mut Finding) {
-    let lists_places = finding.remedy.steps.iter().any(|it| it.edited().is_some());
+    let lists_places = finding.remedy.field.is_some() || finding.remedy.steps.iter().any(|it| it.edited().is_some());
     if let Some((summary, steps)) = lists_places.then(|| at_origin(facts, finding)).flatten() {
         let restarts = finding.remedy.steps.iter().filter(|it| matches!(it.writes(), [Mutation::Restart(_)]));
         finding.remedy = Remedy::guided(summary).steps(steps).steps(restarts.cloned().map(Command::after_that));

@@ -1,10 +1,11 @@
 //! The mount of a pod's volume.
 
-use super::requester::node_plugin;
-use super::volume::Volume;
-use super::{Outcome, Route, secret};
+use super::{Outcome, Route};
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::facts::{Facts, Gap, both, kinds, optional};
+use crate::hop::requester::node_plugin;
+use crate::hop::secret;
+use crate::hop::volume::Volume;
 use crate::objects::kube::{Claim, CsiNode, PersistentVolume, Pod};
 use crate::products::ceph_csi::family;
 use crate::reads::complete;
@@ -12,13 +13,13 @@ use crate::say;
 use crate::subject::Subject;
 
 /// Of the first of its volumes that stops; of its PVC, if that is not Bound yet.
-pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Option<Route>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str, only: Option<&str>) -> Result<Option<Route>, Gap> {
     // The kubelet creates the sandbox after it has mounted the volumes.
     let Some(pod) = facts.object::<Pod>(ns, name)?.filter(|it| it.status.phase == "Pending" && !it.has_sandbox())
     else {
         return Ok(None);
     };
-    let routes = facts.each(pod.claims(), |facts, pvc| {
+    let routes = facts.each(pod.claims().filter(|it| only.is_none_or(|only| only == it)), |facts, pvc| {
         let Some(pvc) = facts.object::<Claim>(ns, pvc)? else { return Ok(None) };
         match (pvc.spec.volume_name.as_str(), pod.spec.node_name.as_str()) {
             ("", _) => super::pvc::walk(facts, ns, &pvc.metadata.name),

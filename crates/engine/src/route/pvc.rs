@@ -1,10 +1,13 @@
 //! The request for a new volume.
 
-use super::requester::{Role, provisioners};
-use super::{Outcome, Route, secret};
+use super::{Outcome, Route};
+use crate::checks::csi::provisioner_caps;
 use crate::cluster::csi::pending_pvcs::is_waiting;
 use crate::cluster::csi::{ceph_classes, config};
+use crate::facts::query::newest_user;
 use crate::facts::{Facts, Gap, both, kinds};
+use crate::hop::requester::{Role, provisioners};
+use crate::hop::secret;
 use crate::objects::kube::Claim;
 use crate::products::ceph_csi::family;
 use crate::say;
@@ -45,8 +48,12 @@ pub(super) fn walk(facts: &Facts<'_>, ns: &str, name: &str) -> Result<Option<Rou
     };
     // An external cluster's filesystem has no resource here.
     let is_known = !(cluster.external && backend.is(kinds::FILESYSTEM));
-    route
-        .then_connects(facts, &from, Role::Provisioner(&class.provisioner).daemons())?
-        .then(name, || if is_known { Outcome::by_status(facts, &backend) } else { Ok(Outcome::Unknown) })
-        .map(Some)
+    let mut route = route.then_connects(facts, &from, Role::Provisioner(&class.provisioner).daemons())?;
+    if let Some(user) = provisioner_caps::user_of(class).filter(|_| id == cluster.ns && !cluster.external) {
+        route = route.then(say!("caps"), || {
+            let user = newest_user(facts.csi_users()?, user);
+            Ok(user.map_or(Outcome::Unknown, |it| Outcome::of(provisioner_caps::denied(it, class).is_empty())))
+        })?;
+    }
+    route.then(name, || if is_known { Outcome::by_status(facts, &backend) } else { Ok(Outcome::Unknown) }).map(Some)
 }

@@ -1,15 +1,19 @@
 //! The reconcile of one of Rook's resources, or of an OBC.
 
-use super::requester::{self, Role};
 use super::{Outcome, Route};
+use crate::cluster::ceph::gateways::{ready_gateway, store_of};
 use crate::cluster::rook::operator::{OPERATOR, operator, watches};
-use crate::facts::{Facts, Gap, kinds};
+use crate::facts::{Facts, Gap, Kind, Select, kinds, optional};
+use crate::hop::gateway;
+use crate::hop::requester::{self, Requester, Role};
+use crate::objects::rook::ObjectStore;
+use crate::references;
 use crate::say;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>) -> Result<Route, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str) -> Result<Route, Gap> {
     let (cluster, from) = (facts.cluster()?, Vec::from_iter(requester::operator(facts)?));
-    Route::new(say!("operator"))
+    let mut route = Route::new(say!("operator"))
         .then(say!("pod runs"), || match from.is_empty() {
             true => Outcome::unfinished(facts, &Subject::object(kinds::DEPLOYMENT, &cluster.operator_ns, OPERATOR)),
             false => Ok(Outcome::Passed),
@@ -18,5 +22,44 @@ pub(super) fn walk(facts: &Facts<'_>) -> Result<Route, Gap> {
             let does = operator(facts)?.map_or(Ok(None), |it| watches(facts, it, &cluster.ns))?;
             Ok(does.map_or(Outcome::Unknown, Outcome::of))
         })?
-        .then_connects(facts, &from, Role::Operator.daemons())
+        .then_connects(facts, &from, Role::Operator.daemons())?;
+    let Some(object) = optional(facts.whole(kind, ns, name))?.flatten() else { return Ok(route) };
+    if !references::of(kind, object).is_empty() {
+        route = route
+            .then(say!("references"), || Ok(Outcome::of(references::all_wrong(facts, kind, object)?.is_empty())))?;
+    }
+    let store = if kind == kinds::BUCKET_CLAIM {
+        optional(facts.object(ns, name).and_then(|obc| obc.map_or(Ok(None), |it| store_of(facts, it))))?.flatten()
+    } else if kind == kinds::OBJECT_STORE {
+        Some(name)
+    } else {
+        object["spec"]["store"].as_str()
+    };
+    match store.filter(|_| !route.has_stopped()) {
+        Some(store) => to_gateway(facts, route, from.first(), store),
+        None => Ok(route),
+    }
+}
+
+/// The operator creates buckets and users through the store's endpoint.
+fn to_gateway(facts: &Facts<'_>, route: Route, from: Option<&Requester<'_>>, name: &str) -> Result<Route, Gap> {
+    let ns = &facts.cluster()?.ns;
+    let stores = facts.list::<ObjectStore>(Some(ns), Select::all());
+    let store = optional(stores.clone())?.into_iter().flatten().find(|it| it.metadata.name == name);
+    let mut route =
+        route.then(say!("{} {}", "CephObjectStore", name), || stores.map(|_| Outcome::of(store.is_some())))?;
+    let (Some(store), Some(from)) = (store, from) else { return Ok(route) };
+    if store.spec.gateway.external_rgw_endpoints.is_empty() {
+        route = route.then(say!("gateway runs"), || match ready_gateway(facts, name) {
+            Err(Gap::NotOffered(_)) => Outcome::unfinished(facts, &Subject::object(kinds::OBJECT_STORE, ns, name)),
+            gateway => gateway.map(|_| Outcome::Passed),
+        })?;
+    }
+    let url = gateway::urls(store).pop().unwrap_or_default();
+    let repeat = gateway::repeat(from.pod, url);
+    route
+        .then_by(say!("its name resolves"), repeat.clone(), || {
+            Ok(Outcome::of(gateway::send(facts, url)?.curl_exit != gateway::UNRESOLVED))
+        })?
+        .then_by(say!("it answers"), repeat, || Ok(Outcome::of(gateway::error(gateway::send(facts, url)?).is_none())))
 }

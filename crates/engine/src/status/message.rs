@@ -6,9 +6,9 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::{Phase, alone, resources};
 use crate::check::Activity;
-use crate::cluster::ceph::head_request;
 use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, Select, kinds, optional};
+use crate::hop::gateway;
 use crate::objects::rook::ObjectStore;
 use crate::reads::Reads;
 use crate::subject::{Subject, metadata, of_message};
@@ -38,7 +38,7 @@ fn connects_now(facts: &Facts<'_>, error: &str) -> Result<bool, Gap> {
     let mut urls =
         stores.iter().flat_map(|it| ["endpoint", "secureEndpoint"].map(|key| it.status.info.get(key))).flatten();
     let Some(url) = urls.find(|url| error.contains(&format!("{url}/"))) else { return Ok(false) };
-    Ok(head_request::error(head_request::send(facts, url)?).is_none())
+    Ok(gateway::error(gateway::send(facts, url)?).is_none())
 }
 
 /// Every edit of the CephCluster makes the operator cancel all reconciles, and start them again.

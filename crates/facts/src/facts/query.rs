@@ -195,8 +195,8 @@ impl<'s> Facts<'s> {
     }
 
     /// An anonymous request from the operator's pod.
-    pub fn request(&self, operator: &PodRow, url: &str) -> Result<&'s HttpResult, Gap> {
-        self.query(operator, "rook-ceph-operator", ENDPOINT, url)
+    pub fn request(&self, pod: &PodRow, container: &str, url: &str) -> Result<&'s HttpResult, Gap> {
+        self.query(pod, container, ENDPOINT, url)
     }
 
     fn query_mon<T: 'static>(&self, command: &'static str, subject: &str) -> Result<&'s T, Gap> {

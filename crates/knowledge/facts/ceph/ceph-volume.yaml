@@ -29,9 +29,9 @@ messages:
   risky:
     loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
     advice: Only if nobody needs it, remove its signature with "wipefs -a" and restart the operator.
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {reads: 'lsblk -f {device}', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the filesystem is needed, to take the disk out of spec.storage'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is empty'}
   seen: 'RuntimeError: Device /dev/sdb has a filesystem.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/arg_validators.py
@@ -96,9 +96,9 @@ messages:
   lasts: true
   means: the size that the configuration sets for {kind} is below 2 GB, so ceph-volume does not create an OSD
   cure: Raise bluestore_block_db_size (or bluestore_block_wal_size) in the ConfigMap rook-config-override above 2147483648, since it is in bytes; or remove it there and set databaseSizeMB in spec.storage of the CephCluster instead. Then restart the operator.
+  field: 'ConfigMap/{ns}/rook-config-override data.config'
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   seen: 'RuntimeError: block.db sizes must be larger than 2GB, detected: 1.00 GB'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/util/prepare.py
 - id: ceph-skipping-device-being-replaced
@@ -198,9 +198,9 @@ messages:
   lasts: true
   means: the Ceph configuration has a line that is neither a [section] nor "name = value", so ceph-volume cannot read it
   cure: 'Correct data.config of the ConfigMap rook-config-override: every setting goes under a section such as [global] and has the form name = value. The bad line is named a little earlier in the log. Then restart the operator.'
+  field: 'ConfigMap/{ns}/rook-config-override data.config'
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator', if: 'when that is corrected'}
   seen: '--> Source contains parsing errors: ''<???>'''
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/configuration.py
 - id: ceph-unable-allocate-size-not-enough-free-space
@@ -209,8 +209,8 @@ messages:
   means: the database of a new OSD is set to {wanted} {unit}, and the metadata device has only {left} {left_unit} left
   cure: Lower databaseSizeMB under spec.storage.config, or leave it out, so that ceph-volume shares the device evenly. Check with "vgs" on the node whether a removed OSD still holds space there.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
+  field: 'CephCluster spec.storage'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'vgs', on: '{node}'}
   seen: 'ceph_volume.exceptions.SizeAllocationError: Unable to allocate size (100.00 GB), not enough free space (55.00 GB)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/exceptions.py
@@ -229,9 +229,9 @@ messages:
   lasts: true
   means: 'the file {file} has a line that is neither a [section] nor "name = value", so ceph-volume cannot read it'
   cure: 'Correct data.config of the ConfigMap rook-config-override: every setting goes under a section such as [global] and has the form name = value. The bad line is named a little earlier in the log. Then restart the operator.'
+  field: 'ConfigMap/{ns}/rook-config-override data.config'
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deploy/rook-ceph-operator', if: 'when that is corrected'}
   seen: 'RuntimeError: Unable to read configuration file: /etc/ceph/ceph.conf'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/configuration.py
 - id: ceph-user-not-available-current-system

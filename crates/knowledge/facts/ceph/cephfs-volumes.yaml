@@ -30,8 +30,7 @@ messages:
   lasts: true
   means: pool {pool} is not a data pool of this filesystem
   cure: 'Write the full name of a data pool into dataPoolName of the CephFilesystemSubVolumeGroup, as `ceph fs ls` shows it: usually the name of the CephFilesystem, a dash, and the name of the pool.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'to correct spec.dataPoolName'}
+  possible_fields: ['Object spec.dataPoolName']
   seen: 'failed to create subvolume group "csi" in filesystem "myfs". . Error EINVAL: Invalid pool layout ''data0''. It must be a valid data pool'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/volumes/fs/operations/group.py
 - id: ceph-invalid-schedule-specified
@@ -39,9 +38,7 @@ messages:
   lasts: true
   means: the interval of a snapshot schedule of the CephFilesystem is not one that Ceph can parse
   cure: 'Write one number and one letter under mirroring.snapshotSchedules, as in 24h. The error lists the letters that this Ceph version accepts, and their case matters: h for hours, d for days, w for weeks.'
-  look: ['CephFilesystem/{filesystem} spec.mirroring.snapshotSchedules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
+  field: 'CephFilesystem/{filesystem} spec.mirroring.snapshotSchedules'
   seen: 'failed to add snapshot schedule every "24hours" to ceph filesystem "myfs" on path "/". . Error ENOENT: invalid schedule specified - period should be non-zero positive value and multiplier should be one of h,d,w,M,y e.g. 1h or 4d etc.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/snap_schedule/fs/schedule.py
 - id: ceph-minute-repeats-disabled-skipping-snapshot-path

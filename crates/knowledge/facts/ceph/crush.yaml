@@ -36,9 +36,7 @@ messages:
   risky:
     loses: deleting a pool deletes all that it holds, so check the copy first
     advice: Delete the old pool only when nothing uses it any more.
-  look: ['CephBlockPool/{pool} spec.erasureCoded']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
+  field: 'CephBlockPool/{pool} spec.erasureCoded'
   seen: 'Error ENOTSUP: can not change the size of an erasure-coded pool'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-candidate-ec-mismatch
@@ -58,8 +56,7 @@ messages:
   risky:
     loses: deleting a pool deletes all that it holds, so check the copy first
     advice: Delete the old pool only when nothing uses it any more.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to put it back to the kind that the pool has'}
+  possible_fields: ['CephBlockPool/{pool} spec.replicated', 'CephBlockPool/{pool} spec.erasureCoded']
   seen: 'failed to create EC pool ec-pool. . Error EINVAL: pool ''ec-pool'' cannot change to type erasure'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-crush-rule-type-does-not-match-pool
@@ -231,8 +228,8 @@ messages:
   means: initialWeight is set to {weight}, which is not a number, so the OSD is weighted by its size
   cure: 'Write spec.storage.config.initialWeight (or that of the node or device) as a plain number in TiB, such as "1.8". For OSDs that exist, use "ceph osd crush reweight".'
   look: ['CephCluster spec.storage.config.initialWeight']
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush reweight osd.{osd} <weight>', if: 'for an OSD that exists, with its weight in TiB (data moves)'}
   seen: 'parse error setting ''osd_crush_initial_weight'' to ''foo'' (strict_strtod: expected double, got: ''foo'')'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/common/config.cc
@@ -241,9 +238,7 @@ messages:
   lasts: true
   means: the pool requires OSDs of the device class {class} under the CRUSH root {root}, and there are none
   cure: Correct deviceClass or crushRoot of the pool; "ceph osd tree" shows which classes are under which root. A pool with data should keep the class and root that it is on.
-  look: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.crushRoot']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
+  possible_fields: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.crushRoot', 'CephBlockPool/{pool} spec.failureDomain']
   seen: 'Error EINVAL: root default has no devices with class hdd'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: ceph-stat-mismatch-got-bytes

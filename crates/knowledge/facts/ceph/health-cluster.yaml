@@ -358,10 +358,10 @@ messages:
   says: 'RECENT_MGR_MODULE_CRASH'
   means: 'a mgr module threw an exception recently (within mgr/crash/warn_recent_interval); the warning stays until the report is archived'
   cure: Archive the reports with "ceph crash archive-all" if the module works again; that only clears the warning. Disable a module that keeps crashing in spec.mgr.modules of the CephCluster.
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'if the module works again', hazard: irreversible}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it crashes again and again, to disable it in spec.mgr.modules'}
   seen: '[WRN] RECENT_MGR_MODULE_CRASH: 3 mgr modules have recently crashed'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-recovering-stretch-mode

@@ -192,9 +192,7 @@ messages:
   says: 'POOL_FULL'
   means: a pool reached its quota, or the OSDs backing it are full; writes to it hang
   cure: 'If the detail says "running out of quota", raise spec.quotas.maxSize or maxObjects of the CephBlockPool as far as `ceph df` shows room, or delete data that nobody needs. If it says "no space", the OSDs are full: add OSDs or delete such data.'
-  look: ['CephBlockPool/{pool} spec.quotas']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if it has run out of quota, to raise spec.quotas'}
+  possible_fields: ['CephBlockPool/{pool} spec.quotas']
   seen: '[WRN] POOL_FULL: 1 pool(s) full'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSDMap.cc
 - id: ceph-pool-near-full
@@ -202,9 +200,7 @@ messages:
   unless: 'CACHE_POOL_NEAR_FULL'
   means: a pool is nearing its quota; writes hang when it is reached
   cure: Raise spec.quotas.maxSize or maxObjects of the CephBlockPool as far as `ceph df` shows room, or delete data that nobody needs.
-  look: ['CephBlockPool/{pool} spec.quotas']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
+  field: 'CephBlockPool/{pool} spec.quotas'
   seen: '[WRN] POOL_NEAR_FULL: 1 pools near full'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-pool-nearfull

@@ -21,9 +21,9 @@ messages:
     loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
     advice: To free space, remove only the logical volumes of OSDs that no longer exist, then restart the operator.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {reads: 'vgs; lvs -o lv_name,vg_name,lv_size,lv_tags', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to lower databaseSizeMB'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if you freed space on the device instead'}
   seen: 'RuntimeError: Can''t convert 107374182400 to free extents, only 3 (12582912 bytes) are free'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/api/lvm.py
@@ -31,9 +31,9 @@ messages:
   says: 'Can''t open {device} exclusively'
   means: '{device} is in use on the node, by a mount, by multipath, by RAID or by an older volume group'
   cure: Remove {device} from spec.storage if it is a system disk. If multipath holds an empty local disk that is meant for Ceph, add only its WWID to the blacklist of multipath.conf and restart the operator. "lsblk {device}" on the node shows what holds it.
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {reads: 'lsblk {device}', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is a disk of the system, to take it out of spec.storage'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when multipath has let go of it'}
   seen: 'stderr: Can''t open /dev/sdb exclusively.  Mounted filesystem?'
   source: https://github.com/rook/rook/issues/5022
@@ -44,9 +44,9 @@ messages:
   means: the requested size is smaller than one extent of the volume group, or the group has no free space
   cure: Use "vgs" to check the free space of the group on the metadata device. Set databaseSizeMB in spec.storage of the CephCluster to a realistic size (1 to 4 % of the OSD), or leave it out.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
+  field: 'CephCluster spec.storage'
   run:
   - {reads: 'vgs', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   seen: ' stderr: Calculated size of logical volume is 0 extents. Needs to be larger.'
   source: https://github.com/lvmteam/lvm2/blob/v2_03_16/tools/lvcreate.c
 - id: ceph-cannot-access-vg-system-id-local
@@ -177,8 +177,7 @@ messages:
   means: 'the same disk is given both for the data of OSDs and for their metadata'
   cure: Remove the metadataDevice from the devices of the node in spec.storage, or choose a deviceFilter that does not match it.
   look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.config.metadataDevice']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'Exception: Device lists are not disjoint'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/batch.py
 - id: ceph-device-md-component
@@ -241,8 +240,8 @@ messages:
   means: the metadataDevice of this node has room for the databases of {have} OSDs, and {want} are to be created
   cure: Lower databaseSizeMB under spec.storage.config, so that all fit, or name an additional metadataDevice for some of the disks. Do not clear the device while other OSDs keep their database on it.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
+  field: 'CephCluster spec.storage'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'vgs', on: '{node}'}
   seen: '2 fast allocations != 4 num_osds'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/batch.py
@@ -277,9 +276,9 @@ messages:
   risky:
     loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
     advice: To free space, remove only the logical volumes of OSDs that no longer exist, then restart the operator.
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {reads: 'vgs; lvs -o +lv_tags', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to lower databaseSizeMB or name another metadataDevice'}
   seen: 'Insufficient suitable allocatable extents for logical volume osd-db-0a1b: 5120 more required'
   source: https://sourceware.org/lvm2/
 - id: ceph-invalid-validbatchdatadevice-value
@@ -385,9 +384,9 @@ messages:
   risky:
     loses: an OSD is lost with its logical volume, also with that of its database, so compare the OSD id and cluster fsid in the tags with every cluster that uses this node
     advice: To free space, remove only the logical volumes of OSDs that no longer exist, then restart the operator.
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {reads: 'vgs; lvs -o lv_name,vg_name,lv_size,lv_tags', on: '{node}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name another metadataDevice'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if you freed space on the device instead'}
   seen: 'ZeroDivisionError: division by zero'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/ceph-volume/ceph_volume/api/lvm.py

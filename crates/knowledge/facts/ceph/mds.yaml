@@ -76,9 +76,7 @@ messages:
   says: from cluster; respawning! See cluster/monitor logs for details
   means: 'the mons heard nothing from this MDS within mds_beacon_grace and replaced it: it was overloaded, short of memory or cut off'
   cure: Look at CPU, memory and network of the MDS at that time. Raise spec.metadataServer.resources of the CephFilesystem if it was throttled or near its limit. Fix the network path to the mons if other pods of the node were cut off, too.
-  look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it was throttled or near its limit'}
+  possible_fields: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   seen: mds.myfs-a Map removed me [mds.myfs-a{0:4123} state up:active seq 1021 laggy since 2025-03-01T08:00:00.000000+0000 addr [v2:10.0.0.5:6800/1,v1:10.0.0.5:6801/1]] from cluster; respawning! See cluster/monitor logs for details.
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mds/MDSDaemon.cc
 - id: ceph-corrupt-dentry-dir-frag
@@ -395,8 +393,8 @@ messages:
   lasts: true
   means: the copy of a CephFS volume does not fit into the quota that applies to it, so the clone failed
   cure: Raise spec.quota of the CephFilesystemSubVolumeGroup if there is one. If the source volume is full to its limit, enlarge it a little and clone it again; newer Ceph versions no longer need that.
+  possible_fields: ['Object spec.quota']
   run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'if the group has a quota'}
   - {changes: 'kubectl -n {claim_ns} patch pvc <source> --type merge -p ''{"spec":{"resources":{"requests":{"storage":"<size>"}}}}''', if: 'if the source volume is full'}
   seen: '[volumes ERROR volumes.fs.async_cloner] Clone failed: (myfs, csi, csi-vol-1, reason -> Disk quota exceeded)'
   source: https://github.com/ceph/ceph/pull/44557
@@ -443,8 +441,7 @@ messages:
   lasts: true
   means: caps were given for {type}, but Ceph has caps only for mon, mgr, osd and mds
   cure: 'Use only these four names in spec.caps of the CephClient or in the command. Access to object stores is given by a CephObjectStoreUser.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephclient <name>', if: 'for a CephClient, to correct spec.caps'}
+  possible_fields: ['Object spec.caps']
   seen: 'Error EINVAL: unknown cap type ''rgw'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/AuthMonitor.cc
 - id: ceph-unmatched-fragstat

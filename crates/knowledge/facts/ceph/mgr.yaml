@@ -4,9 +4,7 @@ messages:
   lasts: true
   means: 'a mgr module {module} is to be enabled, and the image of the mgr has none of that name'
   cure: Correct or remove {module} in spec.mgr.modules of the CephCluster; "ceph mgr module ls" shows the names that exist. Some modules were dropped in newer versions, such as restful.
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'Error ENOENT: all mgr daemons do not support module ''diskprediction_cloud'', pass --force to force enablement'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MgrMonitor.cc
 - id: ceph-all-mgr-daemons-do-not-support-module-since-20-2
@@ -15,9 +13,7 @@ messages:
   lasts: true
   means: 'Ceph 20 no longer has the mgr module restful, and something still switches it on'
   cure: Remove restful from spec.mgr.modules of the CephCluster. Tools that used it can use the dashboard API.
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'Error ENOENT: all mgr daemons do not support module ''restful'', pass --force to force enablement'
   source: https://github.com/ceph/ceph/blob/02c438cf7e1b89295546608307aaac362a53a2ff/doc/releases/tentacle.rst
 - id: ceph-all-mgr-daemons-not-support-module-zabbix
@@ -26,9 +22,7 @@ messages:
   lasts: true
   means: 'Ceph 20 no longer has the mgr module zabbix, and something still switches it on'
   cure: Remove zabbix from spec.mgr.modules of the CephCluster. Zabbix can read the module prometheus instead.
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'Error ENOENT: all mgr daemons do not support module ''zabbix'', pass --force to force enablement'
   source: https://github.com/ceph/ceph/blob/02c438cf7e1b89295546608307aaac362a53a2ff/doc/releases/tentacle.rst
 - id: ceph-authentication-did-you-specify-mgr-id-valid
@@ -90,8 +84,7 @@ messages:
   weak: true
   means: 'the balancer is done: the PGs are spread as evenly as they can be'
   cure: 'Nothing needs to be done. If OSDs are still filled unevenly, the pool that holds most data has too few PGs: give it a higher targetSizeRatio.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool <name>', if: 'if OSDs are still filled unevenly, to raise spec.replicated.targetSizeRatio of the fullest pool'}
+  possible_fields: ['CephBlockPool/{pool} spec.replicated.targetSizeRatio']
   seen: 'Unable to find further optimization, or pool(s) pg_num is decreasing, or distribution is already perfect'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/balancer/module.py
 - id: ceph-fs-not-found
@@ -110,9 +103,7 @@ messages:
   lasts: true
   means: '"ceph orch apply mon" names certain hosts, and the mgr module for Rook cannot pass that on'
   cure: Set spec.placement.mon and spec.mon.count of the CephCluster instead. Keep the count odd and do not lower it below 3. Exclude the node of only one running mon at a time, and wait until all mons are in quorum again.
-  look: ['CephCluster spec.placement.mon', 'CephCluster spec.mon.count']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  possible_fields: ['CephCluster spec.placement.mon', 'CephCluster spec.mon.count']
   seen: 'Host list or label is not supported by rook.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/module.py
 - id: ceph-inactive-try-again-later
@@ -172,9 +163,7 @@ messages:
   lasts: true
   means: '{module} is built into Ceph and is always on'
   cure: 'Remove the module from spec.mgr.modules of the CephCluster. To stop its work, use its own switch: for example `ceph balancer off`, or autoscale mode off for pools.'
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'Error EINVAL: module ''pg_autoscaler'' cannot be disabled (always-on)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MgrMonitor.cc
 - id: ceph-module-devicehealth-failed
@@ -290,9 +279,9 @@ messages:
   lasts: true
   means: 'the module rook of the manager looks for disks in StorageClass {sc}, which does not exist; storage itself works without it'
   cure: If OSDs should be created from the dashboard or with `ceph orch`, name the StorageClass of the local disks with `ceph config set mgr mgr/rook/storage_class NAME`. Otherwise disable the module rook.
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config set mgr mgr/rook/storage_class <class>', if: 'if OSDs should be created from the dashboard'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'otherwise, to set enabled to false for rook in spec.mgr.modules'}
   seen: 'No storage class exists matching configured Rook orchestrator storage class which currently is <local>. This storage class can be set in ceph config (mgr/rook/storage_class)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/rook_cluster.py
 - id: ceph-no-storage-class-exists-matching-name-provided
@@ -475,10 +464,10 @@ messages:
   lasts: true
   means: 'the image of the manager lacks what this module needs; the message names it'
   cure: Use the image quay.io/ceph/ceph of the version in spec.cephVersion.image, which has the libraries of all its modules, or remove the module from spec.mgr.modules. Forcing it only makes it fail later.
-  look: ['CephCluster spec.cephVersion.image', 'CephCluster spec.mgr.modules']
+  look: ['CephCluster spec.cephVersion.image']
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v<release>"}}}''', if: 'if the image is not the official one, with the running version'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to take the module out of spec.mgr.modules'}
   seen: 'Error ENOENT: module ''diskprediction_local'' reports that it cannot run on the active manager daemon: No module named ''sklearn'' (pass --force to force enablement)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MgrMonitor.cc
 - id: ceph-required-pg-upmap
@@ -496,9 +485,9 @@ messages:
   restart_cures: true
   means: the mgr module {module} threw an exception and stopped; storage keeps working without it
   cure: Fail over to another mgr. If it comes back, read the lines below this one, and disable {module} in spec.mgr.modules of the CephCluster until a release fixes it.
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it comes back, to disable {module} in spec.mgr.modules'}
   seen: 'log_channel(cluster) log [ERR] : Unhandled exception from module ''devicehealth'' while running on mgr.a: disk I/O error'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mgr/PyModuleRunner.cc
 - id: ceph-warning-ceph-crash-post-failed

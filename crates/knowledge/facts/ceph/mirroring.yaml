@@ -276,9 +276,8 @@ messages:
   lasts: true
   means: 'the pool already has a peer, and Ceph mirrors a pool to one other cluster only'
   cure: Leave only the Secret of the peer that is in use in spec.mirroring.peers of the CephBlockPool. Remove a peer of a cluster that is gone with "rbd mirror pool peer remove".
-  look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
+  field: 'CephBlockPool/{pool} spec.mirroring.peers.secretNames'
   run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool info {pool}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror pool peer remove {pool} <uuid>', if: 'for the peer of a cluster that is gone', hazard: lower-redundancy}
   seen: 'librbd::api::Mirror: peer_bootstrap_import: multiple peers are not currently supported'

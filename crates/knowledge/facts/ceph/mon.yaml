@@ -147,8 +147,8 @@ messages:
   lasts: true
   means: a Ceph option is given a value that it does not accept, such as text where a number is expected
   cure: 'Correct the value where it is set: spec.cephConfig of the CephCluster, or the script that calls "ceph config set". "ceph config help" with the option name shows which values it accepts.'
+  possible_fields: ['CephCluster spec.cephConfig']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the value stands in spec.cephConfig'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config help <option>', if: 'for the values that it takes'}
   seen: 'Error EINVAL: error parsing value: strict_iecstrtoll: value "4 Gb" is invalid'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
@@ -199,11 +199,7 @@ messages:
   lasts: true
   means: the setting takes an integer, and {value} is not one
   cure: Correct the value in spec.parameters of the pool. Numbers go in quotes there, without units and without a decimal point.
-  look: ['CephBlockPool/{pool} spec.parameters']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
+  possible_fields: ['CephBlockPool/{pool} spec.parameters', 'CephFilesystem/{filesystem} spec.dataPools.*.parameters', 'CephObjectStore/{store} spec.dataPool.parameters']
   seen: 'failed to set pool property "pg_num" on pool "replicapool". . Error EINVAL: error parsing integer value ''32.0'': The option value ''32.0'' contains invalid digits'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-error-refusing-removal-last-monitor
@@ -428,8 +424,7 @@ messages:
   lasts: true
   means: '{option} is needed before a daemon can reach the mons, so it cannot be stored in them'
   cure: Remove {option} from spec.cephConfig of the CephCluster. Rook sets the addresses of the mons itself; what must be in ceph.conf belongs in the ConfigMap rook-config-override.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.cephConfig'
   seen: 'Error EINVAL: mon_host is special and cannot be stored by the mon'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: ceph-still-up-must-down-before-removal
@@ -496,8 +491,7 @@ messages:
   lasts: true
   means: 'a setting is meant for "{who}", and Ceph knows no daemon or group of that name'
   cure: 'Use global, mon, mgr, osd, mds, client, or one daemon such as osd.3. In Rook these are the first keys under spec.cephConfig of the CephCluster.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.cephConfig'
   seen: 'Error EINVAL: unrecognized config target ''osds'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: ceph-waiting-initial-osdmap

@@ -42,9 +42,9 @@ messages:
   means: the memory limit of the OSD is so small that its osd_memory_target falls below the minimum of 896 MiB
   cure: Raise the memory limit that is too small to 4Gi (at least 2Gi), usually spec.resources.osd.limits.memory of the CephCluster, or remove it.
   look: ['CephCluster spec.resources.osd']
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.resources']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'if this limit is set and lower, and no device set has resources of its own'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for those of a device set'}
   seen: 'Value ''858993459'' is below minimum 939524096'
   source: https://github.com/rook/rook/issues/5358
 - id: ceph-block-checksum-mismatch
@@ -366,9 +366,9 @@ messages:
   means: the memory limit of the OSD is so small that its osd_memory_target falls below the minimum of 896 MiB
   cure: Raise the memory limit that is too small to 4Gi (at least 2Gi), usually spec.resources.osd.limits.memory of the CephCluster, or remove it. An OSD of a device set takes it from resources of that set.
   look: ['CephCluster spec.resources.osd']
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.resources']
   run:
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"resources":{"osd":{"limits":{"memory":"4Gi"}}}}}''', if: 'if this limit is set and lower, and no device set has resources of its own'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for those of a device set'}
   seen: 'config.cc: In function ''void md_config_t::set_val_default(ConfigValues&, const ConfigTracker&, std::string_view, const string&)'' thread 7fd29900a640'
   source: https://github.com/rook/rook/issues/5358
 - id: ceph-missing-primary-copy-will-try-copies
@@ -484,8 +484,8 @@ messages:
   lasts: true
   means: 'the disk of this OSD is so full that it cannot start'
   cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. If that is impossible, keep it stopped until all PGs are active+clean without it, then replace it with a larger one.
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: ' ** ERROR: osd init failed: (28) No space left on device'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc
@@ -561,8 +561,7 @@ messages:
   risky:
     loses: wiping erases all that is on the disk, and device names can change at a reboot, so check its serial number and copy what is needed first
     advice: Only if nobody needs it, clean this disk following Rook's teardown guide; the operator then uses it.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if its data may be needed, to take the disk out of spec.storage'}
+  possible_fields: ['CephCluster spec.storage']
   seen: 'provided cluster fsid 3b6ca5a0-d894-47a0-9c12-d23dfc654e32 != superblock''s 704fb784-0d99-4655-8f69-5950b186390c'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/osd/OSD.cc
 - id: ceph-provided-osd-id-superblock

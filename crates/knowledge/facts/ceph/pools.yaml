@@ -18,9 +18,7 @@ messages:
   lasts: true
   means: the first data pool of a filesystem keeps a record of every file, so it can never be removed
   cure: Leave it as the first one under dataPools of the CephFilesystem. New files can go to another pool, through a directory layout or the pool parameter of the StorageClass. To get rid of it, copy the files to a new filesystem.
-  look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if it was taken out of spec.dataPools, to put it first again'}
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
   seen: 'Error EINVAL: cannot remove default data pool'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: ceph-compression-required-ratio-out-range
@@ -80,11 +78,7 @@ messages:
   lasts: true
   means: target_size_bytes of the pool is {value}, which is not a size
   cure: 'Write it in spec.parameters as bytes or with one of the units K, M, G, T, P, such as "500G".'
-  look: ['CephBlockPool/{pool} spec.parameters']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
+  possible_fields: ['CephBlockPool/{pool} spec.parameters', 'CephFilesystem/{filesystem} spec.dataPools.*.parameters', 'CephObjectStore/{store} spec.dataPool.parameters']
   seen: 'Error EINVAL: error parsing unit value ''500gigs'': illegal prefix (length > 2)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-expecting-value-true-false-0-1
@@ -92,11 +86,7 @@ messages:
   lasts: true
   means: this setting of the pool is a boolean, and the value given is neither true nor false
   cure: 'Write "true" or "false" for it in spec.parameters of the pool, in lower case and in quotes.'
-  look: ['CephBlockPool/{pool} spec.parameters']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
+  possible_fields: ['CephBlockPool/{pool} spec.parameters', 'CephFilesystem/{filesystem} spec.dataPools.*.parameters', 'CephObjectStore/{store} spec.dataPool.parameters']
   seen: 'failed to set pool property "bulk" on pool "replicapool". . Error EINVAL: expecting value ''true'', ''false'', ''0'', or ''1'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-full-reached-quota-max-bytes
@@ -120,9 +110,7 @@ messages:
   risky:
     loses: what is deleted cannot be brought back, so copy what may still be needed
     advice: Or delete data in this pool that nobody needs.
-  look: ['CephBlockPool/{pool} spec.quotas']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool, to raise spec.quotas.maxObjects'}
+  possible_fields: ['CephBlockPool/{pool} spec.quotas']
   seen: 'log_channel(cluster) log [WRN] : pool ''replicapool'' is full (reached quota''s max_objects: 100000)'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-invalid-command-not-size-min
@@ -130,11 +118,9 @@ messages:
   lasts: true
   means: '{option} is to be set on the pool, but it is not a pool setting'
   cure: Correct the name under spec.parameters of the CephBlockPool, CephFilesystem or CephObjectStore, or remove it. The message itself lists all names that this version accepts.
-  look: ['CephBlockPool/{pool} spec.parameters']
+  possible_fields: ['CephBlockPool/{pool} spec.parameters', 'CephFilesystem/{filesystem} spec.dataPools.*.parameters', 'CephObjectStore/{store} spec.dataPool.parameters']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"{option}":null}}}''', if: 'for a CephBlockPool, to take it out'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'failed to set pool property "compresion_mode" on pool "replicapool". . Invalid command: compresion_mode not in size|min_size|pg_num|pgp_num|crush_rule'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonCommands.h
 - id: ceph-pool-already-contains-some-objects-use-empty
@@ -173,11 +159,7 @@ messages:
   lasts: true
   means: recovery_priority of a pool must be from -10 to 10
   cure: 'Correct recovery_priority in spec.parameters of the pool.'
-  look: ['CephBlockPool/{pool} spec.parameters']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
+  possible_fields: ['CephBlockPool/{pool} spec.parameters', 'CephFilesystem/{filesystem} spec.dataPools.*.parameters', 'CephObjectStore/{store} spec.dataPool.parameters']
   seen: 'Error EINVAL: pool recovery_priority must be between -10 and 10'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-pool-size-change-disabled-you-must-unset

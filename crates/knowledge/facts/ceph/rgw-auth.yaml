@@ -5,8 +5,7 @@ messages:
   lasts: true
   means: a client wants its objects encrypted with a key from a key store (aws:kms), but the object store has none
   cure: Configure your Vault under spec.security.kms of the CephObjectStore, or turn off aws:kms in the client or in the default encryption of the bucket.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to describe your Vault under spec.security.kms'}
+  possible_fields: ['CephObjectStore/{store} spec.security.kms.connectionDetails.VAULT_ADDR']
   seen: 'ERROR: conf rgw_barbican_url is not set'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-error-locate-returned-no-results
@@ -46,9 +45,7 @@ messages:
   lasts: true
   means: 'the gateway cannot get the encryption key of an object from the key store'
   cure: Bring the key store back, or give the gateway access again (token, policy, address in spec.security of the CephObjectStore). The log of the gateway shows which. The object is intact as long as its key exists.
-  look: ['CephObjectStore/{store} spec.security.*.connectionDetails.VAULT_ADDR']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the address or the token in spec.security is wrong'}
+  possible_fields: ['CephObjectStore/{store} spec.security.*.connectionDetails.VAULT_ADDR']
   seen: 'Failed to retrieve the actual key, kms-keyid: my-key'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_crypt.cc
 - id: ceph-failed-use-ssl-certificate-private-key
@@ -179,9 +176,7 @@ messages:
   lasts: true
   means: the gateway cannot reach Vault, so encrypted objects cannot be read or written
   cure: Correct VAULT_ADDR under spec.security of the CephObjectStore, and let the gateway reach it. With a certificate of your own add its CA (VAULT_CACERT). The objects are intact; never delete the keys.
-  look: ['CephObjectStore/{store} spec.security.*.connectionDetails.VAULT_ADDR']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  possible_fields: ['CephObjectStore/{store} spec.security.*.connectionDetails.VAULT_ADDR']
   seen: 'ERROR: Request to Vault failed with error -5'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_kms.cc
 - id: ceph-requests-including-encryption-key-headers-must-sent

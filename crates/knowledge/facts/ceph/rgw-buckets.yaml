@@ -110,9 +110,7 @@ messages:
   risky:
     loses: deleted buckets and objects cannot be brought back, so copy what is needed first
     advice: Or delete objects that nobody needs; their space is reclaimed once garbage collection has run, usually within a few hours.
-  look: ['CephObjectStore/{store} spec.dataPool.quotas']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the pool has a quota, to raise spec.dataPool.quotas'}
+  possible_fields: ['CephObjectStore/{store} spec.dataPool.quotas']
   seen: 'operation error S3: PutObject, https response error StatusCode: 507, api error InsufficientCapacity: UnknownError'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_common.cc
 - id: ceph-invalid-bucket-name
@@ -167,9 +165,7 @@ messages:
   risky:
     loses: deleted buckets and objects cannot be brought back, so copy what is needed first
     advice: Or delete objects that nobody needs.
-  run:
-  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <name>', if: 'for the bucket of an OBC, to raise spec.additionalConfig'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'for a user, to raise spec.quotas'}
+  possible_fields: ['Object spec.additionalConfig.maxSize', 'Object spec.additionalConfig.maxObjects']
   seen: 'An error occurred (QuotaExceeded) when calling the PutObject operation: Unknown'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Storage-Configuration/Object-Storage-RGW/ceph-object-bucket-claim.md
 - id: ceph-same-crush-bucket-other-monitors
@@ -199,11 +195,10 @@ messages:
   - 'api error SlowDown'
   means: the gateway has more concurrent requests than it accepts, or the user or bucket has reached its rate limit
   cure: 'Look at the limits with "radosgw-admin ratelimit get". Without one, raise spec.gateway.instances of the CephObjectStore, and see whether slow OSDs make the requests pile up.'
-  look: ['CephObjectStore/{store} spec.gateway.instances']
+  possible_fields: ['CephObjectStore/{store} spec.gateway.instances']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin ratelimit get --ratelimit-scope=user --uid=<user> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for the limit of the user'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin global ratelimit get --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store}', if: 'for the limits of all'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'without a limit, to raise spec.gateway.instances'}
   seen:
   - 'An error occurred (SlowDown) when calling the PutObject operation (reached max retries: 4): Unknown'
   - 'operation error S3: PutObject, exceeded maximum number of attempts, 3, https response error StatusCode: 503, api error SlowDown: UnknownError'
@@ -226,10 +221,9 @@ messages:
   lasts: true
   means: the mons are not in two sites and an arbiter zone, as a stretch cluster requires
   cure: 'Label the nodes of both sites and of the arbiter with their zone, and name the three zones under spec.mon.stretchCluster with one of them as arbiter. Rook then spreads the mons and tries again.'
-  look: ['CephCluster spec.mon.stretchCluster.zones']
+  possible_fields: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone>', if: 'for each node without its zone'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name the three zones under spec.mon.stretchCluster'}
   seen: 'Error EINVAL: There are not enough monitor buckets for stretch mode; must have at least 2 plus the tiebreaker but only found zone-a'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
 - id: ceph-there-too-many-monitor-buckets-stretch-mode
@@ -249,8 +243,7 @@ messages:
   lasts: true
   means: the owner of the bucket already has as many buckets as it may have (1000 by default)
   cure: Raise spec.quotas.maxBuckets of the CephObjectStoreUser.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstoreuser <user>', if: 'to raise spec.quotas.maxBuckets of the owner'}
+  possible_fields: ['Object spec.quotas.maxBuckets']
   seen: 'error provisioning bucket: TooManyBuckets: status code: 400'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Object-Storage/ceph-object-store-user-crd.md
 - id: ceph-topic-contains-secrets-must-transmitted-over-secure

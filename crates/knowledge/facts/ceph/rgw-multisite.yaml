@@ -93,10 +93,7 @@ messages:
   lasts: true
   means: the zone group offers a placement target named {target}, and this zone has no pools for it
   cure: 'Buckets that were placed there cannot be synced to this zone. Add pools for {target} under sharedPools.poolPlacements of the CephObjectStore or CephObjectZone (without sharedPools also with "radosgw-admin zone placement add"), or remove the target from the zone group if no bucket uses it. With buckets, do not mark the new entry default or call it default-placement. Do not use the list if "radosgw-admin zone get" shows placements that were made by hand: Rook removes or remaps them, and their buckets become unreadable.'
-  look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'without a CephObjectZone, to add {target} to the poolPlacements'}
-  - {changes: 'kubectl -n {ns} edit cephobjectzone <zone>', if: 'with one'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   seen: 'rgw main: WARNING: This zone does not contain the placement target fast-placement present in zonegroup'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_rados.cc
 - id: ceph-does-not-match-current-period-use-pull

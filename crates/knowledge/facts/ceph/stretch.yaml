@@ -87,10 +87,9 @@ messages:
   lasts: true
   means: the pool requests {size} replicas, and in a stretch cluster each pool keeps 4, two in each site
   cure: 'Set replicated.size of the pool to 4, also for the pools of filesystems and object stores.'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated.size', 'CephObjectStore/{store} spec.dataPool.replicated.size']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":4}}}''', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a filesystem'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for an object store'}
   seen: 'Error EINVAL: prepare_pool_size: we are in stretch mode but size 3 does not match!'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/stretch-mode.rst
 - id: ceph-we-stretch-mode-cannot-create-ec-pools

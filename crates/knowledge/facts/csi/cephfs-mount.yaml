@@ -69,8 +69,7 @@ messages:
   means: 'this volume is of the old kind that the kubelet mounts itself: it names fixed monitors, which no longer exist or do not answer'
   cure: Compare the addresses in the message with those of the monitors now, and write the new ones into the volume (cephfs.monitors). Better yet, move to a CSI volume, which follows the monitors.
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume stands in the template of the pod, for cephfs.monitors'}
+  possible_fields: ['Object spec.volumes.*.cephfs.monitors']
   seen: 'MountVolume.SetUp failed for volume "site" : CephFS: mount failed: mount failed: exit status 32'
   source: https://github.com/rook/rook/issues/5842
 - id: csi-context-deadline-exceeded-no-mds-file
@@ -242,10 +241,10 @@ messages:
   lasts: true
   means: 'Rook 1.18.0 ignores the mount options {value} in CSI_CEPHFS_KERNEL_MOUNT_OPTIONS, without which the kernel does not speak the protocol of the monitors'
   cure: Upgrade Rook to 1.18.1 or later. Until then write the options into spec.csi.cephfs.kernelMountOptions of the CephCluster or into mountOptions of the StorageClass. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  possible_fields: ['StorageClass/{storageclass} mountOptions']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"{value}"}}}}''', if: 'until then, if no other options are set there'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'or in mountOptions, for new volumes'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/issues/16369
 - id: csi-mount-args-ceph-3300
@@ -267,9 +266,7 @@ messages:
   lasts: true
   means: the kernel CephFS client does not support the mount option debug
   cure: Remove debug from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since version 3.9.
-  look: ['PersistentVolume/{pv} spec.mountOptions']
-  run:
-  - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 192.0.2.5:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/cephfs.csi.ceph.com/3/globalmount -o name=admin,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=cephfs,debug,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/4213
 - id: csi-mount-args-ceph-discard
@@ -278,9 +275,7 @@ messages:
   lasts: true
   means: the mount options of the volume have discard, which is for disks; CephFS does not support it
   cure: Remove discard from spec.mountOptions of the PersistentVolume and from mountOptions of its StorageClass; both can be changed in place. ceph-csi passes these options on since version 3.9.
-  look: ['PersistentVolume/{pv} spec.mountOptions']
-  run:
-  - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.90.103:6789:/volumes/csi/csi-vol-1/2 /var/lib/kubelet/plugins/kubernetes.io/csi/rook-ceph.cephfs.csi.ceph.com/3/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-4,mds_namespace=myfs,discard,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/issues/12843
 - id: csi-mount-error-110

@@ -117,10 +117,7 @@ messages:
   lasts: true
   means: a clone or a restored snapshot of an XFS volume is to be mounted on the node where the original is mounted, and XFS refuses two file systems with the same UUID
   cure: 'Let the two pods run on different nodes, or add nouuid to mountOptions of the StorageClass (for an existing volume: of its PersistentVolume). ceph-csi does so automatically for RBD volumes. The data is intact.'
-  look: ['PersistentVolume/{pv} spec.mountOptions']
-  run:
-  - {changes: 'kubectl edit pv {pv}', if: 'to add nouuid for this volume'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   seen: 'XFS (rbd1): Filesystem has duplicate UUID 11111111-2222-3333-4444-555555555555 - can''t mount'
   source: https://github.com/container-storage-interface/spec/issues/482
 - id: csi-flatten-progress

@@ -241,10 +241,10 @@ messages:
   look:
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_PRIORITY_CLASSNAME'
   - 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_PRIORITY_CLASSNAME'
+  possible_fields: ['CephCluster spec.priorityClassNames']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PLUGIN_PRIORITY_CLASSNAME":null}}''', if: 'if the node plugins have it, unless ceph-fuse or rbd-nbd is in use'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"CSI_PROVISIONER_PRIORITY_CLASSNAME":null}}''', if: 'if the provisioners have it'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in priorityClassNames of the CephCluster'}
   seen: 'failed to start csi-rbdplugin daemonset: DaemonSet.apps "csi-rbdplugin" is invalid: spec.template.spec.priorityClassName: Invalid value: "<nil>": a DNS-1123 subdomain must consist of lower case alphanumeric characters'
   source: 'https://github.com/rook/rook/issues/6169'
 - id: csi-spec-template-tolerations-invalid-value

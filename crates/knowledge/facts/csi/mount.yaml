@@ -43,8 +43,7 @@ messages:
   means: the volume has no file system yet, and none may be created, since the PVC or the pod requests read-only use
   cure: 'If the volume ever held data, keep it read-only: a writable mount would format it. Otherwise remove readOnly: true from the volume in the pod template, or use a new PVC with ReadWriteOnce alone in accessModes: with ReadOnlyMany also listed ceph-csi mounts read-only.'
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.accessModes']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume never held data, and the pod template has readOnly on it'}
+  possible_fields: ['Object spec.volumes.*.persistentVolumeClaim']
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = cannot mount unformatted disk /dev/rbd1 as we are manipulating it in read-only mode'
   source: 'https://github.com/ceph/ceph-csi/issues/1406'
 - id: csi-cannot-patch-resource-volumeattachments-status
@@ -249,9 +248,7 @@ messages:
   lasts: true
   means: 'mountOptions of the StorageClass has ro, and the driver must write once to a new volume'
   cure: 'Remove ro from mountOptions of the StorageClass, and from the PersistentVolume if it exists; both can be changed in place. For read-only use, set readOnly: true in volumeMounts or persistentVolumeClaim of the pod.'
-  look: ['PersistentVolume/{pv} spec.mountOptions']
-  run:
-  - {changes: 'kubectl edit pv/{pv} storageclass/{storageclass}'}
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   seen: 'chmod /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-1/globalmount/0001-0024-1-0000000000000001-2: read-only file system'
   source: https://github.com/ceph/ceph-csi/issues/952
 - id: csi-health-check-not-responded-seconds
@@ -282,10 +279,8 @@ messages:
   says: 'mount error 16 = Device or resource busy'
   means: the mount option fsc is already in use on this node for the same file system
   cure: Remove fsc from mountOptions, or from the mount that the host itself has; the file cache allows one per file system.
-  look: ['PersistentVolume/{pv} spec.mountOptions']
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   run:
-  - {changes: 'kubectl edit pv {pv}', if: 'to take fsc out for this volume'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
   - {reads: 'findmnt -t ceph -O fsc', on: '{node}'}
   seen: 'mount error 16 = Device or resource busy'
   source: https://github.com/ceph/ceph-csi/issues/5047
@@ -308,20 +303,18 @@ messages:
   lasts: true
   means: Rook before 1.18.9 mistakes several mount options ({value}) for one and cuts off the last letter, so the kernel rejects them
   cure: Upgrade Rook to 1.18.9 or later. Until then leave a single option in spec.csi.cephfs.kernelMountOptions of the CephCluster and write the others into mountOptions of the StorageClass. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  possible_fields: ['StorageClass/{storageclass} mountOptions']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"csi":{"cephfs":{"kernelMountOptions":"<option>"}}}}''', if: 'until then, with ms_mode if it is among them'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for the others, in mountOptions'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /globalmount -o name=csi-cephfs-node,ms_mode=prefer-crc,recover_sessio,_netdev] stderr: mount error 22 = Invalid argument'
   source: https://github.com/rook/rook/commit/0901eeb65
 - id: csi-mount-error-22-invalid-argument
   says: 'mount error 22 = Invalid argument'
   means: the kernel of the node does not support a mount option, often ms_mode (kernel 5.11) or a mistyped one
   cure: Remove the wrong option from mountOptions of the StorageClass; existing volumes keep it in spec.mountOptions of the PersistentVolume. For ms_mode install kernel 5.11 or later. Drain the node before you boot another kernel.
-  look: ['Node status.nodeInfo.kernelVersion', 'PersistentVolume/{pv} spec.mountOptions']
-  run:
-  - {changes: 'kubectl edit pv {pv}', if: 'if an option is wrong, for this volume'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  look: ['Node status.nodeInfo.kernelVersion']
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   seen: 'mount error 22 = Invalid argument'
   source: https://github.com/ceph/ceph-csi/issues/4213
 - id: csi-mount-error-3-no-such-process
@@ -556,8 +549,7 @@ messages:
   lasts: true
   means: the pod names the driver {driver} directly among its volumes (csi:), and that driver serves only PVC-backed volumes
   cure: Use a PVC instead. If the volume should live and die with the pod, write ephemeral.volumeClaimTemplate with a Rook StorageClass into that volume of the pod.
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a PVC in its place'}
+  possible_fields: ['Object spec.volumes.*.csi.driver']
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rook-ceph.rbd.csi.ceph.com (only supports ["Persistent"])'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go
 - id: csi-volume-not-safe-detach-but-maxwaitforunmountduration

@@ -150,10 +150,9 @@ messages:
   weak: true
   means: 'the node gets no answer from the NFS server: it is down, a firewall is in between, or the node uses NFS version 3, which needs more ports than 2049'
   cure: 'Check whether the NFS pods run and whether the node reaches port 2049 of their service. Set mountOptions: [nfsvers=4.1] in the StorageClass or volume, as CephNFS speaks only version 4.'
-  look: ['Pods {ns} app=rook-ceph-nfs', 'PersistentVolume/{pv} spec.mountOptions']
+  look: ['Pods {ns} app=rook-ceph-nfs']
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   run:
-  - {changes: 'kubectl edit pv {pv}', if: 'if nfsvers=4.1 is not set, for this volume'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
   - {reads: 'nc -zv -w 5 <server> 2049', on: '{node}', if: 'to see whether the node reaches the server'}
   seen: 'MountVolume.SetUp failed for volume "pvc-1" : mount failed: exit status 32 Output: mount.nfs: Connection timed out'
   source: https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/142
@@ -262,10 +261,8 @@ messages:
   lasts: true
   means: the NFS server does not speak the version that the mount requests, or no server listens at that address
   cure: Use nfsvers=4.1 in mountOptions for the NFS server of Ceph. If it is set already, check that the pods of the CephNFS run and that its Service has endpoints.
-  look: ['PersistentVolume/{pv} spec.mountOptions', 'Pods {ns} app=rook-ceph-nfs']
-  run:
-  - {changes: 'kubectl edit pv {pv}', if: 'if nfsvers=4.1 is not set, for this volume'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
+  look: ['Pods {ns} app=rook-ceph-nfs']
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   seen: 'mount.nfs: requested NFS version or transport protocol is not supported'
   source: https://linux-nfs.org/
 - id: csi-setting-rbd-qos-parameters-nvme-volumes-not-supported
@@ -283,10 +280,8 @@ messages:
   lasts: true
   means: the volume is mounted with NFS version 3, which needs a service that the node does not run
   cure: Add nfsvers=4.1 to mountOptions of the StorageClass or PersistentVolume; the NFS server of Ceph speaks only version 4. For another server start rpc-statd on the nodes, or add nolock. Use nolock only if a single node writes to the volume.
-  look: ['PersistentVolume/{pv} spec.mountOptions']
+  possible_fields: ['PersistentVolume/{pv} spec.mountOptions', 'StorageClass/{storageclass} mountOptions']
   run:
-  - {changes: 'kubectl edit pv {pv}', if: 'to add nfsvers=4.1 for this volume'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'and for new volumes'}
   - {changes: 'systemctl start rpc-statd', on: '{node}', if: 'for a server that speaks only version 3'}
   seen: 'mount.nfs: rpc.statd is not running but is required for remote locking.'
   source: https://linux-nfs.org/

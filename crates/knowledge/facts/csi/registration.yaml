@@ -340,7 +340,6 @@ messages:
   lasts: true
   means: 'the pod names the driver {driver} directly among its volumes (csi:), and no driver of this name is installed'
   cure: 'For Ceph use a PVC with a Rook StorageClass: its volumes cannot be named directly in a pod. For another driver correct its name in the pod, or install the driver.'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put a PVC in its place, or to correct the name'}
+  possible_fields: ['Object spec.volumes.*.csi.driver']
   seen: 'MountVolume.SetUp failed for volume "data" : volume mode "Ephemeral" not supported by driver rbd.csi.ceph.com (no CSIDriver object)'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/csi/csi_mounter.go

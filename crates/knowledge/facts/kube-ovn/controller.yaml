@@ -5,9 +5,7 @@ messages:
   lasts: true
   means: this version mistakes the last address of an IPv6 range for a broadcast address, which IPv6 does not have
   cure: Choose another address of the range as fixed address, or as gateway of a Subnet that has no pods yet. Or upgrade to 1.15.15 or later.
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if it is the gateway of a Subnet that has no pods yet'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'if it is the fixed address of a pod'}
+  possible_fields: ['Subnet/{subnet} spec.gateway', 'Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   seen: 'fd00:10:16::ffff is the broadcast ip in cidr fd00:10:16::/112'
   source: https://github.com/kubeovn/kube-ovn/pull/6883
 - id: kube-ovn-cannot-create-regular-file-opt-cni-bin

@@ -68,8 +68,7 @@ messages:
   lasts: true
   means: a Subnet is not ready when kube-ovn-controller starts, and this version crashes on that
   cure: Find the Subnet whose conditions say why it is not valid, and correct its spec. Versions 1.12.19 and later skip it.
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet that is not valid'}
+  possible_fields: ['Object spec.cidrBlock']
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).initSyncCrdSubnets(0xc000d2e000)'
   source: https://github.com/kubeovn/kube-ovn/pull/4190
 - id: kube-ovn-pkg-controller-pod-match-network
@@ -122,8 +121,7 @@ messages:
   lasts: true
   means: excludeIps of a Subnet holds an entry that is neither an address nor a range, and this version of kube-ovn-controller crashes when it counts the free addresses
   cure: 'Correct excludeIps in the Subnets: each entry is one address, such as 10.16.0.5, or a range with two dots, such as 10.16.0.5..10.16.0.9; an empty entry is wrong too. kube-ovn-controller then starts automatically. Versions from 1.15.4 do not crash on it.'
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet with the wrong entry'}
+  possible_fields: ['Object spec.excludeIps']
   seen: 'github.com/kubeovn/kube-ovn/pkg/ipam.(*IPAM).GetSubnetIPRangeString(0xc000a12000, {0xc0012f4a50, 0xb}, {0xc000d3e1e0, 0x2, 0x2})'
   source: https://github.com/kubeovn/kube-ovn/pull/6296
 - id: kube-ovn-pkg-ovs-ovnnbclient-batch-delete

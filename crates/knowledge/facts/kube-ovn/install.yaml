@@ -69,9 +69,7 @@ messages:
   says: 'invalid provider length {count} for provider'
   means: the webhook of Harvester accepts only subnets whose provider is one of its own VM networks
   cure: Set spec.provider of the Subnet to NAME.NAMESPACE.ovn of a VM network of type overlay. If it rejects Subnet join or ovn-default, upgrade Harvester to 1.6.0 or later.
-  look: ['Subnet/{subnet} spec.provider']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'unless it is Subnet join or ovn-default'}
+  possible_fields: ['Subnet/{subnet} spec.provider']
   seen: 'failed to create node subnet "join": admission webhook "validator.harvester-system.harvester-network-webhook" denied the request: Internal error occurred: invalid provider length 1 for provider ovn'
   source: https://github.com/harvester/network-controller-harvester/pull/196
 - id: kube-ovn-ippool-not-found
@@ -80,9 +78,9 @@ messages:
   - 'ippool.kubeovn.io "{pool}" not found'
   means: the pod requests IPPool {pool}, which does not exist
   cure: 'Create IPPool {pool} with a range of the right Subnet, or correct annotation ovn.kubernetes.io/ip_pool in the pod template.'
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_pool']
   run:
   - {changes: 'kubectl apply -f <file>', if: 'to create IPPool {pool}'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'or, to correct the annotation'}
   seen:
   - 'admission webhook "pod-ip-validating.kube-ovn.io" denied the request: ippool "storage" not found'
   - 'failed to get ippool web: ippool.kubeovn.io "web" not found'

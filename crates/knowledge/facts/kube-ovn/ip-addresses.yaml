@@ -4,19 +4,17 @@ messages:
   in: [kube-ovn-controller, AcquireAddressFailed]
   means: the fixed address that the pod requests is held by another pod or by a leftover IP object
   cure: Delete the IP object that holds the address if its pod no longer exists. Otherwise remove the annotation ovn.kubernetes.io/ip_address or choose another address in the pod template.
-  look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <name>', if: 'if the pod that holds the address no longer exists'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to choose another address'}
   seen: "error syncing 'test/virt-launcher-test-bc-77-jlgnv': AddressConflict, requeuing"
   source: https://github.com/kubeovn/kube-ovn/issues/2258
 - id: kube-ovn-address-out-ofrange
   says: 'AddressOutOfRange'
   means: the fixed address in the annotation of the pod is outside its subnet
   cure: 'Correct ovn.kubernetes.io/ip_address in the pod template to an address of the subnet, or name the right subnet in ovn.kubernetes.io/logical_switch.'
-  look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address', 'Subnet/{subnet} spec.cidrBlock']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  look: ['Subnet/{subnet} spec.cidrBlock']
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   seen: "error syncing 'kube-system/vpc-nat-gw-gw1-vpc-1-0': AddressOutOfRange, requeuing"
   source: https://github.com/kubeovn/kube-ovn/issues/4210
 - id: kube-ovn-broadcast-ip-cidr
@@ -24,11 +22,7 @@ messages:
   lasts: true
   means: the fixed address that the pod requests is the broadcast address of {cidr}
   cure: 'Choose another address in annotation ovn.kubernetes.io/ip_address or ip_pool of the pod template; the first and the last one of a range cannot be used.'
-  look:
-  - 'Object metadata.annotations.ovn\.kubernetes\.io/ip_address'
-  - 'Object metadata.annotations.ovn\.kubernetes\.io/ip_pool'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address', 'Object metadata.annotations.ovn\.kubernetes\.io/ip_pool']
   seen: 'validate pod default/web-0 failed: 10.16.255.255 is the broadcast ip in cidr 10.16.0.0/16'
   source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go'
 - id: kube-ovn-conflict-v4-cidr
@@ -37,8 +31,7 @@ messages:
   lasts: true
   means: the range {cidr} of a Subnet falls within addresses that are reserved for another use
   cure: If the Subnet has pods, restore the cidrBlock that it had. For a new Subnet choose another, from private addresses such as 10.0.0.0/8 that nothing else uses.
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to restore its range, or for another one if it has no pods'}
+  field: 'Subnet/{subnet} spec.cidrBlock'
   seen: '169.254.10.0/24 conflict with v4 link local cidr 169.254.0.0/16'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-conflict-v6-cidr
@@ -47,18 +40,17 @@ messages:
   lasts: true
   means: the range {cidr} of a Subnet falls within addresses that are reserved for another use
   cure: If pods have IPv6 addresses of the Subnet, restore the cidrBlock that it had. Otherwise choose another IPv6 range, such as one that begins with fd00 and that nothing else uses.
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to restore its range, or for another one if no pod has an IPv6 address of it'}
+  field: 'Subnet/{subnet} spec.cidrBlock'
   seen: 'fe80:1::/64 conflict with v6 link local cidr fe80::/10'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/net.go
 - id: kube-ovn-count-ip-addresses-gateways-mismatch
   says: 'the count of ip addresses and gateways mismatch'
   means: 'the pod has addresses of both IPv4 and IPv6, but its subnet has only one gateway'
   cure: Write both gateways into spec.gateway of the subnet, separated by a comma, then restart the pod.
-  look: ['Subnet/{subnet} spec.gateway', 'Subnet/{subnet} spec.cidrBlock']
+  look: ['Subnet/{subnet} spec.cidrBlock']
+  field: 'Subnet/{subnet} spec.gateway'
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
-  - {disrupts: 'kubectl -n <namespace> delete pod <the waiting pod>', if: 'after that'}
+  - {disrupts: 'kubectl -n <namespace> delete pod <the waiting pod>', if: 'when that is corrected'}
   seen: 'the count of ip addresses and gateways mismatch: ips "10.16.0.5/16,fd00::5/64", gateways "10.16.0.1"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-dual-subnet-invalid-gw
@@ -67,8 +59,7 @@ messages:
   means: Subnet {subnet} has IPv4 and IPv6 but only the gateway {gateway}, so it allocates no addresses
   cure: 'Write both gateways into gateway of Subnet {subnet}, the IPv4 one first, with a comma between them.'
   look: ['Subnet/{subnet} spec.cidrBlock']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.gateway'
   seen: 'dual subnet storage invalid gw 10.16.0.1'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ipam.go
 - id: kube-ovn-excludeips-not-valid-ip-range
@@ -76,9 +67,7 @@ messages:
   lasts: true
   means: excludeIps of a Subnet holds {range}, which is not a valid address or range, so the Subnet is not set up
   cure: 'Write single addresses, or ranges with two dots (10.16.0.10..10.16.0.20), in excludeIps of the Subnet.'
-  look: ['Subnet/{subnet} spec.excludeIps']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.excludeIps'
   seen: '10.16.0.10-10.16.0.20 in excludeIps is not a valid ip range'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-failed-add-server-socket-required-cni-conf
@@ -86,9 +75,7 @@ messages:
   lasts: true
   means: 'the NetworkAttachmentDefinition of this pod takes its addresses from Kube-OVN, but does not name the socket of Kube-OVN'
   cure: 'Add "server_socket": "/run/openvswitch/kube-ovn-daemon.sock" to spec.config of the NetworkAttachmentDefinition: next to "type": "kube-ovn", which is in the ipam part if the plugin is macvlan or another one. Waiting pods recover automatically.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="kube-ovn" failed (add): Invalid Configuration; server_socket is required in cni.conf, &{NetConf:{CNIVersion:0.3.0 Name:public-net Type:macvlan'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.15.24/cmd/cni/cni.go
 - id: kube-ovn-failed-alloc-static-ip-addrs-node-addressoutofrange
@@ -160,10 +147,9 @@ messages:
   lasts: true
   means: annotation ovn.kubernetes.io/node_networks of this node names {ip} for the network {network}, which is not a valid address
   cure: 'Write plain addresses into the annotation, without a mask and without the name of an interface, and delete the kube-ovn-cni pod of the node.'
-  look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
+  field: 'Node metadata.annotations.ovn\.kubernetes\.io/node_networks'
   run:
-  - {changes: 'kubectl edit node {node}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'when that is corrected'}
   seen: 'invalid encap IP "10.0.5.11/24" for network "storage"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-invalid-exclude-ip-range-start-should-smaller
@@ -220,8 +206,7 @@ messages:
   lasts: true
   means: an additional route of a pod names the gateway {gateway}, which is not a valid address, so the pod runs without this route
   cure: 'Write a range with mask into dst and an address without mask into gw of annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes): [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}]. Then let the pod be recreated.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod with that route'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/routes']
   seen: 'invalid route gateway 10.16.0.254/16'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-ip-address-mask-should-singlestack
@@ -240,9 +225,9 @@ messages:
   in: ['kube-ovn-controller']
   means: the fixed address {ip} that a pod requests belongs to {holder}
   cure: 'If {holder} is still terminating, wait: the address becomes free. If it is gone for good, delete the IP object that still holds {ip}. Otherwise give the waiting pod another address in annotation ovn.kubernetes.io/ip_address.'
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'only if {holder} is gone for good'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give the waiting pod another address'}
   seen: 'ip 10.16.0.9 has been allocated to [shop/db-0]'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-ip-conflicts-subnet-gateway
@@ -250,9 +235,7 @@ messages:
   lasts: true
   means: the fixed address {ip} that the pod requests is the gateway of its Subnet
   cure: 'Give the pod another address in annotation ovn.kubernetes.io/ip_address of its template, or remove the annotation.'
-  look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   seen: 'ip 10.16.0.1 conflicts with subnet gateway'
   source: https://github.com/kubeovn/kube-ovn/pull/6980
 - id: kube-ovn-ip-excludeips-not-valid-address
@@ -260,9 +243,7 @@ messages:
   lasts: true
   means: excludeIps of a Subnet holds {ip}, which is not a valid address, so the Subnet is not accepted
   cure: 'Write single addresses without mask into excludeIps, and ranges with two dots: 10.16.0.10..10.16.0.20.'
-  look: ['Subnet/{subnet} spec.excludeIps']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.excludeIps'
   seen: 'ip 10.16.0.10-10.16.0.20 in excludeIps is not a valid address'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-ip-externalegressgateway-not-valid-address
@@ -270,9 +251,8 @@ messages:
   lasts: true
   means: externalEgressGateway of a Subnet holds {ip}, which is not a valid address, so the Subnet is not set up
   cure: 'Write one address for each family without a mask in externalEgressGateway of the Subnet.'
-  look: ['Subnet/{subnet} spec.externalEgressGateway', 'Subnet/{subnet} spec.cidrBlock']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  look: ['Subnet/{subnet} spec.cidrBlock']
+  field: 'Subnet/{subnet} spec.externalEgressGateway'
   seen: 'IP 192.168.0.254/24 in externalEgressGateway is not a valid address'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-ip-out-range
@@ -281,8 +261,7 @@ messages:
   lasts: true
   means: the fixed address {ip} that a pod requests is outside its Subnet
   cure: 'Correct annotation ovn.kubernetes.io/ip_address in the pod template, or name the Subnet that holds {ip} in annotation ovn.kubernetes.io/logical_switch.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod that asks for {ip}'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   seen: 'subnet.go:485] ip 10.17.0.9 is out of range'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-ippool-conflict-ips
@@ -329,8 +308,7 @@ messages:
   lasts: true
   means: the NetworkAttachmentDefinition {nad}, which the pod names, has no spec.config, and this version then gives the pod no address at all
   cure: Write the configuration into spec.config of {nad}, even if a file on the nodes holds it. Versions 1.13.15 and 1.14.5 skip an empty one.
-  run:
-  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions {nad}', if: 'in the namespace of the definition'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to load config of net-attach-def istio-cni, LoadDelegateNetConf: error unmarshalling delegate config: unexpected end of JSON input'
   source: https://github.com/kubeovn/kube-ovn/pull/5560
 - id: kube-ovn-load-config-net-attach-def-loaddelegatenetconf-in-kube-ovn-controller
@@ -340,8 +318,7 @@ messages:
   lasts: true
   means: the NetworkAttachmentDefinition {nad}, which the pod names, has no spec.config, and this version then gives the pod no address at all
   cure: Write the configuration into spec.config of {nad}, even if a file on the nodes holds it. Versions 1.13.15 and 1.14.5 skip an empty one.
-  run:
-  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions {nad}', if: 'in the namespace of the definition'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to load config of net-attach-def istio-cni, LoadDelegateNetConf: error unmarshalling delegate config: unexpected end of JSON input'
   source: https://github.com/kubeovn/kube-ovn/pull/5560
 - id: kube-ovn-mac-address-mismatch-ovn0-expected
@@ -361,9 +338,9 @@ messages:
   lasts: true
   means: 'the fixed MAC address {mac} belongs to pod {pod} already'
   cure: Give the waiting pod another value in ovn.kubernetes.io/mac_address. If {pod} is gone for good, delete its IP object instead.
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/mac_address']
   run:
   - {changes: 'kubectl delete ips.kubeovn.io <its ip object>', if: 'if {pod} is gone for good'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'otherwise, to give the waiting pod another address'}
   seen: 'mac 00:00:00:53:6B:B6 has been allocated to pod test/web-0'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-mixed-ipv4-ipv6-addresses-not-supported-ovn
@@ -391,9 +368,7 @@ messages:
   lasts: true
   means: the fixed address {ip} that the pod requests is the first of the range {cidr}, which stands for the network itself
   cure: Choose another address in annotation ovn.kubernetes.io/ip_address at the source of the pod (its controller), and let it recreate the pod.
-  look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   seen: 'ValidatePodNetworkFailed: 10.16.0.0 is the network number ip in cidr 10.16.0.0/16'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-no-free-v4-ip-pool
@@ -444,9 +419,8 @@ messages:
   lasts: true
   means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
   cure: Remove one address that no machine or gateway uses from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
-  look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
+  look: ['Subnet/{subnet} status.v4availableIPs']
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   seen: 'Warning AcquireAddressFailed NoAvailableAddress'
   source: https://github.com/kubeovn/kube-ovn/pull/5568
 - id: kube-ovn-noavailable-address-pod-asks-fixed-but-subnet
@@ -456,9 +430,8 @@ messages:
   lasts: true
   means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
   cure: Remove one address that no machine or gateway uses from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
-  look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
+  look: ['Subnet/{subnet} status.v4availableIPs']
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   seen: 'Warning AcquireAddressFailed NoAvailableAddress'
   source: https://github.com/kubeovn/kube-ovn/pull/5568
 - id: kube-ovn-noavailable-address-pod-asks-fixed-but-subnet-no-free
@@ -468,9 +441,8 @@ messages:
   lasts: true
   means: the pod requests the fixed address {value}, but its subnet has no free address outside excludeIps, and this version then rejects fixed ones too
   cure: Remove one address that no machine or gateway uses from excludeIps, or delete pods that nobody needs, so that the subnet has one free address. Versions 1.12.35, 1.13.15, 1.14.5 and later allocate the fixed address anyway.
-  look: ['Subnet/{subnet} spec.excludeIps', 'Subnet/{subnet} status.v4availableIPs']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'to take an address that no machine uses out of excludeIps'}
+  look: ['Subnet/{subnet} status.v4availableIPs']
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   seen: 'Warning AcquireAddressFailed NoAvailableAddress'
   source: https://github.com/kubeovn/kube-ovn/pull/5568
 - id: kube-ovn-node-no-tunnel-ip-annotation
@@ -491,11 +463,8 @@ messages:
   lasts: true
   means: the fixed address {ip} in the annotations of the pod is outside its range {cidr}
   cure: 'Correct ovn.kubernetes.io/ip_address (or ip_pool) in the pod template to addresses of the subnet, or name the right subnet in ovn.kubernetes.io/logical_switch.'
-  look:
-  - 'Object metadata.annotations.ovn\.kubernetes\.io/ip_address'
-  - 'Object metadata.annotations.ovn\.kubernetes\.io/logical_switch'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  look: ['Object metadata.annotations.ovn\.kubernetes\.io/logical_switch']
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   seen: 'Warning ValidatePodNetworkFailed 10.1.1.1 not in cidr 10.16.0.0/16'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-oomkilled-in-kube-ovn-controller
@@ -515,9 +484,7 @@ messages:
   lasts: true
   means: the annotation ovn.kubernetes.io/ip_pool of the pod holds {ip}, which is not a valid address
   cure: Write plain addresses into the annotation in the pod template, without mask or range, with commas between them; for two IP families pairs of addresses with ; between the pairs. For a range create an IPPool and write its name.
-  look: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_pool']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_pool']
   seen: '10.16.0.15/16 in ovn.kubernetes.io/ip_pool is not a valid address'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-pkg-ipam-subnet-get-static
@@ -526,8 +493,7 @@ messages:
   lasts: true
   means: a pod requests a fixed address that is not in any pool of its Subnet, and this version of kube-ovn-controller exits because of that
   cure: 'Upgrade Kube-OVN to 1.12.12 or later. Until then correct ovn.kubernetes.io/ip_address of the pod that the log names last.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'until the upgrade, to correct the address'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address']
   seen: 'github.com/kubeovn/kube-ovn/pkg/ipam.(*Subnet).GetStaticAddress(0xc000b10f00, {0xc0007a2d20, 0x12}, {0xc0007a2d20, 0x12})'
   source: https://github.com/kubeovn/kube-ovn/pull/3889
 - id: kube-ovn-podtype-not-supported
@@ -561,8 +527,7 @@ messages:
   says: 'requested ip family {family} does not match subnet {subnet} protocol {protocol}'
   means: the pod requests {family} addresses only, and subnet {subnet} has {protocol}
   cure: 'Remove the annotation for the IP family from the pod, or put the pod into a subnet that has {family}.'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_family']
   seen: 'requested ip family IPv6 does not match subnet ovn-default protocol IPv4'
   source: https://github.com/kubeovn/kube-ovn/blob/1533681d7a6b3dbdd7e8870fa70f0dc6aa49a82a/pkg/controller/pod.go
 - id: kube-ovn-static-address-assigned
@@ -578,8 +543,7 @@ messages:
   says: 'static MAC {mac} conflicts with gateway MAC'
   means: the pod requests the MAC address {mac}, which is that of the gateway of its subnet
   cure: Choose another address in the annotation ovn.kubernetes.io/mac_address, or leave it out, and restart the pod.
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/mac_address']
   seen: 'static MAC 00:00:00:3a:1c:02 conflicts with gateway MAC'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-subnet-cidr-invalid
@@ -588,8 +552,7 @@ messages:
   means: the range {cidr} of Subnet {subnet} is not valid, so the Subnet allocates no addresses
   cure: Correct cidrBlock of Subnet {subnet}, keeping the range that its pods have; two ranges for dual stack are separated by a comma without spaces. If no pod uses the Subnet, it can also be deleted.
   look: ['Subnet/{subnet} status.v4usingIPs']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.cidrBlock'
   seen: 'failed to format subnet storage, subnet storage cidr 10.20.0.0/33 is invalid'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/subnet.go
 - id: kube-ovn-subnet-cidr-mask-invalid-due

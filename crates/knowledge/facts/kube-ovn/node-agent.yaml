@@ -83,10 +83,9 @@ messages:
   lasts: true
   means: annotation ovn.kubernetes.io/node_networks of this node is not valid JSON, so its additional tunnel networks are not used
   cure: 'Write names and addresses into the annotation as {"storage":"10.0.5.11"}, then delete the kube-ovn-cni pod of the node.'
-  look: ['Node metadata.annotations.ovn\.kubernetes\.io/node_networks']
+  field: 'Node metadata.annotations.ovn\.kubernetes\.io/node_networks'
   run:
-  - {changes: 'kubectl edit node {node}'}
-  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'after that'}
+  - {disrupts: 'kubectl -n kube-system delete pod -l app=kube-ovn-cni --field-selector spec.nodeName={node}', if: 'when that is corrected'}
   seen: 'failed to parse node networks annotation "storage=10.0.5.11": invalid character ''s'' looking for beginning of value'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/config.go
 - id: kube-ovn-failed-ping-ovn0-gateway-node-lost-ipv6

@@ -16,10 +16,7 @@ messages:
   lasts: true
   means: 'the network of pod {pod} uses a socket in the volume {volume}, which the pod does not have'
   cure: 'Add a volume {volume} of kind emptyDir to the pod template, or correct vhost_user_socket_volume_name in the NetworkAttachmentDefinition.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'to add the volume to {pod}'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to correct the name of the volume'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen:
   - 'cannot find volume vhostuser-sockets in pod vm-1'
   - 'can not found volume vhostuser-sockets in pod vm-1'
@@ -75,9 +72,7 @@ messages:
   lasts: true
   means: an additional route of a pod names a gateway that is not in the range of the pod
   cure: 'Write a gateway from the Subnet of the pod into the annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes) or into routes of the NetworkAttachmentDefinition. The pod runs, but without this route.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'if the route stands in the annotation'}
-  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'if it stands in the definition of the network'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/routes', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to add route {Destination:10.0.0.0/8 Gateway:10.17.0.1}: network is unreachable'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-failed-dial-apiserver
@@ -99,10 +94,9 @@ messages:
   lasts: true
   means: 'another machine in the network already has the IPv6 address that the pod got'
   cure: Add the address that the message names to excludeIps of the Subnet. Then delete the pod, which gets another address.
-  look: ['Subnet/{subnet} spec.excludeIps']
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps the address, to add it to excludeIps'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when that is corrected'}
   seen: 'IPv6 address fd00::15 on interface eth0 has failed duplicate address detection (DAD)'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.13.15/pkg/daemon/ovs_linux.go
 - id: kube-ovn-failed-get-one-netdevice-interface-per
@@ -161,9 +155,8 @@ messages:
   lasts: true
   means: 'gateway {gateway} does not answer the new pod, and Kube-OVN waits for that until the kubelet gives up'
   cure: 'Check the Subnet with this gateway: a drop rule in spec.acls must exclude the address {gateway}, and a SecurityGroup of the pod must let it through. In an underlay network check VLAN and cabling. If the gateway never answers pings, set disableGatewayCheck to true in the Subnet.'
-  look: ['Subnet/{subnet} spec.acls']
+  possible_fields: ['Subnet/{subnet} spec.acls']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if a drop rule takes in {gateway}'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway never answers pings'}
   seen: 'configure nic 5348c41564f8_h for pod web-0/default failed: gateway check of 10.16.0.1 canceled after 6 retries'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs.go
@@ -193,8 +186,7 @@ messages:
   lasts: true
   means: an additional route of a pod goes to {destination}, which is not a valid range, so the pod runs without this route
   cure: 'Write a range with mask into dst and an address without mask into gw of annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes): [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}]. Then let the pod be recreated.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for the pod with that route'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/routes']
   seen: 'invalid route destination 10.0.0.0: invalid CIDR address: 10.0.0.0'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/ovs_linux.go
 - id: kube-ovn-invalid-routes-pod
@@ -202,9 +194,7 @@ messages:
   lasts: true
   means: the annotation for additional routes (routes) of pod {pod} is not valid JSON, so its network is not created
   cure: 'Write the annotation ovn.kubernetes.io/routes (or PROVIDER.kubernetes.io/routes) in the pod template as a list: [{"dst":"10.0.0.0/8","gw":"10.16.0.254"}].'
-  look: ['Object metadata.annotations.ovn\.kubernetes\.io/routes']
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'for {pod}'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/routes']
   seen: 'invalid routes for pod shop/db-0: invalid character ''d'' looking for beginning of value'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler.go
 - id: kube-ovn-ipv6-dad-address-interface-failed
@@ -212,10 +202,9 @@ messages:
   lasts: true
   means: 'another machine in the network already has the IPv6 address {address}, so the pod cannot use it'
   cure: Add the address to excludeIps of the subnet. Then delete the pod, which gets another address.
-  look: ['Subnet/{subnet} spec.excludeIps']
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the other machine keeps it, to add {address} to excludeIps'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'after that'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when that is corrected'}
   seen: 'E0411 10:00:00.000000 1 ovs_linux.go:606] IPv6 DAD of address fd00:10::15 on interface eth0 failed, flags: 0xc8'
   source: https://github.com/kubeovn/kube-ovn/pull/6621
 - id: kube-ovn-lsp-lost-pod-delete-retry
@@ -261,10 +250,10 @@ messages:
   risky:
     interrupts: the pods of the node lose their network while ovs-ovn restarts, with an underlay the node too, and for longer if ovn-central is down; do one node at a time, with ovn-central healthy
     advice: If ovn-controller is not connected, delete the ovs-ovn pod of this node.
-  look: ['Pods kube-system app=ovs', 'Subnet/{subnet} spec.acls']
+  look: ['Pods kube-system app=ovs']
+  possible_fields: ['Subnet/{subnet} spec.acls']
   run:
   - {disrupts: 'kubectl -n kube-system delete pod -l app=ovs --field-selector spec.nodeName={node}', if: 'in an overlay subnet, if ovn-controller is not connected and ovn-central is healthy', hazard: stop-io}
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if acls shut out the gateway'}
   - {changes: 'kubectl patch subnets.kubeovn.io {subnet} --type merge -p ''{"spec":{"disableGatewayCheck":true}}''', if: 'only if the gateway never answers pings'}
   - {reads: 'kubectl -n kube-system exec $(kubectl -n kube-system get pod -l app=ovs --field-selector spec.nodeName={node} -o name) -c openvswitch -- ovn-appctl -t ovn-controller connection-status'}
   seen: 'request ip return 500 configure nic failed no packets received from gateway 172.17.17.1 '
@@ -283,8 +272,7 @@ messages:
   lasts: true
   means: 'the annotation ovn.kubernetes.io/{annotation} of the pod has the value {value}, which Kube-OVN cannot read'
   cure: 'Correct the annotation in the pod template: addresses without a mask, two families separated by a comma, a MAC address as 00:00:00:53:6b:b6.'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the annotation stands in its template, and no operator owns that'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/ip_address', 'Object metadata.annotations.ovn\.kubernetes\.io/mac_address']
   seen: 'Warning ValidatePodNetworkFailed 10.16.0.300 is not a valid ovn.kubernetes.io/ip_address'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-oomkilled-in-kube-ovn-cni
@@ -382,8 +370,6 @@ messages:
   lasts: true
   means: 'the pod uses DPDK, and its volume {volume} for the socket must be an emptyDir'
   cure: Make {volume} an emptyDir in the pod template, if it holds no data; otherwise add another emptyDir for the socket. Its name must be the one in vhost_user_socket_volume_name of the NetworkAttachmentDefinition.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'to make {volume} an emptyDir, if it holds no data'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: request ip return 500 volume vhostuser-sockets is not empty dir
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/handler_linux.go

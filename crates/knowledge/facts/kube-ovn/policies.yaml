@@ -144,9 +144,7 @@ messages:
   lasts: true
   means: 'a rule in natOutgoingPolicyRules of a Subnet names {ips}, which Kube-OVN cannot read'
   cure: 'Write addresses or ranges with a mask into srcIPs and dstIPs of the rule, with commas and without spaces: 10.0.0.0/28,10.1.0.5.'
-  look: ['Subnet/{subnet} spec.natOutgoingPolicyRules']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.natOutgoingPolicyRules'
   seen: 'validate nat policy rules src ips 10.0.0.1-10.0.0.9 failed with err match ips 10.0.0.1-10.0.0.9 is not ip or ipcidr'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-match-ips-protocol-not-consistent
@@ -156,9 +154,7 @@ messages:
   lasts: true
   means: 'a rule in natOutgoingPolicyRules of a Subnet mixes IPv4 and IPv6 addresses'
   cure: Split it into two rules, one for IPv4 and one for IPv6. srcIPs and dstIPs of a rule must be of the same family.
-  look: ['Subnet/{subnet} spec.natOutgoingPolicyRules']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.natOutgoingPolicyRules'
   seen:
   - 'match ips 10.0.0.5,fd00::5 protocol is not consistent'
   - 'Match.SrcIPS protocol IPv4 not equal to Match.DstIPs protocol IPv6'
@@ -314,8 +310,6 @@ messages:
   lasts: true
   means: a rule in natOutgoingPolicyRules of Subnet {subnet} has the action {action}, which does not exist, and is ignored
   cure: 'Set action of the rule to nat, to leave with the address of the node, or to forward, to keep that of the pod.'
-  look: ['Subnet/{subnet} spec.natOutgoingPolicyRules']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.natOutgoingPolicyRules'
   seen: 'skipping nat outgoing policy rule with unknown action "masquerade" in subnet storage'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/daemon/gateway_linux.go

@@ -4,9 +4,7 @@ messages:
   lasts: true
   means: allowSubnets of a private Subnet holds {cidr}, which is not a valid range, so the Subnet is not set up
   cure: 'Write each range with its mask, such as 10.17.0.0/16, in allowSubnets of the Subnet.'
-  look: ['Subnet/{subnet} spec.allowSubnets']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.allowSubnets'
   seen: '10.17.0.0/33 in allowSubnets is not a valid address'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-annotation-node-ovn-kubernetes-gateway-not-exists
@@ -23,8 +21,7 @@ messages:
   lasts: true
   means: 'a Subnet has the range {cidr}, which Kube-OVN cannot read'
   cure: Write cidrBlock of the Subnet as address and mask, such as 10.16.0.0/16; for two IP families the IPv4 range, a comma and the IPv6 range, without spaces. If it has pods, keep the range that they have.
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.cidrBlock'
   seen:
   - 'CIDRBlock: "10.16.0.0/16;fd00::/112" format error'
   - 'CIDRBlock: 10.16.0.0/16;fd00::/112 formal error'
@@ -117,9 +114,7 @@ messages:
   says: 'gateway {gateway} is not in cidr'
   means: the gateway of the Subnet, {gateway}, is outside its range
   cure: If the Subnet has pods, restore the gateway and cidrBlock that they have. Otherwise set gateway to an address inside cidrBlock; without the field Kube-OVN uses the first one.
-  look: ['Subnet/{subnet} spec.cidrBlock']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  possible_fields: ['Subnet/{subnet} spec.gateway', 'Subnet/{subnet} spec.cidrBlock']
   seen: 'gateway 10.17.0.1 is not in cidr 10.16.0.0/16 '
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-init-centralized-gateway-subnet-no-node-exists
@@ -151,9 +146,8 @@ messages:
   lasts: true
   means: 'externalEgressGateway of a Subnet is an IPv6 address and its range IPv4, or the other way round'
   cure: 'Set externalEgressGateway of the Subnet to an address of the same kind as its cidrBlock.'
-  look: ['Subnet/{subnet} spec.externalEgressGateway', 'Subnet/{subnet} spec.cidrBlock']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  look: ['Subnet/{subnet} spec.cidrBlock']
+  field: 'Subnet/{subnet} spec.externalEgressGateway'
   seen: 'ValidateLogicalSwitchFailed: invalid external egress gateway configuration: address family is conflict with CIDR'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-ip-address-assigned-pod-same-internal-node
@@ -161,9 +155,7 @@ messages:
   lasts: true
   means: 'the Subnet of pod {pod} contains {ip}, the address of node {node_name}, and hands it out to pods'
   cure: Add the addresses of all nodes and other machines to excludeIps of the Subnet. The pod gets another address automatically.
-  look: ['Subnet/{subnet} spec.excludeIps']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  field: 'Subnet/{subnet} spec.excludeIps'
   seen: 'IP address (192.0.2.21) assigned to pod web-0 is the same with internal IP address of node worker-1, reallocating...'
   source: 'https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go'
 - id: kube-ovn-ip-address-mask-should-dualstack
@@ -194,8 +186,7 @@ messages:
   lasts: true
   means: a Subnet has an empty or invalid cidrBlock, and kube-ovn-cni exits because of it on every node
   cure: Find the Subnet whose cidrBlock is empty or not a valid range, and correct it, or delete it if no pod uses it; the agents then restart automatically. Kube-OVN 1.12.29, 1.13.0 and later skip such a Subnet.
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet whose cidrBlock is empty or invalid'}
+  possible_fields: ['Object spec.cidrBlock']
   seen:
   - 'time="2024-11-05T10:11:12Z" level=panic msg="Failed to parse CIDR" cidr=10.20.0.0/33 error="invalid CIDR address: 10.20.0.0/33"'
   - 'github.com/kubeovn/felix/ip.MustParseCIDROrIP({0xc0007a2d20, 0xc})'
@@ -237,9 +228,8 @@ messages:
   lasts: true
   means: the subnet is a link between two machines (/31), and this version mistakes its first address {ip} for the network address ({net})
   cure: Use a subnet of /30 or larger, or upgrade to 1.13.0 or later.
-  look: ['Subnet/{subnet} spec.cidrBlock', 'Subnet/{subnet} spec.gateway']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  look: ['Subnet/{subnet} spec.gateway']
+  field: 'Subnet/{subnet} spec.cidrBlock'
   seen: '10.0.0.0 is the network number ip in cidr 10.0.0.0/31'
   source: https://github.com/kubeovn/kube-ovn/pull/4425
 - id: kube-ovn-nexthop-invalid-gateway
@@ -306,8 +296,7 @@ messages:
   lasts: true
   means: this version of kube-ovn-controller exits at each start because of a Subnet that is not ready
   cure: Upgrade Kube-OVN to 1.12.19 or later. Until then correct the Subnet that has no v4availableIPs in its status, or delete it if no pod uses it.
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'until the upgrade, for the Subnet that is not ready'}
+  possible_fields: ['Object spec.cidrBlock']
   seen: 'github.com/kubeovn/kube-ovn/pkg/controller.(*Controller).syncSubnetCR(0xc0006c5208)'
   source: https://github.com/kubeovn/kube-ovn/pull/4190
 - id: kube-ovn-pkg-daemon-wait-network-ready
@@ -316,8 +305,7 @@ messages:
   lasts: true
   means: kube-ovn-cni exited while checking the gateway of a pod in a dual-stack Subnet, or in one that has more gateways than ranges
   cure: 'Look for an extra comma or address in gateway of the Subnet and remove it: keep one gateway for each range, the one that its pods use. If the Subnet has IPv4 and IPv6, Kube-OVN must be 1.12.4 or later.'
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io <name>', if: 'for the Subnet with a superfluous gateway'}
+  possible_fields: ['Object spec.gateway']
   seen: 'github.com/kubeovn/kube-ovn/pkg/daemon.waitNetworkReady({0xc0007a2d20, 0x4}, {0xc0007a2d40, 0x21})'
   source: https://github.com/kubeovn/kube-ovn/pull/6592
 - id: kube-ovn-provider-not-bound-any-subnet
@@ -412,9 +400,8 @@ messages:
   lasts: true
   means: 'the subnet has the range {cidr}, which holds a single address'
   cure: 'Give the subnet a larger range in cidrBlock, /30 or more, and a gateway within it.'
-  look: ['Subnet/{subnet} spec.cidrBlock', 'Subnet/{subnet} spec.gateway']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  look: ['Subnet/{subnet} spec.gateway']
+  field: 'Subnet/{subnet} spec.cidrBlock'
   seen:
   - 'subnet 10.20.0.7/32 is configured with /32 or /128 netmask'
   - 'subnet 10.16.0.1/32 is configured with /32 netmask'
@@ -426,9 +413,7 @@ messages:
   lasts: true
   means: an IPv6 address in a Kube-OVN object is written in uppercase, which Kube-OVN rejects
   cure: 'Write the address that the message names in lowercase: fd00::a instead of fd00::A.'
-  look: ['Subnet/{subnet} spec.excludeIps']
-  run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}'}
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   seen: 'subnet exclude ip FD00::A can not contain upper case'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go
 - id: kube-ovn-subnet-gws-not-ready
@@ -446,13 +431,9 @@ messages:
   lasts: true
   means: 'the pod or its namespace names the Subnet {subnet}, which does not exist'
   cure: Create Subnet {subnet}, or correct ovn.kubernetes.io/logical_switch in the pod template or on the namespace. For a Multus network it is spec.provider of the Subnet that must match.
-  look:
-  - 'Namespace/{object_ns} metadata.annotations.ovn\.kubernetes\.io/logical_switch'
-  - 'Object metadata.annotations.ovn\.kubernetes\.io/logical_switch'
+  possible_fields: ['Namespace/{object_ns} metadata.annotations.ovn\.kubernetes\.io/logical_switch', 'Object metadata.annotations.ovn\.kubernetes\.io/logical_switch']
   run:
   - {changes: 'kubectl apply -f <file>', if: 'to create Subnet {subnet}'}
-  - {changes: 'kubectl edit namespace {object_ns}', if: 'or, if the annotation of the namespace is wrong'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if that of the pod is wrong'}
   seen: 'Warning PodNetworkAllocationFailed stage=getPodKubeovnNets error=subnet.kubeovn.io "storage" not found'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-too-many-open-files

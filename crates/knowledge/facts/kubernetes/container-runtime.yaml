@@ -90,8 +90,7 @@ messages:
   means: the new memory limit is below what the container already uses
   cure: 'Choose a higher limit. For Ceph daemons set it in spec.resources of the CephCluster, which restarts them one by one with the new limit.'
   look: ['Object spec.containers.*.resources.limits.memory']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to raise its limit in spec.resources'}
+  possible_fields: ['CephCluster spec.resources']
   seen: 'error updating container: cannot set the memory limit lower than its current usage: Device or resource busy'
   source: https://github.com/containers/crun/blob/ba38286f7d232be8087dbd393315bb05018da68c/src/libcrun/cgroup-resources.c
 - id: kubernetes-cannot-set-spec-hostusers-false
@@ -175,9 +174,7 @@ messages:
   lasts: true
   means: 'the memory limit of the container is so small that it cannot even start'
   cure: 'Raise or remove the limit at the source: spec.resources of the CephCluster, or the settings of the CSI drivers. Look for a missing unit, such as 512 instead of 512Mi.'
-  look: ['CephCluster spec.resources']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
+  possible_fields: ['CephCluster spec.resources']
   seen: 'OCI runtime create failed: runc create failed: unable to start container process: container init was OOM-killed (memory limit too low?)'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/process_linux.go
 - id: kubernetes-container-runtime-did-not-kill-pod-within
@@ -216,8 +213,7 @@ messages:
   means: the CPU limit of the container is higher than that of the enclosing cgroup, as when the node is itself a container with few CPUs (minikube, kind, LXC)
   cure: Lower the CPU limit of the pod below the number of CPUs that the node really has, or give the node more CPUs. In a CephCluster the limits are set under spec.resources.
   look: ['Node status.allocatable.cpu', 'Object spec.containers.*.resources.limits.cpu']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to lower its limit in spec.resources'}
+  possible_fields: ['CephCluster spec.resources']
   seen: 'Error: failed to start container "app": Error response from daemon: OCI runtime create failed: container_linux.go:367: starting container process caused: process_linux.go:495: container init caused: process_linux.go:458: setting cgroup config for procHooks process caused: failed to write "3200000": write /sys/fs/cgroup/cpu,cpuacct/kubepods/burstable/pod5f93/app/cpu.cfs_quota_us: invalid argument: unknown'
   source: https://github.com/d2iq-archive/dcos-kubernetes-quickstart/issues/101
 - id: kubernetes-cpu-weight-no-such-file-directory
@@ -462,8 +458,7 @@ messages:
   means: 'the pod requests recursive read-only mounts (recursiveReadOnly: Enabled), which need kernel 5.12, and this node runs {version}'
   cure: 'Set recursiveReadOnly: IfPossible in the volumeMounts of the pod, or upgrade the kernel of the node. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to set recursiveReadOnly to IfPossible'}
+  possible_fields: ['Object spec.containers.*.volumeMounts.*.recursiveReadOnly']
   seen: 'kernel version "5.10.0" does not support recursive read-only mounts'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/pkg/config/config_linux.go
 - id: kubernetes-kubelet-configured-not-run-host-using-cgroup
@@ -569,9 +564,7 @@ messages:
   lasts: true
   means: a privileged pod expects its raw volume at a path (devicePath) that exists on the node already, so it would get the wrong disk
   cure: 'Change devicePath in volumeDevices to a path that no node has, such as /dev/xvda-data, and start the pod again.'
-  look: ['Object spec.containers.*.volumeDevices']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to change devicePath'}
+  possible_fields: ['Object spec.containers.*.volumeDevices']
   seen: 'Error: privileged container was configured with a device container path that already exists on the host'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/factory/container/device_linux.go
 - id: kubernetes-requested-but-cdi-support-explicitly-disabled
@@ -598,8 +591,7 @@ messages:
   means: 'the pod requests recursive read-only mounts (recursiveReadOnly: Enabled), which the container runtime of this node cannot do'
   cure: 'Set recursiveReadOnly: IfPossible in the volumeMounts of the pod, or upgrade runc to 1.1 (crun to 1.4) and the kernel to 5.12 or later on this node. Drain a node before you reboot or upgrade it, one at a time, while all PGs are active+clean.'
   look: ['Node status.nodeInfo.kernelVersion']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to set recursiveReadOnly to IfPossible'}
+  possible_fields: ['Object spec.containers.*.volumeMounts.*.recursiveReadOnly']
   seen: 'runtime handler does not support recursive read-only mounts (hostPath="/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount")'
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: kubernetes-set-memory-limit-too-low-should-least
@@ -608,8 +600,8 @@ messages:
   means: 'the memory limit of a container is {bytes} bytes, less than CRI-O accepts'
   cure: 'Correct resources.limits.memory of the container: 128Mi is 128 MiB, while 128m is a fraction of a byte and 128 is 128 bytes.'
   look: ['Object spec.containers.*.resources.limits.memory']
+  possible_fields: ['CephCluster spec.resources']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
   - {disrupts: 'kubectl -n {object_ns} set resources {workload} -c <container> --limits=memory=<size>', if: 'for a workload of your own'}
   seen: 'failed to create pod network sandbox: set memory limit 4194304 too low; should be at least 12582912 bytes'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/cgmgr/cgmgr_linux.go
@@ -682,8 +674,7 @@ messages:
   means: 'the memory limit of the container ({limit} bytes) is less than it takes to start it'
   cure: Raise resources.limits.memory of the container at its source; for Rook daemons that is spec.resources of the CephCluster. A number without a unit means bytes, and "m" means a thousandth of one.
   look: ['Object spec.containers.*.resources.limits.memory']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to raise its limit in spec.resources'}
+  possible_fields: ['CephCluster spec.resources']
   seen: 'runc create failed: unable to start container process: error during container init: unable to set memory limit to 1048576 (current usage: 3411968, peak usage: 3964928)'
   source: https://github.com/opencontainers/cgroups/blob/v0.0.8/fs/memory.go
 - id: kubernetes-unknown-service-runtime-v-runtimeservice

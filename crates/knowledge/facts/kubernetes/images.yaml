@@ -217,8 +217,7 @@ messages:
   means: the image was built for a different CPU architecture than that of this node
   cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'standard_init_linux.go:207: exec user process caused "exec format error"'
   source: https://github.com/ceph/ceph-csi/issues/253
 - id: kubernetes-executable-file-not-found
@@ -427,9 +426,7 @@ messages:
   lasts: true
   means: the label "{label}" is built from the names of other objects, and they are too long together
   cure: Shorten the longest of these names where you chose it. For OSDs on PVCs that is the name of a new device set in spec.storage.storageClassDeviceSets, to which Rook adds up to ten characters; keep the names of device sets that have OSDs already.
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only for a device set that has no OSDs yet, to shorten its name'}
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   seen: 'failed to create pvc "" for device set "ocs-deviceset-a": PersistentVolumeClaim "ocs-deviceset-a-sdqk8" is invalid: metadata.labels: Invalid value: "ocs-deviceset-ibmc-vpc-block-metro-retain-general-purpose-1-data-0": must be no more than 63 characters'
   source: https://github.com/IBM/ibm-satellite-storage/pull/194
 - id: kubernetes-mirrors-cannot-set-when-config-path-provided
@@ -464,8 +461,7 @@ messages:
   means: the image does not exist for {arch}, the CPU architecture of this node
   cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'choosing image instance: no image found in image index for architecture "arm64", variant "v8", OS "linux"'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-no-match-platform-manifest
@@ -473,8 +469,7 @@ messages:
   means: the image does not exist for the CPU architecture of this node
   cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
 - id: kubernetes-no-policy-json-file-found-any-following

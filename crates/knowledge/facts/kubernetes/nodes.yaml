@@ -97,8 +97,8 @@ messages:
   means: '{program} was built for a different CPU architecture than that of this node'
   cure: 'Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. If the architecture is right, the file was damaged: delete the image on the node and let it be pulled again.'
   look: ['Node status.nodeInfo.architecture']
+  possible_fields: ['CephCluster spec.placement']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'if the image is built for this processor'}
   seen: 'exec /usr/local/bin/rook: exec format error'
   source: https://github.com/rook/rook/issues/1696
@@ -253,9 +253,7 @@ messages:
   weak: true
   means: the daemon did not respond to its probe in time, so the kubelet restarts it
   cure: If the log of the container shows an error before the restart, fix that first. If the node or its disks are overloaded, take load off them or give the daemon more CPU. If it is only slow, raise timeoutSeconds or failureThreshold of its probe in spec.healthCheck.livenessProbe of the CephCluster.
-  look: ['CephCluster spec.healthCheck.livenessProbe']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.livenessProbe'}
+  possible_fields: ['CephCluster spec.healthCheck.livenessProbe']
   seen: 'Liveness probe failed: ceph daemon health check failed with the following output'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: kubernetes-mkdir-read-only-file-system
@@ -475,9 +473,9 @@ messages:
   means: the kubelet of this node allocates whole cores only (full-pcpus-only), which are {threads} CPUs each, and the pod requests {count}
   cure: Request a multiple of {threads} CPUs, for Ceph daemons in spec.resources of the CephCluster. Or request a fraction such as 1500m, which does not pin the pod to cores. Delete the failed pod afterwards.
   look: ['Object spec.containers.*.resources.requests.cpu']
+  possible_fields: ['CephCluster spec.resources']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to change its CPUs in spec.resources'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then, to remove the failed pod'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when that is corrected, to remove the failed pod'}
   seen: 'SMTAlignmentError: SMT Alignment Error: requested 3 cpus not multiple cpus per core = 2'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/cm/cpumanager/policy_static.go
 - id: kubernetes-startup-probe-failed
@@ -485,9 +483,7 @@ messages:
   weak: true
   means: the daemon did not become ready in the time that its probe allows
   cure: 'If the log of the container shows an error, fix that first: a longer probe does not fix it. If the daemon is only slow, raise failureThreshold of its probe in spec.healthCheck.startupProbe of the CephCluster.'
-  look: ['CephCluster spec.healthCheck.startupProbe']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a daemon of Ceph is only slow, to raise its probe in spec.healthCheck.startupProbe'}
+  possible_fields: ['CephCluster spec.healthCheck.startupProbe']
   seen: 'Startup probe failed: ceph daemon health check failed with the following output'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/prober/prober.go
 - id: kubernetes-system-oom-encountered-victim-process

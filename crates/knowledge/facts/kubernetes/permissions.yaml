@@ -114,7 +114,6 @@ messages:
   means: the control plane has not counted yet what the ResourceQuota {quota} covers, so it admits no new pods
   cure: 'Wait a minute after the quota was created. If it persists, the kube-controller-manager is not counting: check whether it is running, and whether the quota names a resource that does not exist. A new copy of the quota is counted immediately.'
   look: ['Pods kube-system component=kube-controller-manager']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit resourcequota {quota}', if: 'if it names a resource that does not exist'}
+  possible_fields: ['ResourceQuota/{object_ns}/{quota} spec.hard']
   seen: 'Error creating: pods "rook-ceph-osd-3-7c9f-" is forbidden: status unknown for quota: compute, resources: limits.cpu,limits.memory'
   source: https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/resourcequota/controller.go

@@ -128,10 +128,9 @@ messages:
   lasts: true
   means: 'the pod shares the {namespace} namespace of its node, so it may not set {sysctl} for itself'
   cure: Remove {sysctl} from securityContext.sysctls of the pod. Set it in /etc/sysctl.d only if the whole node needs it, as it then also applies to Ceph, and try it on one node first. Ceph daemons are such pods when spec.network.provider is host.
-  look: ['Object spec.securityContext.sysctls']
+  possible_fields: ['Object spec.securityContext.sysctls']
   run:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to take it out of a workload of your own'}
   seen: 'SysctlForbidden: forbidden sysctl: "net.core.somaxconn" not allowed with host net enabled'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/sysctl/allowlist.go
 - id: kubernetes-forbidden-sysctl-not-allowlisted
@@ -248,8 +247,8 @@ messages:
   lasts: true
   means: the pod requests user {user}, and OpenShift allows its namespace only the users {low} to {high}
   cure: 'Remove runAsUser and fsGroup from the pod: OpenShift sets both, and the files of a Ceph volume are assigned to this group. If the program needs user {user}, let its service account use the SCC nonroot-v2 (anyuid for root).'
+  possible_fields: ['Object spec.securityContext']
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to remove runAsUser and fsGroup from a workload of your own'}
   - {changes: 'oc adm policy add-scc-to-user nonroot-v2 -z <account> -n {object_ns}', if: 'if the program needs user {user}', hazard: loosen-security}
   seen: 'pods "app-0" is forbidden: unable to validate against any security context constraint: [provider "restricted-v2": .containers[0].runAsUser: Invalid value: 1000: must be in the ranges: [1000660000, 1000669999]]'
   source: https://github.com/openshift/apiserver-library-go/blob/322dfebbf3c632f40b4d0f8103b6c1e74bfcfb6d/pkg/securitycontextconstraints/user/mustrunasrange.go
@@ -318,10 +317,9 @@ messages:
   lasts: true
   means: the pod uses the host network and may not change {sysctl}, which would change the node itself
   cure: Remove {sysctl} from securityContext.sysctls of the pod. If no pod requests it, it is set in default_sysctls of CRI-O. If the node needs the value, set it in /etc/sysctl.d.
-  look: ['Object spec.securityContext.sysctls']
+  possible_fields: ['Object spec.securityContext.sysctls']
   run:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to take it out of a workload of your own'}
   seen: 'runc create failed: sysctl "net.core.somaxconn" not allowed in host network namespace'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
 - id: kubernetes-sysctl-not-separate-kernel-namespace
@@ -329,10 +327,9 @@ messages:
   lasts: true
   means: '{sysctl} applies to the whole node, so a container cannot set it for itself'
   cure: Remove it from securityContext.sysctls of the pod. Set it in /etc/sysctl.d only if the whole node needs it, as it then also applies to Ceph, and never lower a limit such as fs.aio-max-nr or kernel.pid_max.
-  look: ['Object spec.securityContext.sysctls']
+  possible_fields: ['Object spec.securityContext.sysctls']
   run:
   - {changes: 'echo ''{sysctl}=<value>'' >> /etc/sysctl.d/90-pods.conf && sysctl -p /etc/sysctl.d/90-pods.conf', on: '{node}', if: 'if the node needs the value'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to take it out of a workload of your own'}
   seen: 'runc create failed: sysctl "fs.aio-max-nr" is not in a separate kernel namespace'
   source: https://github.com/opencontainers/runc/blob/v1.5.1/libcontainer/configs/validate/validator.go
 - id: kubernetes-unable-apply-apparmor-profile
@@ -381,8 +378,8 @@ messages:
   means: the namespace allows only pods that drop all privileges, and this one does not declare that it does
   cure: 'Set in its securityContext allowPrivilegeEscalation: false, runAsNonRoot: true, capabilities.drop: [ALL] and seccompProfile.type: RuntimeDefault; Ceph volumes work with that. Add fsGroup, so that the program may write. A namespace of Rook or CSI itself needs the level privileged instead.'
   look: ['Namespace/{object_ns} metadata.labels.pod-security\.kubernetes\.io/enforce']
+  possible_fields: ['Object spec.securityContext']
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to set its securityContext'}
   - {changes: 'kubectl label --overwrite namespace {object_ns} pod-security.kubernetes.io/enforce=privileged', if: 'only for a namespace of Rook or CSI'}
   seen: 'Error creating: pods "app-0" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "app" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities'
   source: https://github.com/kubernetes/pod-security-admission/blob/v0.36.2/policy/registry.go

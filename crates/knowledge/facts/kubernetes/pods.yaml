@@ -106,9 +106,7 @@ messages:
   lasts: true
   means: 'a container requests more {resource} than its own limit allows'
   cure: 'Set both requests and limits at the source: spec.resources of the CephCluster, or of the object that the daemon belongs to. If only the request is set there, a LimitRange of the namespace adds a smaller limit. Raise the limit rather than lower the request.'
-  look: ['CephCluster spec.resources']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
+  possible_fields: ['CephCluster spec.resources']
   seen: 'Deployment.apps "rook-ceph-osd-0" is invalid: spec.template.spec.containers[0].resources.requests: Invalid value: "4Gi": must be less than or equal to memory limit of 2Gi'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-no-priorityclass-name-found
@@ -116,10 +114,9 @@ messages:
   lasts: true
   means: the pod references the PriorityClass {class}, which does not exist
   cure: 'Create it, or specify another at the source: spec.priorityClassNames of the CephCluster, or the CSI settings. system-node-critical and system-cluster-critical always exist. Changing the CSI settings restarts all node plugins, which hangs ceph-fuse and rbd-nbd mounts.'
-  look: ['CephCluster spec.priorityClassNames']
+  possible_fields: ['CephCluster spec.priorityClassNames']
   run:
   - {changes: 'kubectl create priorityclass {class} --value=<priority>', if: 'to create it'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to name another in spec.priorityClassNames'}
   seen: 'Error creating: pods "rook-ceph-osd-1-77-x" is forbidden: no PriorityClass with name storage-high was found'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/plugin/pkg/admission/priority/admission.go
 - id: kubernetes-no-template-library-associated

@@ -40,9 +40,9 @@ messages:
   means: the nodes lack the label over which the pods are to be spread (topologyKey), and a node without it accepts none of them
   cure: 'Give every storage node the label that topologyKey names, for example topology.kubernetes.io/zone, or correct topologyKey in topologySpreadConstraints: for Ceph daemons these are set in spec.placement of the CephCluster or in its storageClassDeviceSets. Use the real zones: Rook builds the CRUSH location of OSDs from these labels, which can move data.'
   look: ['Object spec.topologySpreadConstraints.*.topologyKey']
+  possible_fields: ['CephCluster spec.placement']
   run:
   - {changes: 'kubectl label node <node> <topology key>=<zone>', if: 'for each storage node'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, for daemons of Ceph, to correct topologyKey'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod topology spread constraints (missing required label).'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
 - id: kubernetes-did-not-match-pod-affinity-rules
@@ -73,18 +73,18 @@ messages:
     loses: purging an OSD loses what has no other copy, so wait until "ceph osd safe-to-destroy" accepts it
     advice: If the node is gone permanently, replace the daemon using Rook's procedure.
   look: ['Object spec.nodeSelector']
+  possible_fields: ['CephCluster spec.placement']
   run:
   - {changes: 'kubectl label node <node> --overwrite kubernetes.io/hostname=<old name>', if: 'if the node is back, but with another label'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.placement is wrong'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match Pod''s node affinity/selector.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
 - id: kubernetes-did-not-match-pod-topology-spread-constraints
   says: 'didn''t match pod topology spread constraints'
   means: the pods would be spread too unevenly over zones or nodes
   cure: 'Add a node in the empty zone, label the nodes with the topology key, or set whenUnsatisfiable: ScheduleAnyway in the placement of the CephCluster or its device sets. Use the real zones: Rook builds the CRUSH location of OSDs from these labels, which can move data.'
+  possible_fields: ['CephCluster spec.placement']
   run:
   - {changes: 'kubectl label node <node> <topology key>=<zone>', if: 'if a node lacks the topology key'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'or, to set whenUnsatisfiable to ScheduleAnyway in the placement'}
   seen: '0/3 nodes are available: 3 node(s) didn''t match pod topology spread constraints.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
 - id: kubernetes-did-not-match-requested-node-name
@@ -132,8 +132,7 @@ messages:
   means: no eligible node has as much CPU left as this pod requests
   cure: Lower the request at the source (for Ceph daemons spec.resources of the CephCluster), free CPU on the node, or add a node. Requests count, not actual usage.
   look: ['Object spec.containers.*.resources.requests.cpu', 'Node status.allocatable.cpu']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to lower its request in spec.resources'}
+  possible_fields: ['CephCluster spec.resources']
   seen: '0/3 nodes are available: 3 Insufficient cpu.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-cpu-in-csi
@@ -173,8 +172,7 @@ messages:
   means: no eligible node has as much memory left as this pod requests
   cure: Free memory on the node, add a node, or lower the request in spec.resources of the CephCluster. Do not go below 2Gi for an OSD.
   look: ['Object spec.containers.*.resources.requests.memory', 'Node status.allocatable.memory']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to lower its request in spec.resources (an OSD needs 2Gi)'}
+  possible_fields: ['CephCluster spec.resources']
   seen: '0/3 nodes are available: 3 Insufficient memory.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/noderesources/fit.go
 - id: kubernetes-insufficient-memory-in-csi
@@ -268,8 +266,7 @@ messages:
   means: the volume of this pod is on a node or in a zone where the pod cannot run
   cure: 'Bring back the node that the volume belongs to (its nodeAffinity names it), or correct what keeps the pod away from there: taints, nodeSelector, free CPU and memory. For network storage allow its zone in spec.placement or the topology of the StorageClass.'
   look: ['PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.placement keeps a daemon of Ceph away from its volume'}
+  possible_fields: ['CephCluster spec.placement']
   seen: '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn''t match PersistentVolume''s node affinity.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/volumebinding/binder.go
 - id: kubernetes-node-did-not-satisfy-plugin-simultaneously
@@ -280,8 +277,7 @@ messages:
   look:
   - 'PersistentVolume/{pv} spec.nodeAffinity.required.nodeSelectorTerms.*.matchExpressions'
   - 'Object spec.nodeSelector'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to allow the node of the volume in spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: '0/6 nodes are available: 6 node(s) didn''t satisfy plugin(s) [NodeAffinity VolumeBinding] simultaneously.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/runtime/framework.go
 - id: kubernetes-persistentvolumeclaim-being-deleted
@@ -556,8 +552,8 @@ messages:
   means: the free nodes have taints that this pod does not tolerate
   cure: 'Add a toleration at the source (for Ceph daemons spec.placement of the CephCluster), or remove the taint if it is a leftover. With useAllNodes, Rook then takes the empty disks of these nodes. Do not remove or tolerate taints that begin with node.kubernetes.io/: fix the node instead.'
   look: ['Node spec.taints.*.key']
+  possible_fields: ['CephCluster spec.placement']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
   - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover, and is not out-of-service'}
   seen: '0/3 nodes are available: 3 node(s) had taints that the pod didn''t tolerate.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
@@ -583,8 +579,8 @@ messages:
   means: the free nodes have a taint that this pod does not tolerate
   cure: 'Add a toleration at the source (for Ceph daemons spec.placement of the CephCluster), or remove the taint if it is a leftover. With useAllNodes, Rook then takes the empty disks of these nodes. Do not remove or tolerate taints that begin with node.kubernetes.io/: fix the node instead.'
   look: ['Node spec.taints.*.key']
+  possible_fields: ['CephCluster spec.placement']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to add the toleration to spec.placement'}
   - {changes: 'kubectl taint node {node} <key>-', if: 'if the taint is a leftover, and is not out-of-service'}
   seen: '0/3 nodes are available: 3 node(s) had untolerated taint {dedicated: database}.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go

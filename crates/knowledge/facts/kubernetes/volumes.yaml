@@ -121,8 +121,8 @@ messages:
   says: 'hostPath type check failed: {path} is not a block device'
   means: 'the disk {path} is missing on this node'
   cure: Specify the disk by /dev/disk/by-id in the CephCluster if it is there under another name than {path}; if it is gone, repair or replace it. Do not format it.
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk has another name now, to write its link by id into spec.storage'}
   - {reads: 'ls -l /dev/disk/by-id', on: '{node}'}
   seen: 'MountVolume.SetUp failed for volume "dev" : hostPath type check failed: /dev/sdb is not a block device'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/hostpath/host_path.go
@@ -137,9 +137,7 @@ messages:
   lasts: true
   means: the PVC does not specify how its volume may be used (accessModes is empty)
   cure: 'Set accessModes in the PVC: ReadWriteOnce for RBD, ReadWriteMany for CephFS. For monitors and OSDs of Rook on volumes that is spec.accessModes of the volumeClaimTemplate in the CephCluster.'
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.accessModes']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for monitors or OSDs, to set accessModes in the template of the PVC'}
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.accessModes']
   seen: 'PersistentVolumeClaim "set1-data-0x2x4z" is invalid: spec.accessModes: Required value: at least 1 access mode is required'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go
 - id: kubernetes-makeloopdevice-failed-path
@@ -188,9 +186,7 @@ messages:
   lasts: true
   means: subPath of the pod leads out of the volume through a link, which Kubernetes forbids
   cure: Specify the real directory in subPath, or replace the link in the volume with a directory. To see it, mount the whole volume, without subPath.
-  look: ['Object spec.containers.*.volumeMounts.*.subPath']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for a workload of your own, to correct subPath'}
+  possible_fields: ['Object spec.containers.*.volumeMounts.*.subPath']
   seen: 'Error: failed to prepare subPath for volumeMount "data" of container "app": subpath "/etc" not within volume path "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/util/subpath/subpath_linux.go
 - id: kubernetes-only-bound-persistent-volume-claims-can-expanded
@@ -285,8 +281,7 @@ messages:
     loses: deleting a PVC can delete its data, so check that no OSD or application has ever used it
     advice: For an OSD, then delete the wrong PVC, so that Rook creates a new one.
   look: ['PersistentVolumeClaim/{claim_ns}/{claim} spec.volumeMode']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for OSDs, to set volumeMode to Block in volumeClaimTemplates of the device set'}
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.volumeMode']
   seen: 'Unable to attach or mount volumes: unmounted volumes=[set1-data-0], failed to process volumes=[set1-data-0]: volume set1-data-0 has volumeMode Filesystem, but is specified in volumeDevices'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 - id: kubernetes-volumes-kubernetes-configmap-no-such-file-directory

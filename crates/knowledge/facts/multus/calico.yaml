@@ -340,9 +340,8 @@ messages:
   lasts: true
   means: Calico may not write its plugins to this node, as the directory is read-only or SELinux forbids it
   cure: On systems with a read-only /opt set the plugin directory that the container runtime uses, in DaemonSet calico-node and in containerd (bin_dir). The DaemonSet applies to all nodes, so each runtime must look there, and find the other plugins there too. With SELinux the container install-cni must be privileged.
-  look: ['Object spec.volumes.*.hostPath.path']
+  possible_fields: ['Object spec.volumes.*.hostPath.path']
   run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without the Tigera operator'}
   - {reads: 'findmnt -T /opt/cni/bin', on: '{node}'}
   seen: 'cni-installer/<nil> <nil>: found no writeable directory, exiting'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/install/install.go
@@ -351,12 +350,8 @@ messages:
   lasts: true
   means: the pod or its namespace requests addresses from Calico pool {pool}, which does not exist or is disabled
   cure: Correct the annotation cni.projectcalico.org/ipv4pools (or ipv6pools) of the pod template or the namespace. Or enable that IPPool if it is not being retired, or create it in an unused part of the pod range of the cluster.
-  look:
-  - 'Object metadata.annotations.cni\.projectcalico\.org/ipv4pools'
-  - 'Namespace/{object_ns} metadata.annotations.cni\.projectcalico\.org/ipv4pools'
+  possible_fields: ['Object metadata.annotations.cni\.projectcalico\.org/ipv4pools', 'Namespace/{object_ns} metadata.annotations.cni\.projectcalico\.org/ipv4pools']
   run:
-  - {changes: 'kubectl edit namespace {object_ns}', if: 'if the annotation of the namespace is wrong'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if that of the pod is wrong'}
   - {changes: 'kubectl patch ippools.crd.projectcalico.org <name of the pool> --type merge -p ''{"spec":{"disabled":false}}''', if: 'if the pool is only disabled and shall be used'}
   seen: 'plugin type="calico" failed (add): the given pool (10.50.0.0/16) does not exist, or is not enabled'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go

@@ -275,9 +275,8 @@ messages:
   weak: true
   means: the Cilium agent of this node did not get all policies and nodes from the API server within three minutes, and restarts
   cure: 'If it comes up on the second attempt, upgrade Cilium: 1.16 up to 1.17.2 deadlock at startup on layer 7 policies. If it never does, look for missing CRDs or permissions in its log (cannot list, could not find); in a large cluster raise k8s-sync-timeout in ConfigMap cilium-config.'
-  look: ['DaemonSet/cilium spec.template.spec.containers.*.image', 'ConfigMap/cilium-config data.k8s-sync-timeout']
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap cilium-config', if: 'in a large cluster, to raise k8s-sync-timeout'}
+  look: ['DaemonSet/cilium spec.template.spec.containers.*.image']
+  possible_fields: ['ConfigMap/cilium-config data.k8s-sync-timeout']
   seen: 'level=fatal msg="Timed out waiting for pre-existing resources to be received; exiting" subsys=k8s-watcher'
   source: https://github.com/cilium/cilium/issues/35080
 - id: multus-tunnel-deprecated-14-removed-15

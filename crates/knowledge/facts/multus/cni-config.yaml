@@ -45,9 +45,7 @@ messages:
   lasts: true
   means: the pod moves its default route to another network, whose cniVersion is 1.1.0, which this version does not know
   cure: 'Set cniVersion in the NetworkAttachmentDefinition to 1.0.0, or upgrade Multus to 4.2.4 or later.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error deleting default gateway in cache: not supported version: 1.1.0'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/e091897b4
 - id: multus-error-adding-container-network-multus-cni
@@ -67,9 +65,7 @@ messages:
   lasts: true
   means: the configuration of a network does not specify which CNI plugin creates it
   cure: 'Add "type" (macvlan, ipvlan, bridge or another one) to spec.config of the NetworkAttachmentDefinition. In a list of plugins each needs its own.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error parsing configuration: missing ''type'''
   source: https://github.com/containerd/containerd/blob/v2.3.4/vendor/github.com/containernetworking/cni/libcni/conf.go
 - id: multus-error-parsing-configuration-unexpected-end-json
@@ -134,9 +130,7 @@ messages:
   says: 'incompatible CNI versions'
   means: cniVersion in the network configuration is newer than the installed plugin understands
   cure: Install newer reference plugins on every node (1.0 and later support CNI 1.0.0), or lower cniVersion in the NetworkAttachmentDefinition to 0.3.1.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to lower cniVersion instead of upgrading'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'incompatible CNI versions; config is "1.0.0", plugin supports ["0.1.0" "0.2.0" "0.3.0" "0.3.1" "0.4.0"]'
   source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/version/reconcile.go
 - id: multus-loadnetconf-least-one-delegate

@@ -41,10 +41,9 @@ messages:
   says: "the CNI version is a mandatory parameter when the '-multus-config-file=auto' option is used"
   means: cniVersion is missing in daemon-config.json of Multus
   cure: 'Add "cniVersion": "0.3.1" to daemon-config.json in ConfigMap multus-daemon-config and restart the Multus pods.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'when that is corrected, to restart every Multus pod'}
   seen: "the CNI version is a mandatory parameter when the '-multus-config-file=auto' option is used"
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-connection-limit-must-greater-than-0-got
@@ -52,9 +51,9 @@ messages:
   lasts: true
   means: 'connectionLimit of the Multus daemon is {limit}, and it does not start with less than 1'
   cure: Remove connectionLimit from ConfigMap multus-daemon-config, which means no limit, or set it to 1 or more. Then restart the DaemonSet of Multus.
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'when that is corrected, to restart every Multus pod'}
   seen: 'failed start the multus thick-plugin listener: connection limit must be greater than 0, got 0'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-could-not-extract-cni-command-args-missing
@@ -63,9 +62,8 @@ messages:
   lasts: true
   means: the container runtime calls Multus for its status or for a cleanup, as CNI 1.1 provides, and the thick plugin of this version expects a pod with every call
   cure: 'Upgrade Multus to 4.3.0 or later, daemon and shim together. Or set cniVersion in the configuration of Multus to 1.0.0, so that the runtime does not make these calls.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'with cniVersion at 1.0.0 or lower, to restart every Multus pod'}
   seen: 'CNI request failed with status 400: could not extract the CNI command args: missing CNI_CONTAINERID'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/ec08b5fa8bd42ff7de388e7c6a06ec48afde5f6d
@@ -75,9 +73,8 @@ messages:
   lasts: true
   means: the container runtime asks Multus whether the network is healthy, which it does with cniVersion 1.1.0, and the daemon of this version handles only requests about pods, so the node may stay NotReady
   cure: 'Set cniVersion in ConfigMap multus-daemon-config to 1.0.0 or lower and restart the DaemonSet of Multus, or upgrade it to 4.3.0 or later.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'with cniVersion at 1.0.0 or lower, to restart every Multus pod'}
   seen: 'CNI request failed with status 400: ''could not extract the kubernetes runtime args: invalid CNI_ARG '''''''
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/ec08b5fa8
@@ -155,10 +152,9 @@ messages:
   says: 'failed to configure PerNodeCertificate: enabled: true'
   means: perNodeCertificate is enabled in the configuration of Multus, but bootstrapKubeconfig or certDir is missing there
   cure: 'Set both under perNodeCertificate in ConfigMap multus-daemon-config, as the manifest of the release does, or set enabled to false; then restart the Multus pods.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'when that is corrected, to restart every Multus pod'}
   seen: 'failed to configure PerNodeCertificate: enabled: true, BootstrapKubeconfig: "", CertDir: "/etc/cni/multus/certs"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/server.go
 - id: multus-failed-copy-user-provided-configuration
@@ -176,9 +172,8 @@ messages:
   overrides: [kubernetes-open-var-run-secrets-kubernetes-serviceaccount-token]
   means: a network of type multus is called by Multus itself, and that second Multus runs on the host, where no service account token exists
   cure: 'Find the NetworkAttachmentDefinition whose spec.config has type multus or multus-shim and give it the plugin that creates the interface (macvlan, ipvlan). If no pod references one, clusterNetwork in /etc/cni/net.d/00-multus.conf points to a file of type multus: remove that file and restart the Multus pod.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if its spec.config has type multus or multus-shim'}
   - {reads: 'grep -H clusterNetwork /etc/cni/net.d/00-multus.conf', on: '{node}'}
   seen: 'Multus: error getting k8s client: GetK8sClient: failed to get context for in-cluster kube config: open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1326
@@ -347,9 +342,8 @@ messages:
   restart_cures: true
   means: the Multus daemon of this node is not running, or puts its socket in a different directory than the shim expects
   cure: Bring the kube-multus-ds pod of this node to Running (see its last state and its init container). If it runs, compare socketDir in ConfigMap multus-daemon-config with the host path /run of the DaemonSet. Waiting pods start automatically.
-  look: ['Pods kube-system app=multus', 'ConfigMap/multus-daemon-config data.daemon-config\.json']
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the Multus pod runs and socketDir does not fit its mount of /run'}
+  look: ['Pods kube-system app=multus']
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   seen: 'CheckAPIReadyNow: Daemon not reachable over socketfile: Get "http://dummy/healthz": dial unix /run/multus/multus.sock: connect: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/docs/thick-plugin.md
 - id: multus-startmultusdaemon-failed-load
@@ -357,10 +351,9 @@ messages:
   in: [kube-multus, multus]
   means: the file daemon-config.json from ConfigMap multus-daemon-config is missing or not valid JSON
   cure: 'Correct daemon-config.json in ConfigMap multus-daemon-config (compare it with the manifest of the release), then restart the Multus pods.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'when that is corrected, to restart every Multus pod'}
   seen: "startMultusDaemon failed to load the multus configuration: failed to unmarshall the daemon configuration: invalid character '}'"
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-still-waiting-readinessindicatorfile

@@ -37,10 +37,9 @@ messages:
   says: 'Error fetching backend: unknown backend type: {type}'
   means: Backend in the configuration of Flannel is of type {type}, which this version does not have
   cure: Set Type under Backend in net-conf.json of ConfigMap kube-flannel-cfg back to what the nodes ran with; in a new cluster to vxlan (the usual one), host-gw or wireguard. Then restart the kube-flannel pods.
-  look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
+  field: 'ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json'
   run:
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'with the Type that the nodes ran with, if any did'}
-  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod, which may interrupt the pod network', hazard: stop-io}
+  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'when that is corrected, to restart every Flannel pod, which may interrupt the pod network', hazard: stop-io}
   seen: 'main.go:376] Error fetching backend: unknown backend type: vlxan'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/backend/manager.go
 - id: multus-error-parsing-subnet-config
@@ -49,10 +48,9 @@ messages:
   lasts: true
   means: net-conf.json in ConfigMap kube-flannel-cfg is not valid JSON, so Flannel does not start
   cure: Correct the syntax of net-conf.json in that ConfigMap (commas, quotes), keeping the Network and Backend of the cluster, then restart DaemonSet kube-flannel-ds.
-  look: ['ConfigMap/{object_ns}/kube-flannel-cfg data.net-conf\.json']
+  field: 'ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json'
   run:
-  - {changes: 'kubectl -n {object_ns} edit configmap kube-flannel-cfg'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart daemonset kube-flannel-ds', if: 'when that is corrected, to restart every Flannel pod'}
   seen: 'Failed to create SubnetManager: error parsing subnet config: invalid character ''}'' looking for beginning of object key string'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/Documentation/troubleshooting.md
 - id: multus-error-registering-network-operation-not-permitted
@@ -325,10 +323,10 @@ messages:
   says: 'specified in the flannel net config doesn''t contain'
   means: the field Network in the configuration of Flannel is not the pod range of the cluster
   cure: 'Set Network in net-conf.json of ConfigMap kube-flannel-cfg to the cluster CIDR of kube-controller-manager, then restart the kube-flannel pods.'
-  look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json', 'Node spec.podCIDRs']
+  look: ['Node spec.podCIDRs']
+  field: 'ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json'
   run:
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg'}
-  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'then, to restart every Flannel pod'}
+  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'when that is corrected, to restart every Flannel pod'}
   seen: 'subnet "10.244.0.0/16" specified in the flannel net config doesn''t contain "10.42.0.0/24" PodCIDR of the "worker-1" node'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/subnet/kube/kube.go
 - id: multus-timeout-contacting-kube-api-failed-patch-node

@@ -3,9 +3,7 @@ messages:
   says: 'the ''address'' field is expected to be in CIDR notation, got: ''{address}'''
   means: the NetworkAttachmentDefinition specifies the fixed address {address} without a prefix length
   cure: 'Write the address with its prefix in ipam.addresses, for example 192.168.20.5/24.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error adding container to network "storage": the ''address'' field is expected to be in CIDR notation, got: ''192.168.20.5'''
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-allocated-duplicate-allocation-not-allowed
@@ -21,9 +19,7 @@ messages:
   says: 'cannot use IPAM when DisableContainerInterface flag is set'
   means: the bridge network is set to leave the interface of the pod disabled (disableContainerInterface), and yet to give it an address
   cure: Remove disableContainerInterface from the NetworkAttachmentDefinition if pods need addresses, as those of Ceph do; otherwise remove ipam.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="bridge" name="storage" failed (add): cannot use IPAM when DisableContainerInterface flag is set'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-could-not-find-plugin-configuration-k3s-keeps-network
@@ -64,9 +60,8 @@ messages:
   lasts: true
   means: the NetworkAttachmentDefinition requests two addresses of one family, which its old cniVersion does not support
   cure: 'Set cniVersion of the NetworkAttachmentDefinition to 0.3.1 or later, then delete the waiting pods.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once it is corrected'}
   seen: 'plugin type="macvlan" failed (add): CNI version 0.2.0 does not support more than 1 address per family'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/config.go
@@ -74,10 +69,7 @@ messages:
   says: 'an entry in the ''ips'' field is NOT in CIDR notation, got: ''{ip}'''
   means: the pod requests the address {ip} without a prefix length, which the static IPAM plugin needs
   cure: Write the address in annotation k8s.v1.cni.cncf.io/networks with its prefix length, such as {ip}/24.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="macvlan" failed (add): an entry in the ''ips'' field is NOT in CIDR notation, got: ''192.168.20.9'''
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-error-dialing-dhcp-daemon
@@ -111,30 +103,21 @@ messages:
   says: "failed to add route '{...}: file exists"
   means: the route in the NetworkAttachmentDefinition already exists in the pod, usually a second default route
   cure: Remove the route 0.0.0.0/0 from routes in the ipam section of the storage network; keep only the route to the range of the hosts. Waiting pods are retried automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: "failed to add route '{0.0.0.0 00000000} via 192.168.20.1 dev net1 metric 0 (Scope: 0, Table: 0)': file exists"
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-add-route-network-unreachable
   says: "failed to add route '{...}: network is unreachable"
   means: the gateway of a route in the NetworkAttachmentDefinition is not in the range that the pod gets
   cure: 'Set gw of that route, or gateway in ipam, to an address inside range, or leave gw out for a directly connected network.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: "failed to add route '{10.0.0.0 ffffff00} via 192.168.30.1 dev net1 metric 0 (Scope: 0, Table: 0)': network is unreachable"
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-failed-allocate-all-requested-ips
   says: 'failed to allocate all requested IPs: {ip}'
   means: the pod requests the fixed address {ip}, which is not in any range of this host-local network
   cure: Choose a free address between rangeStart and rangeEnd of the NetworkAttachmentDefinition in annotation k8s.v1.cni.cncf.io/networks, or widen the range over addresses that no node or other machine has.
-  look:
-  - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
-  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to choose another address'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to widen the range'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'plugin type="macvlan" failed (add): failed to allocate all requested IPs: 192.168.20.99'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/main.go
 - id: multus-failed-enable-ipv6-interface
@@ -167,27 +150,21 @@ messages:
   says: 'invalid range set {number}: empty range set'
   means: ranges of the NetworkAttachmentDefinition contains an empty list
   cure: 'Write a block into it, such as [{"subnet": "192.168.20.0/24"}], or remove the empty brackets.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="macvlan" failed (add): invalid range set 1: empty range set'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range_set.go
 - id: multus-invalid-range-set-mixed-address-families
   says: 'invalid range set {number}: mixed address families'
   means: one list in ranges of the NetworkAttachmentDefinition contains both IPv4 and IPv6 blocks
   cure: 'Give each family its own list: "ranges": [[{"subnet": "192.168.20.0/24"}], [{"subnet": "fd00:20::/64"}]].'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="macvlan" failed (add): invalid range set 0: mixed address families'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range_set.go
 - id: multus-invalid-range-set-subnets-overlap
   says: 'invalid range set {number}: subnets {one} and {other} overlap'
   means: two blocks of the NetworkAttachmentDefinition, {one} and {other}, overlap
   cure: Keep one of the two in ranges, or limit them with rangeStart and rangeEnd, so that each address belongs to one only.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="macvlan" failed (add): invalid range set 0: subnets 192.168.20.1-192.168.20.99 and 192.168.20.50-192.168.20.200 overlap'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range_set.go
 - id: multus-ip-field-expected-cidr-notation-got
@@ -195,10 +172,7 @@ messages:
   lasts: true
   means: the pod requests the address {ip} without a prefix length
   cure: Write it with the prefix length in the annotation k8s.v1.cni.cncf.io/networks, such as {ip}/24.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="static" failed (add): the ''ip'' field is expected to be in CIDR notation, got: ''192.168.20.7'''
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-ipam-config-missing-key
@@ -206,9 +180,7 @@ messages:
   lasts: true
   means: the network configuration does not specify where its addresses come from
   cure: 'Add "ipam" inside the plugin that creates the interface, not next to it; for example {"type": "whereabouts", "range": "192.168.20.0/24"}. Exclude the addresses that nodes, other machines and running pods have.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error adding container to network "storage": plugin type="macvlan" failed (add): IPAM config missing ''ipam'' key'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/config.go
 - id: multus-ipam-plugin-returned-missing-ip-config
@@ -216,18 +188,14 @@ messages:
   lasts: true
   means: the IPAM plugin of this network returned no address
   cure: Compare the ipam section in spec.config of the NetworkAttachmentDefinition with its documentation. With ipam of type kube-ovn a Subnet must have the same provider, written NAME.NAMESPACE.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'plugin type="macvlan" failed (add): IPAM plugin returned missing IP config'
   source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go'
 - id: multus-network-host-bits-set
   says: 'Network has host bits set'
   means: subnet in the ipam section of the network is the address of a host, not of a network
   cure: 'Write the first address of the block into subnet, for example 192.168.20.0/24 instead of 192.168.20.5/24.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'invalid range set 0: Network has host bits set. For a subnet mask of length 24 the network address is 192.168.20.0'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
 - id: multus-network-too-small-allocate
@@ -235,9 +203,8 @@ messages:
   lasts: true
   means: 'the subnet {network} of the NetworkAttachmentDefinition has no room for pods'
   cure: Give ipam a subnet of /29 or larger for IPv4, one that the other ends of the network also use, and keep their addresses out of what it hands out (rangeStart, rangeEnd). Then delete the waiting pods.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once it is corrected'}
   seen: 'plugin type="macvlan" name="public-net" failed (add): invalid range set 0: Network 192.168.20.8/31 too small to allocate from'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
@@ -258,18 +225,14 @@ messages:
   says: 'No IP addresses supplied on interface: {iface}'
   means: the sbr plugin finds no address on {iface}, since the plugin before it in the list has no ipam section
   cure: 'Add ipam (whereabouts) to the first plugin in spec.config of the NetworkAttachmentDefinition, or remove sbr.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="sbr" failed (add): No IP addresses supplied on interface: net1'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/sbr/main.go
 - id: multus-no-ip-ranges-specified
   says: 'no IP ranges specified'
   means: the ipam section of the NetworkAttachmentDefinition has neither ranges nor subnet
   cure: Add subnet (or ranges) to ipam in spec.config, leaving out the addresses that are in use. For a storage network of several nodes use whereabouts instead of host-local, otherwise two pods get the same address.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="host-local" failed (add): no IP ranges specified'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/config.go
 - id: multus-no-more-tries
@@ -302,10 +265,7 @@ messages:
   says: 'plugin type="macvlan"{...}failed to set "{iface}" UP: address already in use'
   means: another interface on the same master already has the MAC address that this pod requests
   cure: 'Remove mac from the annotation k8s.v1.cni.cncf.io/networks of the pod template, or give each pod its own: a Deployment with several replicas and a fixed MAC can run only one pod per node.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="macvlan" name="public-net" failed (add): failed to set "net1" UP: address already in use'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-range-set-overlaps
@@ -313,9 +273,7 @@ messages:
   lasts: true
   means: the configuration of the network defines the same addresses in two ranges of host-local
   cure: 'Correct ipam in the NetworkAttachmentDefinition or in the file in /etc/cni/net.d of the node: set either subnet or ranges, not both, and no address twice.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the ranges are those of this definition'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to setup network for sandbox "4c1": range set 0 overlaps with 1'
   source: https://github.com/containerd/containerd/issues/2804
 - id: multus-rangeend-not-network
@@ -323,9 +281,7 @@ messages:
   lasts: true
   means: rangeEnd of the network is {ip}, which is outside of its subnet {net}
   cure: Correct rangeStart, rangeEnd or subnet in the NetworkAttachmentDefinition. New pods use it immediately.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="host-local" failed (add): invalid range set 0: RangeEnd 192.168.21.250 not in network 192.168.20.0/24'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
 - id: multus-rangestart-not-network
@@ -333,9 +289,8 @@ messages:
   lasts: true
   means: rangeStart of the NetworkAttachmentDefinition is outside its subnet {network}
   cure: 'Correct rangeStart or subnet under ipam, so that one contains the other, then delete the waiting pods.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once it is corrected'}
   seen: 'invalid range set 0: RangeStart 192.168.21.10 not in network 192.168.20.0/24'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/range.go
@@ -343,21 +298,15 @@ messages:
   says: 'requested IP address {ip} is not available in range set'
   means: 'another pod on this node already has the fixed address {ip}'
   cure: 'Choose another address in annotation k8s.v1.cni.cncf.io/networks. If no running pod has it, delete the file /var/lib/cni/networks/<network>/{ip} on the node.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
   run:
   - {changes: 'rm /var/lib/cni/networks/<network>/{ip}', on: '{node}', if: 'if no pod of the node has it'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'otherwise, to choose another address'}
   seen: 'failed to allocate for range 0: requested IP address 192.168.20.9 is not available in range set 192.168.20.1-192.168.20.20'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go
 - id: multus-requested-ip-subnet-gateway
   says: 'requested ip {ip} is subnet''s gateway'
   means: the pod requests address {ip}, which the network definition reserves for its gateway
   cure: Request another address in the annotation of the pod, or correct gateway in the ipam section of the NetworkAttachmentDefinition.
-  look:
-  - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
-  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to ask for another address'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to correct gateway'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'error adding container to network "storage": failed to allocate for range 0: requested ip 192.168.20.1 is subnet''s gateway'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/host-local/backend/allocator/allocator.go

@@ -23,9 +23,7 @@ messages:
   says: 'chained master failure. PrevResult lacks a single named interface'
   means: the ipvlan network has no master, and the plugin before it in the list did not create exactly one interface to build on
   cure: Set the host interface in master of the NetworkAttachmentDefinition.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error adding container to network "storage": chained master failure. PrevResult lacks a single named interface'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
 - id: multus-cni-version-while-master-plugin
@@ -41,18 +39,15 @@ messages:
   says: 'container interface {iface} has no veth peer'
   means: the network limits the bandwidth of {iface}, and the bandwidth plugin can do so only with bridge interfaces, not with macvlan or ipvlan
   cure: Remove bandwidth from the plugins in spec.config of the NetworkAttachmentDefinition. Ceph has its own limits for recovery, and switches can limit a port.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="bandwidth" failed (add): container interface net1 has no veth peer: interface "net1" was not a veth interface'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/main.go
 - id: multus-failed-create-ipvlan-device-resource-busy
   says: 'failed to create ipvlan: device or resource busy'
   means: the master interface is already in use as port of a bridge or bond, or as master of macvlan interfaces
   cure: If every node has the bridge or bond, set it as master in the NetworkAttachmentDefinition instead of its member. Never use macvlan and ipvlan on the same master. The change applies to pods that are created afterwards.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if every node has the bridge or bond, to name it as master in spec.config'}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'plugin type="ipvlan" failed (add): failed to create ipvlan: device or resource busy'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
@@ -72,19 +67,15 @@ messages:
   lasts: true
   means: 'the MAC address that the annotation gives the pod is not unicast: its first byte is odd, which marks multicast'
   cure: 'Choose a MAC whose first byte is 02, 06, 0a or 0e, in the field mac of annotation k8s.v1.cni.cncf.io/networks, or leave mac out.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: cannot assign requested address'
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/issues/1378'
 - id: multus-failed-create-macvlan-device-resource-busy
   says: 'failed to create macvlan: device or resource busy'
   means: the master interface is already used in another way, as port of a bridge or bond, or as master of ipvlan interfaces
   cure: If every node has the bridge or bond, set it as master in the NetworkAttachmentDefinition instead of its member. Never use macvlan and ipvlan on the same master. The change applies to pods that are created afterwards.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if every node has the bridge or bond, to name it as master in spec.config'}
   - {reads: 'ip -d link', on: '{node}'}
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: device or resource busy'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
@@ -104,9 +95,8 @@ messages:
   lasts: true
   means: 'this VLAN id is in use on the master interface already, by the host or by another pod, and one interface carries each id once'
   cure: 'Let the host have the VLAN interface, such as eth1.20, and change the NetworkAttachmentDefinition to type macvlan with that interface as master. All pods of a node can then share it.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'once every node has the VLAN interface'}
   - {reads: 'ip -d link show type vlan', on: '{node}'}
   seen: 'plugin type="vlan" failed (add): failed to create vlan: file exists'
   source: 'https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go'
@@ -124,9 +114,8 @@ messages:
   says: 'failed to find the cluster master CNI plugin'
   means: there is no default network configuration in /etc/cni/net.d of this node, so the Multus daemon has nothing to delegate to
   cure: Bring the pod of the default network (Calico, Cilium, Flannel, Kube-OVN) on this node to Running; it writes the file. If it is running, set multusAutoconfigDir in ConfigMap multus-daemon-config to the directory that it writes to (k3s uses another one). The Multus pod then recovers at its next restart.
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network is running and writes to another directory'}
   - {reads: 'ls -l /etc/cni/net.d', on: '{node}'}
   seen: 'failed to create the configuration manager for the primary CNI plugin: failed to find the cluster master CNI plugin …'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
@@ -134,10 +123,9 @@ messages:
   says: 'failed to lookup master "{master}": Link not found'
   means: 'the node has no network interface {master}, which the NetworkAttachmentDefinition names as master'
   cure: 'Give the storage interface of this node the name {master}: as an altname, or by renaming it (netplan, udev) with the node drained. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Keep the pods off nodes without that interface.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ip link property add dev <interface> altname {master}', on: '{node}', if: 'if the node has the card under another name, until its next boot'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'plugin type="ipvlan" failed (add): failed to lookup master "eth1": Link not found'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/424
@@ -159,9 +147,7 @@ messages:
   lasts: true
   means: the NetworkAttachmentDefinition has VLAN ID {id}, which is not valid
   cure: 'Set vlanId (vlan for type bridge) in spec.config to the number that the switch uses, between 1 and 4094.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'invalid VLAN ID 4097 (must be between 0 and 4095 inclusive)'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
 - id: multus-master-field-required-specifies-host-interface-name
@@ -169,27 +155,22 @@ messages:
   lasts: true
   means: the NetworkAttachmentDefinition creates a VLAN but does not specify on which interface of the node
   cure: 'Add master with the name of the interface to spec.config, and vlanId with the number. The VLAN interface itself need not exist on the node.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="vlan" failed (add): "master" field is required. It specifies the host interface name to create the VLAN for'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
 - id: multus-no-default-route-interface-found
   says: 'no default route interface found'
   means: the NetworkAttachmentDefinition names no master interface, and the node has no default route to choose one by
   cure: 'Write the name of the storage interface as master into spec.config of the NetworkAttachmentDefinition.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="macvlan" failed (add): no default route interface found'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
 - id: multus-plugin-type-macvlan-add-link-not-found
   says: 'plugin type="macvlan"{...}failed (add): Link not found'
   means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies
   cure: 'Give the storage interface of this node that name: as an altname, or by renaming it with the node drained. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'error adding container to network "public-net": plugin type="macvlan" name="public-net" failed (add): Link not found'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/581
@@ -197,9 +178,8 @@ messages:
   says: 'plugin type="vlan"{...}failed (add): Link not found'
   means: the node has no network interface with the name that master in the NetworkAttachmentDefinition specifies for its VLAN
   cure: 'Give the storage interface of this node that name: as an altname, or by renaming it with the node drained. If no node has that name, correct master in spec.config of the NetworkAttachmentDefinition. Waiting pods are retried automatically.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no node has that name, to correct master in spec.config'}
   - {reads: 'ip -br link', on: '{node}'}
   seen: 'error adding container to network "public-net": plugin type="vlan" name="public-net" failed (add): Link not found'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/vlan/vlan.go
@@ -207,26 +187,21 @@ messages:
   says: 'failed to setup vlan tag on interface "{iface}": operation not supported'
   means: 'the NetworkAttachmentDefinition puts pods on a VLAN of the bridge, and the kernel of this node cannot filter VLANs on bridges'
   cure: Use a kernel with CONFIG_BRIDGE_VLAN_FILTERING, as the usual distributions have. Or create a VLAN interface on the node and set it as master of a macvlan network instead.
-  look: ['Node status.nodeInfo.kernelVersion', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'once every node has a VLAN interface, to change to macvlan'}
+  look: ['Node status.nodeInfo.kernelVersion']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'plugin type="bridge" failed (add): failed to setup vlan tag on interface "veth1a2b": operation not supported'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-unknown-ipvlan-mode
   says: 'unknown ipvlan mode'
   means: mode in the NetworkAttachmentDefinition is not one that ipvlan supports
   cure: 'Set mode in spec.config to l2 (the usual one), l3 or l3s.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="ipvlan" failed (add): unknown ipvlan mode: "bridge"'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/ipvlan/ipvlan.go
 - id: multus-unknown-macvlan-mode
   says: 'unknown macvlan mode'
   means: mode in the NetworkAttachmentDefinition is not one that macvlan supports
   cure: 'Set mode in spec.config to bridge; private, vepa and passthru keep Ceph pods of one node from talking to each other.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="macvlan" failed (add): unknown macvlan mode: "l2"'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go

@@ -5,10 +5,7 @@ messages:
   - 'k8s args: failed to parse CIDR "{ip}"'
   means: the annotation k8s.v1.cni.cncf.io/networks of the pod requests the address {ip}, which is not valid
   cure: 'Correct ips in that annotation of the pod template: a list of addresses such as ["192.168.20.9/24"].'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen:
   - 'Multus: [apps/web-0/11]: error loading k8s delegates k8s args: failed to parse IP address "192.168.20.300"'
   - 'Multus: [apps/web-0/11]: error loading k8s delegates k8s args: failed to parse CIDR "192.168.20.9/33": invalid CIDR address: 192.168.20.9/33'
@@ -17,20 +14,16 @@ messages:
   says: 'cannot find a network-attachment-definition ({nad}) in namespace ({nad_ns})'
   means: 'NetworkAttachmentDefinition {nad} does not exist in namespace {nad_ns}'
   cure: 'Create it there, with its former master and range if it existed before, or specify the right namespace: in the CephCluster under spec.network.selectors (public and cluster) as namespace/name, in a plain pod in annotation k8s.v1.cni.cncf.io/networks. Waiting pods are retried automatically.'
-  look: ['CephCluster spec.network.selectors']
+  possible_fields: ['CephCluster spec.network.selectors']
   run:
   - {changes: 'kubectl -n {nad_ns} apply -f <file>', if: 'from its manifest or a backup'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a selector of the cluster is wrong'}
   seen: 'cannot find a network-attachment-definition (public-net) in namespace (rook-ceph): network-attachment-definitions.k8s.cni.cncf.io "public-net" not found'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-does-not-support-ecmp-default-route
   says: 'multus does not support ECMP for default-route'
   means: the annotation of the pod specifies two default gateways of one address family for an interface
   cure: Keep one gateway per address family in default-route of annotation k8s.v1.cni.cncf.io/networks. Ceph pods need no default route through the storage network.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'multus does not support ECMP for default-route'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-empty-subnet-network-attachment-definition
@@ -38,21 +31,15 @@ messages:
   releases: 'rook <1.12.4'
   means: this version of Rook finds no range in the NetworkAttachmentDefinition, since it does not look into a list of plugins
   cure: Upgrade Rook, one minor version at a time, to 1.12.4 or later, which finds the range with a test pod. Until then write a single plugin with the same ipam into spec.config instead of a list under plugins. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to generate network settings: empty subnet from network attachment definition "default/public-net"'
   source: https://github.com/rook/rook/issues/12445
 - id: multus-error-setting-default-gateway-network-unreachable
   says: 'error setting default gateway: network is unreachable'
   means: default-route in the annotation of the pod names a gateway that is not in the range of that network
   cure: 'Set default-route in annotation k8s.v1.cni.cncf.io/networks to an address in the range of the NetworkAttachmentDefinition, or remove it. Ceph pods need no default route through the storage network.'
-  look:
-  - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
-  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'Multus: [rook-ceph/web-0/11]: error setting default gateway: network is unreachable'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-error-setting-networks-status
@@ -77,8 +64,7 @@ messages:
   says: 'GetCNIConfig: err in GetCNIConfigFromFile: No networks found in'
   means: the NetworkAttachmentDefinition has an empty spec.config, and there is no file of that name on the node either
   cure: 'Write the whole CNI configuration as JSON into spec.config of the NetworkAttachmentDefinition, or put a file with this name into /etc/cni/multus/net.d on every node.'
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'GetNetworkDelegates: failed getting the delegate: GetCNIConfig: err in GetCNIConfigFromFile: No networks found in /etc/cni/multus/net.d'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1072
 - id: multus-getnetdelegate-cannot-find-network
@@ -96,36 +82,28 @@ messages:
   says: 'LoadDelegateNetConf: error unmarshalling delegate config'
   means: spec.config of the NetworkAttachmentDefinition is not valid JSON
   cure: Take the text of spec.config, check it with a JSON tool (missing comma, comma before a closing bracket, single quotes) and apply the NetworkAttachmentDefinition again. Waiting pods are retried automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'LoadDelegateNetConf: error unmarshalling delegate config: invalid character ''}'' looking for beginning of object key string'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-loaddelegatenetconflist-delegate
   says: 'LoadDelegateNetConfList: delegate must have the'
   means: spec.config of the NetworkAttachmentDefinition names no plugin
   cure: 'Add the field type (macvlan, ipvlan, bridge, kube-ovn) to spec.config, or, in a list, to every entry of plugins.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'LoadDelegateNetConfList: delegate must have the ''type'' or ''plugin'' field'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-loaddelegatenetconflist-plugin-delegate-must-type
   says: 'LoadDelegateNetConfList: a plugin delegate must have the ''type'' field'
   means: 'the first plugin in the list of a NetworkAttachmentDefinition has no type'
   cure: 'Give every entry of "plugins" its "type", such as macvlan or bridge.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'Multus: [rook-ceph/rook-ceph-osd-0]: error loading k8s delegates k8s args: LoadDelegateNetConfList: a plugin delegate must have the ''type'' field'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-missing-network-name
   says: 'missing network name'
   means: spec.config of the NetworkAttachmentDefinition has no field name, which newer plugins need
   cure: Add "name" (for example the name of the NetworkAttachmentDefinition) to the JSON in spec.config. Waiting pods are retried automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="macvlan" failed (add): missing network name'
   source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/skel/skel.go
 - id: multus-more-than-one-default-network-specified
@@ -133,9 +111,7 @@ messages:
   lasts: true
   means: annotation v1.multus-cni.io/default-network of the pod names several networks, and only one can be the default
   cure: Keep one network in v1.multus-cni.io/default-network of the pod template, and write the others into k8s.v1.cni.cncf.io/networks.
-  look: ['Object metadata.annotations.v1\.multus-cni\.io/default-network']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless an operator owns it'}
+  possible_fields: ['Object metadata.annotations.v1\.multus-cni\.io/default-network']
   seen: 'tryLoadK8sPodDefaultNetwork: more than one default network is specified: net-a,net-b'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-namespace-isolation-enabled-annotation-violates
@@ -169,20 +145,14 @@ messages:
   says: 'Failed to parse interface name: must be less than 15 chars'
   means: the interface name after the @ in annotation k8s.v1.cni.cncf.io/networks is too long or contains a forbidden character
   cure: 'Shorten the interface name to at most 14 letters and digits in the annotation of the pod template.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkObjectName: Failed to parse interface name: must be less than 15 chars and not contain ''/'' or spaces. interface name ''storage-network0'''
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parse-pod-network-attachment-selection-annotation
   says: 'failed to parse pod Network Attachment Selection Annotation JSON format'
   means: the annotation k8s.v1.cni.cncf.io/networks starts like JSON but is not valid
   cure: 'Correct the annotation in the pod template: a list such as [{"name":"public-net","namespace":"rook-ceph"}], or the short form namespace/name. In Rook it comes from spec.network.selectors of the CephCluster.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkAnnotation: failed to parse pod Network Attachment Selection Annotation JSON format: invalid character'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkannotation-failed-mac
@@ -190,40 +160,28 @@ messages:
   lasts: true
   means: the annotation k8s.v1.cni.cncf.io/networks of the pod contains an invalid MAC address
   cure: 'Correct mac in the annotation of the pod template: six pairs of hexadecimal digits with colons, such as 02:23:45:67:89:01.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkAnnotation: failed to mac: address 02:23:45: invalid MAC address'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-invalid-network-object
   says: 'parsePodNetworkObjectName: Invalid network object (failed at ''/'')'
   means: 'a network in the annotation k8s.v1.cni.cncf.io/networks has more than one slash in its name'
   cure: 'Write it as namespace/name, several of them separated by a comma. For Ceph pods correct spec.network.selectors of the CephCluster, for others the pod template.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkAnnotation: parsePodNetworkObjectName: Invalid network object (failed at ''/'')'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-invalid-network-object-annotation-cni-cncf
   says: 'parsePodNetworkObjectName: Invalid network object (failed at ''@'')'
   means: a network in the annotation k8s.v1.cni.cncf.io/networks names more than one interface after an @
   cure: 'Write it as namespace/name@interface with a single @. For Ceph pods correct spec.network.selectors of the CephCluster, for others the pod template.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkAnnotation: parsePodNetworkObjectName: Invalid network object (failed at ''@'')'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-parse-one-more-items-did
   says: 'parsePodNetworkObjectName: Failed to parse: one or more items did not match comma-delimited format'
   means: the annotation k8s.v1.cni.cncf.io/networks contains a name with capital letters, spaces or other characters that Multus rejects
   cure: 'Write the value as namespace/name@interface in lower case, several of them separated by a comma. In Rook the value comes from spec.network.selectors of the CephCluster; correct it there.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkObjectName: Failed to parse: one or more items did not match comma-delimited format (must consist of lower case alphanumeric characters). Must start and end with an alphanumeric character), mismatch @ ''Public_Net'''
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-resource-unreasonably-small-1kbit
@@ -233,9 +191,7 @@ messages:
   look:
   - 'Object metadata.annotations.kubernetes\.io/ingress-bandwidth'
   - 'Object metadata.annotations.kubernetes\.io/egress-bandwidth'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.annotations'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['CephCluster spec.annotations']
   seen: 'failed to setup network for sandbox "3f0a": get cni namespace options: reading pod bandwidth annotations: resource is unreasonably small (< 1kbit)'
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/bandwidth/utils.go
 - id: multus-tryloadk8spoddefaultnetwork-failed-getting-delegate
@@ -243,9 +199,7 @@ messages:
   lasts: true
   means: 'annotation v1.multus-cni.io/default-network of the pod names a NetworkAttachmentDefinition that Multus cannot load'
   cure: 'Write the annotation as namespace/name: without a namespace Multus looks in its own, usually kube-system. The reason follows this text.'
-  look: ['Object metadata.annotations.v1\.multus-cni\.io/default-network']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'unless an operator owns it'}
+  possible_fields: ['Object metadata.annotations.v1\.multus-cni\.io/default-network']
   seen: 'tryLoadK8sPodDefaultNetwork: failed getting the delegate: getKubernetesDelegate: cannot find a network-attachment-definition'
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go'
 - id: multus-wrong-routes-format-nil
@@ -254,9 +208,6 @@ messages:
   lasts: true
   means: the pod moves its default route to another network (default-route in its annotation), and this version fails when no other route is left
   cure: Upgrade Multus to 4.1.0 or later. Until then, remove default-route from the annotation k8s.v1.cni.cncf.io/networks, and set the route in the network itself if all its pods should have it.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'error setting default gateway in cache: addDefaultGWCacheBytes: wrong routes format: <nil>'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/5fe124932

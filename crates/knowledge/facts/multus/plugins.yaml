@@ -12,9 +12,7 @@ messages:
   says: '"{bridge}" already exists but is not a bridge'
   means: the node has an interface {bridge} of a different type, so the bridge plugin cannot use it
   cure: Set bridge in spec.config of the NetworkAttachmentDefinition to the name of a real Linux bridge. For an Open vSwitch bridge use the ovs plugin.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'failed to create bridge "br0": "br0" already exists but is not a bridge'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-already-ip-address-different
@@ -45,9 +43,7 @@ messages:
   lasts: true
   means: the portmap plugin is set to nftables or iptables, but has options that only the other one supports
   cure: Remove the options that the line names, or remove "backend", so that the plugin chooses automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if portmap is part of this definition'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'nftables backend was requested but configuration contains iptables-specific options [markMasqBit]'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/portmap/main.go
 - id: multus-bonding-requires-least-two-links-we
@@ -55,9 +51,7 @@ messages:
   lasts: true
   means: the bond network names fewer than two interfaces
   cure: Write two or more entries under links in the NetworkAttachmentDefinition of the bond, such as net1 and net2, and give the pod as many individual networks before the bond.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'failed to retrieve link objects from configuration file (bond-net1), error: bonding requires at least two links, we have 1'
   source: https://github.com/k8snetworkplumbingwg/bond-cni/blob/258926ad54a78e3dc070ab416cf79055e79c279a/bond/bond.go
 - id: multus-bridge-port-error-state
@@ -70,9 +64,7 @@ messages:
   says: 'cannot set hairpin mode and promiscuous mode at the same time'
   means: the bridge network has both hairpinMode and promiscMode, which are mutually exclusive
   cure: Remove one of the two from the NetworkAttachmentDefinition.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="bridge" name="storage" failed (add): cannot set hairpin mode and promiscuous mode at the same time'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/bridge/bridge.go
 - id: multus-container-veth-name-provided-already-exists
@@ -138,9 +130,8 @@ messages:
   says: 'in DADFAILED state'
   means: another machine in this network already uses the IPv6 address that the pod was given
   cure: 'Exclude the addresses of other machines from the range (exclude in whereabouts), and never use one host-local range on several nodes. Delete the pod so that it gets another address.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once the address is excluded'}
   seen: 'link net1 has address fd00:20::5 in DADFAILED state'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ip/addr_linux.go
@@ -148,9 +139,7 @@ messages:
   says: 'duplicated sysctl keys are not allowed'
   means: the tuning section of the NetworkAttachmentDefinition names the same kernel setting twice
   cure: Remove one of the two entries under sysctl in spec.config. Waiting pods are retried automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="tuning" failed (add): duplicated sysctl keys are not allowed'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/tuning/tuning.go
 - id: multus-enable-forwarding-open-proc-sys-read-only
@@ -168,9 +157,7 @@ messages:
   says: 'Failed to add default route to {gateway}: network is unreachable'
   means: the sbr plugin is set to route through {gateway}, which is not in the range that the pod gets in this network
   cure: Correct gateway in the ipam section of the NetworkAttachmentDefinition (or gateways of the sbr section) to an address inside the range.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="sbr" failed (add): Failed to add default route to 192.168.30.1: network is unreachable'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/sbr/main.go
 - id: multus-failed-confirm-link-exists
@@ -178,12 +165,7 @@ messages:
   lasts: true
   means: the bond network is set to bond the interface {link}, which the pod does not have yet
   cure: In annotation k8s.v1.cni.cncf.io/networks list the networks of the individual interfaces first and the bond last, and write their interface names (net1, net2) under links of the bond. Set linksInContainer to true.
-  look:
-  - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
-  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions <name of the bond network>', if: 'to correct links and linksInContainer'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to put the bond last, unless an operator owns it'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to retrieve link objects from configuration file (&{}), error: failed to confirm that link (net1) exists, error: Link not found'
   source: https://github.com/k8snetworkplumbingwg/bond-cni/blob/258926ad54a78e3dc070ab416cf79055e79c279a/README.md
 - id: multus-failed-connect-bridge-exchange-full
@@ -233,27 +215,21 @@ messages:
   says: 'failed to move "{device}" to tempNS: invalid argument'
   means: the NetworkAttachmentDefinition is set to move {device} into the pod, but the kernel never moves a bond or a bridge out of the host
   cure: 'Use macvlan or ipvlan with master {device} instead of host-device. Several Ceph daemons of a node can then share it, too.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="host-device" failed (add): failed to move link failed to move "bond0" to tempNS: invalid argument'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/host-device/host-device.go
 - id: multus-if-burst-set-rate-must-also
   says: 'if burst is set, rate must also be set'
   means: the bandwidth plugin of the network is given a burst without the rate (ingressRate or egressRate) that belongs to it
   cure: Add ingressRate or egressRate next to it in spec.config, or remove the limit.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="bandwidth" failed (add): if burst is set, rate must also be set'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/main.go
 - id: multus-if-rate-set-burst-must-also
   says: 'if rate is set, burst must also be set'
   means: the bandwidth plugin of the network is given a rate (ingressRate or egressRate) without the burst that belongs to it
   cure: Add ingressBurst or egressBurst next to it in spec.config, or remove the limit.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="bandwidth" failed (add): if rate is set, burst must also be set'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/bandwidth/main.go
 - id: multus-interface-needs-set-ingress-policy
@@ -261,18 +237,14 @@ messages:
   lasts: true
   means: the CNI configuration has an ingressPolicy for the firewall plugin, but no bridge plugin before it
   cure: Put the bridge plugin first in the list of the NetworkAttachmentDefinition, or remove ingressPolicy.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'interface needs to be set for ingress policy "same-bridge", make sure to chain "firewall" plugin with "bridge"'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/firewall/ingresspolicy.go
 - id: multus-invalid-net-sysctl-key
   says: 'invalid net sysctl key: "{key}"'
   means: the tuning plugin is set to set the kernel setting {key}, and it may change only those under net
   cure: Remove it from sysctl in the NetworkAttachmentDefinition. Set it on the node in /etc/sysctl.d only if it suits everything that runs there, including Ceph.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="tuning" failed (add): invalid net sysctl key: "kernel/shmmax"'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/tuning/tuning.go
 - id: multus-link-still-tentative-addresses-after
@@ -286,9 +258,7 @@ messages:
   says: 'missing prevResult from earlier plugin'
   means: the network consists of the firewall plugin alone, which only adds rules for an interface that another plugin created
   cure: 'Write the configuration as a list: "plugins": [ first the plugin that creates the interface (bridge, ptp), then firewall ]. A storage network of macvlan needs no firewall.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="firewall" failed (add): missing prevResult from earlier plugin'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/firewall/firewall.go
 - id: multus-must-called-chained-plugin
@@ -296,9 +266,7 @@ messages:
   lasts: true
   means: the network uses a helper such as portmap, bandwidth or firewall alone, but such a plugin only adds to what another one created
   cure: 'Write the configuration as a list: "plugins": [ first the plugin that creates the interface (bridge, macvlan), then the helper ].'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error adding container to network "web": plugin type="portmap" failed (add): must be called as chained plugin'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/portmap/main.go
 - id: multus-neither-iptables-nor-ip6tables-usable
@@ -344,18 +312,14 @@ messages:
   says: 'plugin type="tuning"{...}open /proc/sys/{path}: no such file or directory'
   means: 'the NetworkAttachmentDefinition sets the kernel setting {path}, which the kernel of this node does not have'
   cure: Correct its name under sysctl in the tuning section of spec.config (dots instead of slashes, IFNAME for the name of the interface), or remove it. Settings for IPv6 exist only where the node has IPv6 enabled.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="tuning" name="public-net" failed (add): open /proc/sys/net/ipv4/conf/net1/arp_filte: no such file or directory'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/tuning/tuning.go
 - id: multus-plugin-type-tuning-required-prevresult-missing
   says: 'plugin type="tuning"{...}Required prevResult missing'
   means: the network consists of the tuning plugin alone, which only changes an interface that another plugin created
   cure: 'Write spec.config of the NetworkAttachmentDefinition as a list: "plugins": [ first the plugin that creates the interface (macvlan, bridge), then tuning ].'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="tuning" name="public-net" failed (add): Required prevResult missing'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/tuning/tuning.go
 - id: multus-requested-mtu-bond-bigger
@@ -392,8 +356,6 @@ messages:
   says: 'Sysctl {sysctl} is not allowed. Only the following sysctls are allowed'
   means: the tuning plugin may not set {sysctl} on this node
   cure: Remove {sysctl} from the tuning section of the NetworkAttachmentDefinition, or add it to /etc/cni/tuning/allowlist.conf on every node.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'Sysctl net.core.somaxconn is not allowed. Only the following sysctls are allowed: [^net.ipv4.conf.IFNAME.arp_filter$]'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/meta/tuning/tuning.go

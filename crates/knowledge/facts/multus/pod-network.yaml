@@ -32,10 +32,9 @@ messages:
   says: 'failed to add watch on "{dir}" for readinessIndicator: no such file or directory'
   means: the directory {dir} of the file by which Multus recognises a ready default network (readinessindicatorfile) does not exist on this node
   cure: Bring the pod of the default network on this node to Running. If it is running, set readinessindicatorfile in ConfigMap multus-daemon-config to a file that it really writes, or remove the setting; then restart the Multus pods.
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the pod of the default network runs'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'when that is corrected, to restart every Multus pod'}
   seen: 'failed to add watch on "/host/run/multus/cni/net.d" for readinessIndicator: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-cached-result-decoding-version-network-config
@@ -109,10 +108,9 @@ messages:
   says: 'delegate cni version is {delegate} while top level cni version is'
   means: 'the default network is configured for CNI version {delegate}, older than the one that Multus is set to'
   cure: 'Set cniVersion in daemon-config.json of ConfigMap multus-daemon-config to the version of the default network (usually 0.3.1), then restart the kube-multus-ds pods.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'when that is corrected, to restart every Multus pod'}
   seen: 'failed to load the primary CNI configuration as a multus delegate with error ''delegate cni version is 0.3.1 while top level cni version is 1.0.0'''
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/generator.go
 - id: multus-error-adding-container-network
@@ -384,9 +382,9 @@ messages:
   lasts: true
   means: a file of the node that a network comes from contains a list of plugins, but its name ends in .conf
   cure: Rename the file to .conflist. If the network has its own NetworkAttachmentDefinition, write the configuration into its spec.config instead and remove the file.
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'mv -n <file>.conf <file>.conflist', on: '{node}', if: 'with the file that the message names'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to write the configuration into spec.config'}
   seen: 'error loading CNI config file /etc/cni/multus/net.d/20-storage.conf: no ''type''; perhaps this is supposed to be a .conflist?'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-no-web-server-network-info
@@ -427,9 +425,7 @@ messages:
   lasts: true
   means: a network has several default routes, and this version crashes when a pod moves its default route away from it
   cure: Keep one default route in the network, or upgrade Multus to 4.1.0 or later.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'gopkg.in/k8snetworkplumbingwg/multus-cni.v4/pkg/netutils.deleteDefaultGWResultRoutes(0xc0003a2000, 0x2, 0x2)'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/da704f8f6
 - id: multus-prevent-recursive-config-load
@@ -437,10 +433,9 @@ messages:
   in: [kube-multus, multus]
   means: Multus is configured to use its own file 00-multus.conf as the default network
   cure: 'Remove multusMasterCNI from daemon-config.json, or set it to the file of the real default network (10-calico.conflist, 05-cilium.conflist, 01-kube-ovn.conflist), and restart the Multus pods.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  field: 'ConfigMap/multus-daemon-config data.daemon-config\.json'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'then, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'when that is corrected, to restart every Multus pod'}
   seen: 'cannot specify /host/etc/cni/net.d/00-multus.conf to prevent recursive config load'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-reading-container-probably-exited-json-message-eof
@@ -458,9 +453,9 @@ messages:
   lasts: true
   means: the file system of the volume has become read-only on this node, usually after Ceph was unreachable, so containerd cannot set its SELinux labels
   cure: 'Bring Ceph back to health first. Then delete all pods on this node that use the volume, so that it is remounted. If the volume should be read-only, set readOnly: true on persistentVolumeClaim in the pod: then nothing is labelled.'
+  possible_fields: ['Object spec.volumes.*.persistentVolumeClaim']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is healthy, together with all other pods of the node that use the volume'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume shall be read-only, to set readOnly'}
   seen: 'Error: failed to generate container "3f0a" spec: failed to generate spec: relabel "/var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount" with "system_u:object_r:container_file_t:s0:c1,c2" failed: lsetxattr /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/opts/spec_linux_opts.go
 - id: multus-relabel-failed-read-only-file-volume-become-node
@@ -468,9 +463,9 @@ messages:
   lasts: true
   means: the file system of the volume has become read-only on this node, usually after Ceph was unreachable, so CRI-O cannot set its SELinux labels
   cure: 'Bring Ceph back to health first. Then delete all pods on this node that use the volume, so that it is remounted. If the volume should be read-only, set readOnly: true on persistentVolumeClaim in the pod: then nothing is labelled.'
+  possible_fields: ['Object spec.volumes.*.persistentVolumeClaim']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once Ceph is healthy, together with all other pods of the node that use the volume'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if the volume shall be read-only, to set readOnly'}
   seen: 'Error: relabel failed /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: lsetxattr(label=system_u:object_r:container_file_t:s0:c1,c2) /var/lib/kubelet/pods/1/volumes/kubernetes.io~csi/pvc-1/mount: read-only file system'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/server/label_linux.go
 - id: multus-remove-volatile-sandbox-root-directory-device
@@ -514,8 +509,8 @@ messages:
   lasts: true
   means: 'Multus may not write to /var/lib/cni on this node: the disk has become read-only, usually after an error, or the directory is not writable on this system'
   cure: Look for system disk errors in the kernel log of the node (dmesg). If there are any, drain the node, with Ceph in noout, copy /var/lib/rook (it may hold the data of a monitor), and repair or replace the disk. Otherwise set cniDir in the configuration of Multus to a directory that is writable on all nodes.
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if the disk has no errors, to set cniDir of thick Multus'}
   - {reads: 'findmnt -T /var/lib/cni; dmesg -T | grep -iE ''i/o error|read-only''', on: '{node}'}
   seen: 'saveScratchNetConf: failed to write container data in the path("/var/lib/cni/multus/3f0a"): open /var/lib/cni/multus/3f0a: read-only file system'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
@@ -537,10 +532,9 @@ messages:
   lasts: true
   means: the container requests a capability that this system never grants; on Talos that is SYS_MODULE, to load kernel modules
   cure: Remove SYS_MODULE from its capabilities. For Cilium set securityContext.capabilities.ciliumAgent and cleanCiliumState of the chart to the lists in the Talos guide, cgroup.autoMount.enabled to false and cgroup.hostRoot to /sys/fs/cgroup.
-  look: ['Object spec.containers.*.securityContext.capabilities.add']
+  possible_fields: ['Object spec.containers.*.securityContext.capabilities.add']
   run:
   - {disrupts: 'helm -n kube-system upgrade cilium cilium/cilium --version <installed release> --reuse-values -f <file with the values of the talos guide>', if: 'for Cilium, with only the capabilities and cgroup values in the file, not ipam.mode or kubeProxyReplacement'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod, to take SYS_MODULE out'}
   seen: 'OCI runtime create failed: runc create failed: unable to start container process: error during container init: unable to apply caps: operation not permitted'
   source: https://github.com/siderolabs/talos/issues/11352
 - id: multus-unable-find-any-ipv4-address-networks-interfaces
@@ -579,9 +573,7 @@ messages:
   says: 'unsupported CNI result version'
   means: the plugin responds in a CNI version that Multus or the container runtime does not support yet
   cure: 'Lower cniVersion in the configuration of that network to 1.0.0 or 0.3.1, or upgrade Multus and the container runtime.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to lower cniVersion instead of upgrading'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'unsupported CNI result version "1.1.0"'
   source: https://github.com/containernetworking/cni/blob/v1.3.0/pkg/types/internal/create.go
 - id: multus-user-system-serviceaccount-multus-cannot-api-group

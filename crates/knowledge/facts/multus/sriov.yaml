@@ -77,9 +77,7 @@ messages:
   lasts: true
   means: the network runs over InfiniBand, whose plugin cannot get addresses through DHCP
   cure: Use whereabouts (or host-local with a range for each node) under ipam of the NetworkAttachmentDefinition, with addresses that no other machine or DHCP server uses.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="ib-sriov" failed (add): ipam type dhcp is not supported'
   source: https://github.com/k8snetworkplumbingwg/ib-sriov-cni/blob/v1.3.0/README.md
 - id: multus-loadconf-invalid-link-state-value
@@ -131,10 +129,7 @@ messages:
   says: 'parsePodNetworkAnnotation: failed to validate infiniband GUID'
   means: the annotation k8s.v1.cni.cncf.io/networks contains an invalid InfiniBand GUID
   cure: 'Write infiniband-guid in the annotation of the pod template as eight pairs of digits with colons, such as c2:11:22:33:44:55:66:77, or remove it.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkAnnotation: failed to validate infiniband GUID: address c2:11:22: invalid MAC address'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-pci-address-already-allocated
@@ -150,10 +145,9 @@ messages:
   lasts: true
   means: this node shares its RDMA devices among all containers, and the network wants to move one into the pod
   cure: If no other pod of the node relies on shared RDMA devices, write "options ib_core netns_mode=0" into a file under /etc/modprobe.d of the node, drain it and reboot it; the mode cannot change while containers run. Or set rdmaIsolation to false in the network.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'echo ''options ib_core netns_mode=0'' >> /etc/modprobe.d/ib_core.conf', on: '{node}', if: 'if no pod there relies on shared RDMA devices, before the node is drained and rebooted'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, to set rdmaIsolation to false'}
   seen: RDMA subsystem namespace awareness mode is set to shared, expecting it to be set to exclusive
   source: https://github.com/k8snetworkplumbingwg/rdma-cni/blob/v1.6.0/README.md
 - id: multus-runtime-config-deviceid-not-found-unsupported

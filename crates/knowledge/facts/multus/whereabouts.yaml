@@ -3,18 +3,15 @@ messages:
   says: '/24 / excludeRanges: [{net}/24'
   means: exclude of this network contains {net}/24, which is the whole range, so no address is left
   cure: Write single addresses in exclude of the NetworkAttachmentDefinition with /32 instead of /24. Waiting pods are retried automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'Could not allocate IP in range: ip: 192.168.140.10 / - 192.168.140.200 / range: 192.168.140.0/24 / excludeRanges: [192.168.140.1/24 192.168.140.2/24]'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-adding-container-network-config-file-not-found
   says: 'error adding container to network "{network}": {...}config file not found'
   means: whereabouts finds its whereabouts.conf in none of the directories where it looks, so network {network} has no addresses; this happens on k3s and RKE2, which keep the CNI files elsewhere
   cure: 'Set configuration_path in ipam of NetworkAttachmentDefinition {network} to the real whereabouts.conf (k3s: /var/lib/rancher/k3s/agent/etc/cni/net.d/whereabouts.d/whereabouts.conf). If that file is missing, bring the whereabouts pod of the node to Running, which writes it.'
-  look: ['Pods kube-system app=whereabouts', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if whereabouts.conf lies elsewhere, as on k3s, to set configuration_path'}
+  look: ['Pods kube-system app=whereabouts']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'plugin type="multus" name="multus-cni-network" failed (add): [apps/media/1:lan]: error adding container to network "lan": config file not found'
   source: https://github.com/k3s-io/k3s/issues/10545
 - id: multus-could-not-allocate-ip-range
@@ -45,18 +42,14 @@ messages:
   lasts: true
   means: exclude in the ipam section of the NetworkAttachmentDefinition contains something that is neither an address nor a range
   cure: 'Correct exclude: each entry is an address such as 192.168.20.5 or a range such as 192.168.20.0/28, not FROM-TO. Waiting pods are retried automatically.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error at storage engine: could not parse exclude range, err: "invalid CIDR address: 192.168.20.1-192.168.20.9"'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/allocate/allocate.go
 - id: multus-could-not-parse-gateway-ip
   says: 'couldn''t parse gateway IP: {gateway}'
   means: gateway in the ipam section of the NetworkAttachmentDefinition is {gateway}, which is not an address
   cure: Correct gateway in ipam to a plain address without a mask, or remove it; a storage network needs none.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'couldn''t parse gateway IP: 192.168.20.1/24'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-empty-namespace-may-not-set-when-resource
@@ -173,39 +166,28 @@ messages:
   says: 'Go struct field IPAMConfigAlias.{field} of type {type}'
   means: 'the field {field} in the ipam section of the NetworkAttachmentDefinition has the wrong type: whereabouts expects {type}'
   cure: 'Correct it in spec.config: []string is a list of strings, such as "exclude": ["192.168.20.1/32"]; string is one string in quotes; int is a number and bool is true or false, both without quotes. Waiting pods are retried automatically.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'LoadIPAMConfig - JSON Parsing Error: json: cannot unmarshal string into Go struct field IPAMConfigAlias.exclude of type []string / bytes: {'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/types/types.go
 - id: multus-invalid-cidr-address
   says: 'invalid CIDR {block}: invalid CIDR address'
   means: the pod is set to get an address from {block}, as range in the NetworkAttachmentDefinition or ips in the annotation of the pod specifies, and that is not an address with a prefix length
   cure: Write range as a block such as 192.168.20.0/24, and ips as addresses such as 192.168.20.9/24. Waiting pods are retried automatically.
-  look:
-  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
-  - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if {block} is the range of the network'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if it stands in the annotation'}
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'plugin type="macvlan" name="public-net" failed (add): invalid CIDR 192.168.20.9: invalid CIDR address: 192.168.20.9'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-invalid-cidr-do-you-range-parameter-set
   says: "invalid CIDR (do you have the 'range' parameter set for Whereabouts?)"
   means: the ipam section of the NetworkAttachmentDefinition has no valid range
   cure: Set ipam.range in spec.config to an address block such as 192.168.20.0/24, or 192.168.20.10-192.168.20.99/24 for a part of it. Leave out the addresses of nodes and other machines.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: "invalid CIDR (do you have the 'range' parameter set for Whereabouts?) '': invalid CIDR address: "
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-invalid-cidr-exclude-list
   says: 'invalid CIDR in exclude list {entry}:'
   means: exclude in the NetworkAttachmentDefinition contains {entry}, which is not a CIDR
   cure: 'Write {entry} in exclude of the NetworkAttachmentDefinition as a block: a single address ends in /32. Waiting pods are retried automatically.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'invalid CIDR in exclude list 192.168.20.300/32: invalid CIDR address: 192.168.20.300/32'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-invalid-range-start-cidr
@@ -213,9 +195,7 @@ messages:
   lasts: true
   means: range in the ipam section of the NetworkAttachmentDefinition begins with {ip}, which is not in {cidr}
   cure: 'Correct range: in FIRST-LAST/MASK both addresses must be in one network.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'invalid range start for CIDR 192.168.20.0/24: 192.168.2.10'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-invalid-range-start-ip
@@ -223,18 +203,14 @@ messages:
   lasts: true
   means: the range of a whereabouts network begins with {start}, which is not an address
   cure: Write range as one network (192.168.200.0/24), or as first address, hyphen, last address and prefix length without spaces (192.168.200.10-192.168.200.90/24).
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'plugin type="whereabouts" failed (add): invalid range start IP: 192.168.200'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go
 - id: multus-ippool-whereabouts-cni-cncf-invalid-metadata-name
   says: 'IPPool.whereabouts.cni.cncf.io "{pool}" is invalid: metadata.name'
   means: network_name in the ipam section of the NetworkAttachmentDefinition has characters that Kubernetes rejects, since whereabouts names its IPPool {pool} after it
   cure: Write network_name with lower case letters, digits and hyphens only. Waiting pods are retried automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'error at storage engine: k8s create error: IPPool.whereabouts.cni.cncf.io "Storage_Net-192.168.20.0-24" is invalid: metadata.name: Invalid value: "Storage_Net-192.168.20.0-24"'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-loadipamconfig-flatfile-json-parsing-error
@@ -270,18 +246,14 @@ messages:
   lasts: true
   means: 'whereabouts crashes, as an entry under exclude of the NetworkAttachmentDefinition is an address without a mask'
   cure: Write every entry of exclude in the NetworkAttachmentDefinition with its mask, a single address as 192.0.2.53/32; or upgrade whereabouts to 0.6.2 or later, which accepts both. Waiting pods then start automatically.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'netplugin failed: "panic: runtime error: invalid memory address or nil pointer dereference\ngoroutine 51 [running]:\nnet.(*IPNet).Contains(0x0, {0xc0003c4a60, 0x10, 0x10})"'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/issues/364
 - id: multus-net-mask-too-short-subnet-no-usable
   says: 'net mask is too short, subnet {subnet} has no usable IP addresses'
   means: 'the range {subnet} in the NetworkAttachmentDefinition is too small to hold a pod'
   cure: Write a larger block into range, and exclude the addresses of nodes and other machines. Each mon, mgr, MDS and RGW needs one address, each OSD one per network, and Rook one more while it tests the network.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'net mask is too short, subnet 192.168.20.4/32 has no usable IP addresses, it is too small'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/iphelpers/iphelpers.go
 - id: multus-netcidr-not-valid-network-address
@@ -289,9 +261,7 @@ messages:
   lasts: true
   means: the network gives each node a slice of its addresses (node_slice_size), and its range does not begin with a network address
   cure: 'Write range in the NetworkAttachmentDefinition with the first address of the network, such as 10.8.0.0/16 in place of 10.8.0.1/16.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'netCIDR is not a valid network address'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/iphelpers/iphelpers.go
 - id: multus-no-allocated-node-slice
@@ -371,9 +341,7 @@ messages:
   lasts: true
   means: the pod is set to get an IPv6 address that ends in two colons, and this version of whereabouts builds a name from it that Kubernetes rejects
   cure: 'Upgrade whereabouts to 0.6.1 or later. Until then let the range in the NetworkAttachmentDefinition begin one address later, so that this address is not allocated: set range_start to an address that ends in a digit, such as fd00:10::1. Waiting pods are retried automatically.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'error at storage engine: OverlappingRangeIPReservation.whereabouts.cni.cncf.io "fd00-10--" is invalid: metadata.name: Invalid value: "fd00-10--"'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/commit/4507ef70
 - id: multus-pkg-node-controller-check-ipam-conf-match
@@ -438,9 +406,7 @@ messages:
   lasts: true
   means: the slice of a node (node_slice_size) is larger than the whole range of the network
   cure: 'Choose a node_slice_size with a greater number than the mask of range: with a range of /16, /24 gives 256 nodes 256 addresses each.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'subnetMaskSize must be greater or equal than netMaskSize'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/iphelpers/iphelpers.go
 - id: multus-time-limit-exceeded-while-waiting-become-leader
@@ -484,17 +450,14 @@ messages:
   lasts: true
   means: exclude in the ipam section of the NetworkAttachmentDefinition contains something that is not a range, and whereabouts before 0.6.3 crashes on that
   cure: 'Write each entry of exclude as a range, a single address with /32, and upgrade whereabouts to 0.6.3 or later.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}'}
+  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
   seen: 'github.com/k8snetworkplumbingwg/whereabouts/pkg/allocate.skipExcludedSubnets({0xc00012a000, 0x10, 0x10}, {0xc0000b4018, 0x1, 0x1})'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/commit/e29384d0
 - id: multus-you-not-configured-storage-engine
   says: 'you have not configured the storage engine'
   means: whereabouts finds no kubeconfig, because its DaemonSet did not write the files on this node
   cure: Bring the whereabouts pod of this node to Running; it writes whereabouts.conf and whereabouts.kubeconfig. On k3s specify the real path with configuration_path in ipam of the NetworkAttachmentDefinition.
-  look: ['Pods kube-system app=whereabouts', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if whereabouts.conf lies elsewhere, as on k3s, to set configuration_path'}
+  look: ['Pods kube-system app=whereabouts']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: "you have not configured the storage engine (looks like you're using an invalid `kubernetes.kubeconfig` parameter in your config)"
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/config/config.go

@@ -4,8 +4,7 @@ messages:
   lasts: true
   means: two ObjectBucketClaims request the same bucket {bucket}, and it belongs to the first, whose user is {owner}
   cure: 'Give the second OBC a bucketName of its own, or generateBucketName. To share one bucket, create a StorageClass with the parameter bucketName set to {bucket}, and a new OBC of that class without a bucketName. Delete neither OBC while it names {bucket}: that can delete the bucket and its data, even if the other one created it.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <second claim>', if: 'to give the second OBC a bucket of its own'}
+  possible_fields: ['Object spec.bucketName']
   seen: 'error provisioning bucket: bucket "backups" already exists and is owned by "obc-app-backups-1c0de000" for different OBC'
   source: https://github.com/rook/rook/commit/b39e81329
 - id: rook-ceph-cosi-driver-namespace-must-same-operator
@@ -165,8 +164,7 @@ messages:
   lasts: true
   means: the object store does not accept the rules in spec.additionalConfig.bucketLifecycle of the OBC
   cure: 'Correct them: each rule needs an ID of its own, a Status, a Filter or Prefix, and at least one action with a number of days above 0. Transitions may only name storage classes that the object store has. Check each Expiration first: it also deletes existing objects, and an empty Prefix or Filter matches the whole bucket.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to correct bucketLifecycle'}
+  possible_fields: ['Object spec.additionalConfig.bucketLifecycle']
   seen:
   - 'failed to set lifecycle configuration for bucket "logs": operation error S3: PutBucketLifecycleConfiguration, https response error StatusCode: 400, api error MalformedXML: UnknownError'
   - 'failed to set lifecycle configuration for bucket "logs": operation error S3: PutBucketLifecycleConfiguration, https response error StatusCode: 400, api error InvalidRequest: UnknownError'
@@ -177,8 +175,7 @@ messages:
   lasts: true
   means: bucketLifecycle of the ObjectBucketClaim is not valid JSON for a lifecycle
   cure: 'Write it as one JSON object with the key Rules, as aws s3api put-bucket-lifecycle-configuration expects it: names in capital letters, ID, Status, Prefix or Filter, and numbers without quotes. Check each Expiration first: it also deletes existing objects, and an empty Prefix or Filter matches the whole bucket.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit objectbucketclaim <claim>', if: 'to correct bucketLifecycle'}
+  possible_fields: ['Object spec.additionalConfig.bucketLifecycle']
   seen: 'failed to set bucket lifecycle: failed to unmarshal lifecycle configuration for bucket "photos": invalid character ''R'' looking for beginning of object key string'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/bucket/provisioner.go
 - id: rook-invalid-location-constraint

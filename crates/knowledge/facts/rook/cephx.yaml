@@ -37,9 +37,7 @@ messages:
   says: 'does not support key type "{type}"; change the requested keyType or upgrade Ceph'
   means: keyType {type} is set in spec.security.cephx, but the running Ceph version supports only aes keys
   cure: 'Remove keyType from spec.security.cephx of the CephCluster, or upgrade Ceph first: Ceph 19 to 19.2.7, Ceph 20 to 20.2.5. Before an upgrade set csi.keyType to aes unless all nodes run Linux 7.0 or later (7.2 with FIPS): older kernels cannot mount with aes256k keys.'
-  look: ['CephCluster spec.security.cephx.*.keyType']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to remove keyType'}
+  possible_fields: ['CephCluster spec.security.cephx.*.keyType']
   seen: 'ceph version 19.2.3-0 squid does not support key type "aes256k"; change the requested keyType or upgrade Ceph'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/keyring/cephx.go
 - id: rook-errno-13-rados-permission-denied

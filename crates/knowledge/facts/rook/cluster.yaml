@@ -30,8 +30,8 @@ messages:
   lasts: true
   means: 'spec.cephConfig of the CephCluster has options that Ceph does not accept: a misspelt name, a value of the wrong type, or an option that only ceph.conf may set'
   cure: Correct or remove the options between the brackets in spec.cephConfig ("ceph config help NAME" shows the right ones). Options that mons cannot store go into the ConfigMap rook-config-override.
+  field: 'CephCluster spec.cephConfig'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config help <option>', if: 'to see what an option takes'}
   seen: 'failed to set ceph config for target: global: failed to set keys [osd_pool_default_sice]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/config/monstore.go
@@ -76,9 +76,7 @@ messages:
   lasts: true
   means: the name of a device set has a dot, and volume names cannot have one
   cure: Remove the dot from the name of the entry in spec.storage.storageClassDeviceSets, if it has no OSDs yet, or upgrade Rook to 1.10.8 or later, which writes a dash instead. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only if the set has no OSDs yet'}
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   seen: 'failed to run osd provisioning job: Job.batch "rook-ceph-osd-prepare-1a2b" is invalid: spec.template.spec.volumes[5].name: Invalid value: "set1.0-data-0abc": must not contain dots'
   source: https://github.com/rook/rook/commit/4a70d3489
 - id: rook-no-devices-matched-storage-settings-node
@@ -139,9 +137,7 @@ messages:
   lasts: true
   means: the probe queries the daemon before it has opened its socket, as a custom probe in the CephCluster leaves it no time to start
   cure: Set initialDelaySeconds, periodSeconds and failureThreshold in every probe that spec.healthCheck.livenessProbe of the CephCluster changes (45 seconds for OSDs), since some Rook versions use 0 for fields that are left out; or remove your probe.
-  look: ['CephCluster spec.healthCheck.livenessProbe']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.healthCheck.livenessProbe'
   seen: 'Liveness probe failed: admin_socket: exception getting command descriptions: [Errno 2] No such file or directory'
   source: 'https://github.com/rook/rook/issues/7842'
 - id: rook-secret-missing-key
@@ -150,9 +146,9 @@ messages:
   lasts: true
   means: 'spec.cephConfigFromSecret names the entry {key} of the Secret {secret}, which is not there'
   cure: 'Add the entry {key} to the Secret, or correct key in spec.cephConfigFromSecret of the CephCluster.'
+  possible_fields: ['CephCluster spec.cephConfigFromSecret']
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to correct spec.cephConfigFromSecret'}
   seen: 'failed to set Ceph config from secrets: secret "ceph-settings" is missing key "rgw_key"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-spec-cephimage-field-not-declared-schema

@@ -16,10 +16,9 @@ messages:
   lasts: true
   means: spec.disruptionManagement.pgHealthyRegex of the CephCluster is not a valid regular expression, so Rook updates no OSD
   cure: Correct spec.disruptionManagement.pgHealthyRegex, or remove it for the default. The update then continues automatically.
-  look: ['CephCluster spec.disruptionManagement.pgHealthyRegex']
+  possible_fields: ['CephCluster spec.disruptionManagement.pgHealthyRegex']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"disruptionManagement":{"pgHealthyRegex":null}}}''', if: 'for the default'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to correct it'}
   seen: 'W | op-osd: failed to check PGs status to update OSDs, will try updating it again later. error parsing regexp: missing closing ): `^(active\+clean`'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-clusterdisruption-controller-failed-get-node-not-found

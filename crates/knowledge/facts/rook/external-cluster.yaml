@@ -4,12 +4,7 @@ messages:
   lasts: true
   means: the external addresses in the CephCluster or CephObjectStore mix IPv4 and IPv6, and one service accepts only one family
   cure: 'Write addresses of one family into spec.monitoring.externalMgrEndpoints of the CephCluster and spec.gateway.externalRgwEndpoints of the CephObjectStore.'
-  look:
-  - 'CephCluster spec.monitoring.externalMgrEndpoints'
-  - 'CephObjectStore/{store} spec.gateway.externalRgwEndpoints'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for the addresses of the mgrs'}
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'for those of the gateways'}
+  possible_fields: ['CephCluster spec.monitoring.externalMgrEndpoints', 'CephObjectStore/{store} spec.gateway.externalRgwEndpoints']
   seen: 'failed to create external metrics endpoint: all ip address are not of same type [192.168.1.10 fd00::10]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/network.go
 - id: rook-auth-caps-command-failed
@@ -181,9 +176,7 @@ messages:
   lasts: true
   means: '{address} in spec.monitoring.externalMgrEndpoints of the CephCluster is not an IP address'
   cure: 'Write the IP addresses of the managers of the external cluster into spec.monitoring.externalMgrEndpoints, not their names.'
-  look: ['CephCluster spec.monitoring.externalMgrEndpoints']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.monitoring.externalMgrEndpoints'
   seen: 'failed to get the addressType: failed to get the address type for ip address "ceph1.example.com": ParseAddr("ceph1.example.com"): unexpected character'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/network.go
 - id: rook-failed-get-ceph-status-operator-does-not-reach
@@ -195,9 +188,8 @@ messages:
   risky:
     interrupts: moving the CSI plugins to the host network hangs all volumes that are mounted, so unmount them first
     advice: If the CSI plugins are on the pod network and cannot reach the monitors either, move them to the host network (CSI_ENABLE_HOST_NETWORK up to Rook 1.19).
-  look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
+  possible_fields: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if an address changed'}
   - {changes: 'kubectl -n {ns} patch secret rook-ceph-mon --type merge -p ''{"stringData":{"ceph-secret":"<key>"}}''', if: 'if the key changed'}
   - {reads: 'kubectl rookdoctor diagnose'}
   seen: 'E | ceph-cluster-controller: failed to get ceph status. failed to get status. . timed out: exit status 1'

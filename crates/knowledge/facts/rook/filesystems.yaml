@@ -78,18 +78,14 @@ messages:
   lasts: true
   means: two entries of spec.dataPools have the name {pool}, and Rook would create only one pool of them
   cure: Rename the entry of spec.dataPools that was added last. The one with the settings of the existing pool must keep its name, as Rook applies it to that pool.
-  look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
+  field: 'CephFilesystem/{filesystem} spec.dataPools.*.name'
   seen: 'E | ceph-file-controller: duplicate pool name "data0" in the data pool spec'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-duplicate-pool-names-data-spec
   says: 'duplicate pool names in the data pool spec'
   means: two entries of spec.dataPools of the CephFilesystem have the same name
   cure: Rename the entry of spec.dataPools that was added last. The one with the settings of the existing pool must keep its name, as Rook applies it to that pool.
-  look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
+  field: 'CephFilesystem/{filesystem} spec.dataPools.*.name'
   seen: 'invalid object filesystem "myfs" arguments: duplicate pool names in the data pool spec'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-error-mds-id-not-present-map
@@ -98,9 +94,7 @@ messages:
   weak: true
   means: 'Ceph does not count this MDS among its own, because its messages do not reach the mons in time, so the probe restarts it'
   cure: 'If it happens again after the restart, check the log of the MDS and the mons: packet loss between their nodes, too little CPU for the MDS, or mons without quorum. Raise spec.metadataServer.resources of the CephFilesystem if it is starved.'
-  look: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'if the MDS is starved'}
+  possible_fields: ['CephFilesystem/{filesystem} spec.metadataServer.resources']
   seen: 'Liveness probe failed: Error: MDS ID not present in MDS map'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/mds/livenessprobe.sh
 - id: rook-error-when-evicting-pods-rook-ceph-mds
@@ -257,16 +251,14 @@ messages:
   says: 'at least one data pool must be specified'
   means: spec.dataPools of the CephFilesystem is empty
   cure: Add at least one pool to spec.dataPools; the first should be replicated.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
+  field: 'CephFilesystem/{filesystem} spec.dataPools'
   seen: 'failed to create filesystem "myfs": at least one data pool must be specified'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/file/filesystem.go
 - id: rook-least-one-data-pool-required
   says: 'at least one data pool is required'
   means: the CephFilesystem names no data pool
   cure: 'Add a pool to spec.dataPools of the CephFilesystem, with a name and replicated.size 3.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}'}
+  field: 'CephFilesystem/{filesystem} spec.dataPools'
   seen: 'invalid object filesystem "myfs" arguments: at least one data pool is required'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/filesystem.go
 - id: rook-liveness-probe-failed
@@ -445,8 +437,7 @@ messages:
   lasts: true
   means: 'spec.pinning of the CephFilesystemSubVolumeGroup has none or several of export, distributed and random'
   cure: 'Leave exactly one of the three in spec.pinning, or remove pinning.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'to correct spec.pinning'}
+  possible_fields: ['Object spec.pinning']
   seen:
   - 'CephFilesystemSubVolumeGroup.ceph.rook.io "group-a" is invalid: spec.pinning: Invalid value: "object": only one pinning type should be set'
   - 'failed to pin filesystem subvolume group "csi": only one pinning type can be set at a time'
@@ -574,7 +565,6 @@ messages:
   lasts: true
   means: spec.pinning of the CephFilesystemSubVolumeGroup has a number that Ceph does not accept
   cure: Set export to -1 or the number of an active MDS rank, distributed to 0 or 1, or random to a fraction between 0.0 and 1.0, and only one of the three.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystemsubvolumegroup <name>', if: 'to correct spec.pinning'}
+  possible_fields: ['Object spec.pinning']
   seen: 'validate pinning type failed, Random: value 5.00 is not between 0.0 and 1.0 (inclusive)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/subvolumegroup.go

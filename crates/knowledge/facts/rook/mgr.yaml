@@ -14,9 +14,7 @@ messages:
   says: 'cannot configure mgr module "{module}" that is configured with other cluster settings'
   means: spec.mgr.modules lists {module}, which has a setting of its own in the CephCluster
   cure: Remove {module} from spec.mgr.modules; turn the dashboard on with spec.dashboard.enabled and prometheus with spec.monitoring.
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'cannot configure mgr module "dashboard" that is configured with other cluster settings'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-cannot-more-than-2-mgrs
@@ -107,9 +105,7 @@ messages:
   lasts: true
   means: spec.cephConfig sets options of mgr modules, which Ceph knows only once a mgr runs, and this Rook version sets them before it starts the first one
   cure: Remove the options that begin with mgr/ from spec.cephConfig of the CephCluster, and put them back once the mgr runs. Rook 1.17 and later set them after the mgr starts.
-  look: ['CephCluster spec.cephConfig.mgr']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.cephConfig.mgr'
   seen: 'failed to create cluster: failed to execute post actions after all the ceph monitors started: : failed to set ceph config for target: mgr: failed to set keys [mgr/balancer/active mgr/balancer/mode]'
   source: https://github.com/rook/rook/issues/15559
 - id: rook-failed-complete-command-set-dashboard-creds
@@ -137,9 +133,7 @@ messages:
   says: 'failed to disable mgr module "{module}"'
   means: spec.mgr.modules turns {module} off, but Ceph always keeps it on
   cure: Remove {module} from spec.mgr.modules of the CephCluster. To stop the autoscaler of PGs, set pg_autoscale_mode to off in the parameters of each pool instead.
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'failed modules: "mgr module(s) from the spec". failed to disable mgr module "pg_autoscaler": failed to enable mgr module "pg_autoscaler": exit status 22'
   source: https://github.com/rook/rook/issues/13577
 - id: rook-failed-enable-mgr-module-exit-status-2
@@ -147,9 +141,8 @@ messages:
   lasts: true
   means: the module {module} is not in this Ceph version, or the manager cannot load it
   cure: Check the list of modules. If {module} is not there, remove it from spec.mgr.modules of the CephCluster. If it is there and cannot be loaded, use an official image quay.io/ceph/ceph, which has what it needs. Never set an image older than the Ceph version that runs.
-  look: ['CephCluster spec.mgr.modules']
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the list of modules lacks {module}'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr module ls'}
   seen: 'failed to configure mgr module(s): failed to enable mgr module "zabbix" even after 5 retries: failed to enable mgr module "zabbix": exit status 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mgr.go
@@ -183,9 +176,8 @@ messages:
   lasts: true
   means: 'the balancer mode needs clients of Ceph {release} or later, and older ones are connected'
   cure: Check which versions the clients have; usually they are old kernels that mount volumes. Update those nodes, or set balancerMode of the module balancer in spec.mgr.modules to upmap. Drain and update one node at a time, and wait for active+clean PGs in between.
-  look: ['CephCluster spec.mgr.modules']
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'unless the old clients are updated, to set balancerMode to upmap'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph features'}
   seen: 'failed to set minimum compatibility client: failed to set set-require-min-compat-client to "reef": exit status 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mgr.go
@@ -214,9 +206,8 @@ messages:
   lasts: true
   means: the mgr module rook of Ceph 20.2.2 to 20.2.4 crashes repeatedly
   cure: 'Set name: rook with enabled: false in spec.mgr.modules of the CephCluster; Rook does so itself since 1.19.10 and 1.20.6. Then archive the reports, which clears the warning.'
-  look: ['CephCluster spec.mgr.modules']
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash archive-all', if: 'when the module is off, and if all new reports are of it', hazard: irreversible}
   seen: 'RECENT_MGR_MODULE_CRASH: 6071 mgr modules have recently crashed'
   source: https://github.com/joryirving/home-ops/pull/9311
@@ -225,18 +216,14 @@ messages:
   lasts: true
   means: the mgr module {module} in spec.mgr.modules needs a newer Ceph version than the one running
   cure: Remove {module} from spec.mgr.modules of the CephCluster, or upgrade Ceph to the version that the message names.
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'failed to configure mgr module: module "pg_autoscaler" cannot be configured because it requires at least Ceph version "19.2.0-0 squid"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-module-rook-failed
   says: 'Module ''rook'' has failed'
   means: the mgr module rook, which shows Kubernetes data in the dashboard and is not needed, has crashed; Ceph 20.2.2 to 20.2.4 are known for it
   cure: 'Set name: rook with enabled: false in spec.mgr.modules of the CephCluster; removing the entry leaves the module on. Rook 1.19.10 and 1.20.6 turn it off automatically for these Ceph versions.'
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  possible_fields: ['CephCluster spec.mgr.modules']
   seen: 'MGR_MODULE_ERROR: Module ''rook'' has failed: ''NoneType'' object has no attribute ''items'''
   source: https://github.com/rook/rook/commit/8a15dd486
 - id: rook-module-rook-failed-httpsconnectionpool
@@ -244,9 +231,9 @@ messages:
   restart_cures: true
   means: the mgr module rook cannot reach the Kubernetes API, or no longer trusts its certificate since that was renewed
   cure: 'Restart the mgr, which then reads the current certificate. Storage is not affected, and the module is not needed: to get rid of it, set rook to enabled false in spec.mgr.modules of the CephCluster.'
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {disrupts: 'kubectl -n {ns} rollout restart deploy -l app=rook-ceph-mgr'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to be rid of the module, in spec.mgr.modules'}
   seen: 'MGR_MODULE_ERROR: Module ''rook'' has failed: HTTPSConnectionPool(host=''172.16.0.1'', port=443): Max retries exceeded with url: /api/v1/namespaces/rook-ceph/pods'
   source: https://github.com/rook/rook/issues/14386
 - id: rook-module-rook-failed-pv-name
@@ -254,9 +241,7 @@ messages:
   lasts: true
   means: 'someone gave Ceph an OSD specification with "ceph orch", which the mgr module rook cannot carry out'
   cure: 'Manage OSDs only with spec.storage of the CephCluster. Turn the module off: name: rook with enabled: false in spec.mgr.modules. Only some pages of the dashboard need it.'
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  possible_fields: ['CephCluster spec.mgr.modules']
   seen: 'MGR_MODULE_ERROR: Module ''rook'' has failed: (''pv_name'',)'
   source: https://github.com/rook/rook/issues/13600
 - id: rook-name-not-specified-mgr-module-configuration
@@ -264,9 +249,7 @@ messages:
   lasts: true
   means: 'an entry of spec.mgr.modules of the CephCluster has no name'
   cure: 'Give each entry of spec.mgr.modules a name, for instance name: balancer with enabled: true, or remove the empty one.'
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: 'failed to start ceph mgr: failed to configure mgr modules: name not specified for the mgr module configuration'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mgr/mgr.go
 - id: rook-not-healthy-refusing-upgrade-either
@@ -274,9 +257,9 @@ messages:
   if: ['Ceph health.checks.MGR_MODULE_ERROR']
   means: a module of the mgr has failed, which Ceph counts as HEALTH_ERR, and Rook starts no upgrade in that state; the data is not affected
   cure: Let another mgr take over with "ceph mgr fail"; the error usually clears, and the upgrade starts. If it comes back, disable the module that "ceph health detail" names, in spec.mgr.modules.
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the error comes back, to disable the module in spec.mgr.modules'}
   seen: 'ceph status in namespace rook-ceph is not healthy, refusing to upgrade. Either fix the health issue or force an update by setting skipUpgradeChecks to true in the cluster CR'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: rook-password-not-found-secret
@@ -293,9 +276,7 @@ messages:
   lasts: true
   means: the balancer mode in spec.mgr.modules exists only since Ceph 19
   cure: Set balancerMode of the module balancer to upmap in the CephCluster, or upgrade Ceph to 19 first.
-  look: ['CephCluster spec.mgr.modules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mgr.modules'
   seen: minimum ceph v19 (Squid) is required for upmap-read or read balancer modes
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mgr.go
 - id: rook-restarting-mgr-module-dashboard

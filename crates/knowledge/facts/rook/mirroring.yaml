@@ -202,10 +202,7 @@ messages:
   lasts: true
   means: the schedule for mirror snapshots says {interval}, and Ceph accepts only whole numbers of minutes, hours or days
   cure: 'Write the interval as 30m, 12h or 1d under spec.mirroring.snapshotSchedules of the pool.'
-  look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a CephFilesystem'}
+  possible_fields: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules', 'CephFilesystem/{filesystem} spec.mirroring.snapshotSchedules']
   seen: 'failed to enable snapshot scheduling for pool "mirroredpool": Error EINVAL: Invalid interval (1w)'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
 - id: rook-manually-disable-mirroring-each-image
@@ -306,9 +303,7 @@ messages:
   says: 'schedule interval cannot be empty if start time is specified'
   means: an entry of mirroring.snapshotSchedules has startTime but no interval
   cure: Add an interval such as 24h to that entry.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
+  possible_fields: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules', 'CephFilesystem/{filesystem} spec.mirroring.snapshotSchedules']
   seen: 'invalid pool CR "replicapool" spec: schedule interval cannot be empty if start time is specified'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-skipping-rbd-mirror-reconcile-daemons-labeled

@@ -152,9 +152,9 @@ messages:
   lasts: true
   means: 'the monitors still count {mon} as one of them, but Rook does not know it and it does not run, so they lose their quorum earlier than they should'
   cure: 'Make sure that all other monitors are in quorum and that no pod or host runs monitor {mon} any more, then remove it from the monmap. If it runs outside Kubernetes on purpose, start it and name it in spec.mon.externalMonIDs.'
+  possible_fields: ['CephCluster spec.mon.externalMonIDs']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mon remove {mon}', if: 'only if all other monitors are in quorum and {mon} runs nowhere', hazard: lower-redundancy}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, if it runs outside Kubernetes, to name it in spec.mon.externalMonIDs'}
   seen: 'W | op-mon: mon "x" not in source of truth and not in quorum, not enough mons to remove now (wanted: 3, current: 3)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/health.go
 - id: rook-monitor-failover-disabled

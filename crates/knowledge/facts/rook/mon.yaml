@@ -108,10 +108,10 @@ messages:
   risky:
     loses: with one replica the loss of any OSD loses data
     advice: Only for a test cluster set replicated.requireSafeReplicaSize to false instead.
+  field: 'CephBlockPool/{pool} spec.replicated.size'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, if three failure domains have room for its data'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'Error EPERM: configuring pool size as 1 is disabled by default.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: rook-deployment-rook-ceph-osd-cannot-stopped-exit
@@ -147,8 +147,8 @@ messages:
   means: 'there are not enough nodes for the mons: each needs one of its own with no taint that blocks it'
   cure: 'Add a node, or tolerate the taint of a free one in spec.placement.mon of the CephCluster. Only for a new test cluster set spec.mon.count: 1 or spec.mon.allowMultiplePerNode: true.'
   look: ['Pods {ns} mon_canary=true', 'CephCluster spec.mon.count']
+  possible_fields: ['CephCluster spec.placement.mon']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to tolerate a taint in spec.placement.mon'}
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"mon":{"allowMultiplePerNode":true}}}''', if: 'only for a test cluster'}
   seen: 'failed to start ceph monitors: failed to assign pods to mons: failed to schedule mons'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
@@ -229,9 +229,8 @@ messages:
   - 'canary pod scheduling failed retries'
   means: no node accepts the canary pod of a new mon within 150 seconds, because of taints, node selectors, anti-affinity, lack of memory or an unbound volume
   cure: Add the missing toleration or node label in spec.placement.mon of the CephCluster, lower spec.resources.mon, or provide one more free node; the event FailedScheduling of the pod rook-ceph-mon-*-canary says which. The operator retries automatically. The running mons get the change too, so lower only requests, never limits, and exclude none of their nodes.
-  look: ['Pods {ns} mon_canary=true', 'CephCluster spec.placement.mon']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.placement.mon or spec.resources.mon'}
+  look: ['Pods {ns} mon_canary=true']
+  possible_fields: ['CephCluster spec.placement.mon', 'CephCluster spec.resources.mon']
   seen:
   - 'failed to schedule monitor: failed to schedule canary pod(s)'
   - 'sched-mon: canary pod scheduling failed retries'
@@ -244,10 +243,10 @@ messages:
   lasts: true
   means: 'spec.mon.zones binds each monitor to a zone, and one zone has no free node for it'
   cure: 'Compare the label in spec.mon.failureDomainLabel of the nodes with the names in spec.mon.zones, and correct whichever is wrong. Each zone needs a node that spec.placement.mon allows. Do not change a zone label that a node already has: PVs, pods and OSDs may depend on it.'
-  look: ['Pods {ns} mon_canary=true', 'CephCluster spec.mon.zones.*.name']
+  look: ['Pods {ns} mon_canary=true']
+  possible_fields: ['CephCluster spec.mon.zones.*.name']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone>', if: 'if a node lacks its zone'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.mon.zones is wrong'}
   seen: 'failed to schedule monitor: failed to schedule canary pod(s)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-hostname-label-missing-node
@@ -274,9 +273,7 @@ messages:
   lasts: true
   means: 'the entry {mon} in the list of mons is not written as name=address:port, and Rook leaves it out'
   cure: 'Correct the key data in the ConfigMap rook-ceph-mon-endpoints: a=10.96.1.2:6789,b=10.96.1.3:6789 with a comma between two mons and no spaces or line breaks. List every mon, with the address that it has now.'
-  look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
+  field: 'ConfigMap/{ns}/rook-ceph-mon-endpoints data.data'
   seen: 'ignoring invalid monitor 10.96.1.2:6789'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/cluster_info.go
 - id: rook-invalid-ip-parsed-mon-endpoint
@@ -284,9 +281,7 @@ messages:
   weak: true
   means: 'the monitor {endpoint} is given by its host name, and Rook needs an IP address there'
   cure: 'Write the IP address of the monitor instead of its name under data in the ConfigMap rook-ceph-mon-endpoints.'
-  look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
+  possible_fields: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
   seen: 'W | op-mon: invalid IP parsed from mon endpoint: ceph1.example.com:6789'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-invalid-json-mon-mapping
@@ -411,8 +406,7 @@ messages:
   lasts: true
   means: this Ceph version has no option {option}, because the name is misspelt or the option was removed
   cure: 'Correct or remove {option} where it is set: spec.cephConfig of the CephCluster, or the script that calls "ceph config set".'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.cephConfig'}
+  possible_fields: ['CephCluster spec.cephConfig']
   seen: 'Error EINVAL: unrecognized config option ''osd_pool_default_sice'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/ConfigMonitor.cc
 - id: rook-volume-node-affinity-conflict-monitor-lies-zone

@@ -3,9 +3,7 @@ messages:
   says: 'address range can only be specified for multus if there is a'
   means: spec.network.addressRanges names a range for a network that spec.network.selectors does not select
   cure: If the daemons use that network, put its entry (public or cluster) back into spec.network.selectors and keep the range, or Rook restarts them without the network. Otherwise remove that range; only a new cluster can add the selector instead.
-  look: ['CephCluster spec.network.selectors', 'CephCluster spec.network.addressRanges']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  possible_fields: ['CephCluster spec.network.selectors', 'CephCluster spec.network.addressRanges']
   seen: 'cluster address range can only be specified for multus if there is a cluster network selection'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-addressranges-body-should-match
@@ -21,9 +19,7 @@ messages:
   lasts: true
   means: 'of spec.network.selectors in the CephCluster one is written as a name and the other as JSON'
   cure: Write both in the same way, ideally as NAMESPACE/NAME.
-  look: ['CephCluster spec.network.selectors']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.network.selectors'
   seen: 'ApplyMultus: Can''t mix short and JSON form'
   source: https://github.com/rook/rook/blob/v1.11.11/pkg/operator/k8sutil/network.go
 - id: rook-both-network-selector-values-public-cluster-cannot-empty
@@ -115,9 +111,8 @@ messages:
   says: 'failed to discover network CIDRs for multus'
   means: the test pods that should tell Rook the address ranges of the Multus networks failed
   cure: 'Correct spec.network.selectors: each must name an existing NetworkAttachmentDefinition as namespace/name. Or skip the test by writing the ranges into spec.network.addressRanges.public and .cluster of the CephCluster. A running cluster must keep the networks and ranges that its daemons use now.'
-  look: ['Pods {ns} app=rook-ceph-network-canary', 'CephCluster spec.network.selectors']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to correct spec.network.selectors, or to write spec.network.addressRanges'}
+  look: ['Pods {ns} app=rook-ceph-network-canary']
+  possible_fields: ['CephCluster spec.network.selectors']
   seen: 'failed to discover network CIDRs for multus, please correct any possible errors in the CephCluster spec.network.selectors, or use CephCluster spec.network.addressRanges to manually specify which network ranges to use'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: rook-failed-discover-network-cidrs-multus-job-looks-up
@@ -128,8 +123,7 @@ messages:
   means: the job that looks up the ranges of the Multus networks ignores spec.placement.all in this Rook version, so it finds no node or one without these networks
   cure: Copy spec.placement.all of the CephCluster to spec.placement.osd, or write the ranges to spec.network.addressRanges; the job is then not needed. Rook 1.12.8 and later honor both. A running cluster must keep the networks and ranges that its daemons use now.
   look: ['CephCluster spec.placement.all']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  possible_fields: ['CephCluster spec.placement.osd', 'CephCluster spec.network.addressRanges']
   seen: 'failed to discover network CIDRs for multus, please correct any possible errors in the CephCluster spec.network.selectors'
   source: https://github.com/rook/rook/commit/0a538bfc3
 - id: rook-failed-find-any-ip-node
@@ -149,9 +143,7 @@ messages:
   lasts: true
   means: 'the address {address} of a monitor has no port, or is an IPv6 address without brackets'
   cure: Write the entry data of the ConfigMap rook-ceph-mon-endpoints like a=10.0.0.1:6789 or a=[fd00::1]:6789. For an external cluster, import its connection data once more. List every mon, with the address that it has now.
-  look: ['ConfigMap/{ns}/rook-ceph-mon-endpoints data.data']
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints'}
+  field: 'ConfigMap/{ns}/rook-ceph-mon-endpoints data.data'
   seen: 'failed to persist expected mons in EndpointSlice: failed to parse mon addr "10.0.0.1": address 10.0.0.1: missing port in address'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-failed-parse-network-selector
@@ -281,9 +273,8 @@ messages:
   says: 'network canary job did not return network status'
   means: Multus put no network status on the test pod, so the additional network was not attached
   cure: 'Make sure that Multus runs on all nodes and that its configuration is the first file in /etc/cni/net.d. Or write the ranges into spec.network.addressRanges of the CephCluster. On a running cluster keep the ranges that the daemons use, and skip the test only if new pods get this network: Rook may then restart daemons.'
-  look: ['CephCluster spec.network.selectors']
+  possible_fields: ['CephCluster spec.network.selectors']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if new pods get this network, to leave the test out by spec.network.addressRanges'}
   - {reads: 'ls /etc/cni/net.d', on: 'that node', if: 'on the node of the test pod, where Multus must come first'}
   seen: 'ceph "public" network canary job did not return network status'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
@@ -329,9 +320,7 @@ messages:
   says: 'network ranges are invalid:'
   means: an entry of spec.network.addressRanges is not a network in CIDR form
   cure: Write each range as network and prefix length, like 192.168.20.0/24, in spec.network.addressRanges. On a running cluster the ranges must contain the addresses that all daemons have now.
-  look: ['CephCluster spec.network.addressRanges']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.network.addressRanges'
   seen: 'failed to validate network spec: 1 network ranges are invalid: ["192.168.20.5"]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-network-seems-flaky-time-clients-started-becoming
@@ -345,19 +334,15 @@ messages:
   says: 'results ConfigMap rook-ceph-network-{net}-canary. timed out waiting for results ConfigMap'
   means: the test pod for the {net} network did not run, usually because Multus cannot attach the network or no node accepts the pod
   cure: 'Correct the NetworkAttachmentDefinition (master interface, IPAM) if the pod rook-ceph-network-{net}-canary hangs in ContainerCreating, or placement and taints if it is Pending. Or write the ranges into spec.network.addressRanges of the CephCluster, which skips the test. On a running cluster keep the ranges that the daemons use, and skip the test only if new pods get this network: Rook may then restart daemons.'
-  look: ['Pods {ns} app=rook-ceph-network-canary', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if new pods get this network, to leave the test out by spec.network.addressRanges'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if the network cannot be attached'}
+  look: ['Pods {ns} app=rook-ceph-network-canary']
+  possible_fields: ['CephCluster spec.network.addressRanges', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to complete ceph "cluster" network canary job: failed to run CmdReporter rook-ceph-network-cluster-canary successfully. failed waiting for results ConfigMap rook-ceph-network-cluster-canary. timed out waiting for results ConfigMap'
   source: https://github.com/rook/rook/issues/13138
 - id: rook-selections-not-supported
   says: 'selections, which is not supported'
   means: a value in spec.network.selectors names several networks, but Ceph takes one per selector
   cure: Leave one NetworkAttachmentDefinition in spec.network.selectors.public and one in .cluster. A running cluster must keep the networks and ranges that its daemons use now.
-  look: ['CephCluster spec.network.selectors']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.network.selectors'
   seen: '"public" network selector "rook-ceph/a,rook-ceph/b" has multiple (2) selections, which is not supported'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/network.go
 - id: rook-skipping-stopping-mon-during-failover-host

@@ -37,9 +37,7 @@ messages:
   says: 'failed enabling ceph fs "{fs}"'
   means: Ceph refuses to create the filesystem {fs} from its pools, usually because its first data pool is already tagged for another use, such as NFS or RBD
   cure: 'Give a new CephFilesystem pools of its own, which no RBD or NFS uses ("ceph osd pool ls detail" shows the tag). Do not change the tag of a pool that holds data of another kind. If the pools hold the files of a former {fs}, keep their names and follow the CephFS recovery guide: other pools give an empty filesystem.'
-  look: ['CephFilesystem/{fs} spec.dataPools.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {fs}', if: 'for a new filesystem, to give its pools other names'}
+  possible_fields: ['CephFilesystem/{fs} spec.dataPools.*.name']
   seen: 'failed to create filesystem "myfs": failed enabling ceph fs "myfs": exit status 22'
   source: https://github.com/rook/rook/issues/9336
 - id: rook-failed-pr-set-flusher-eperm
@@ -103,8 +101,7 @@ messages:
   says: 'Kerberos is enabled with {part} from a VolumeSource, but no source is specified'
   means: spec.security.kerberos of the CephNFS has an empty volumeSource for its {part}
   cure: Name the ConfigMap or Secret with the {part} under volumeSource of the CephNFS.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephnfs <name>', if: 'to name the volumeSource'}
+  possible_fields: ['Object spec.security.sssd.sidecar']
   seen: 'failed to validate security spec for CephNFS "rook-ceph/my-nfs": Kerberos is enabled with keytab from a VolumeSource, but no source is specified'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-least-one-active-server-required
@@ -168,8 +165,7 @@ messages:
   lasts: true
   means: 'two additional files of the SSSD sidecar have the same subPath {path}'
   cure: 'Give each entry under spec.security.sssd.sidecar.additionalFiles of the CephNFS a subPath of its own, or put both files into one ConfigMap.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephnfs <name>', if: 'to correct spec.security.sssd.sidecar'}
+  possible_fields: ['Object spec.security.sssd.sidecar']
   seen: 'System Security Services Daemon (SSSD) sidecar is enabled with additional file containing duplicate subPath "ca-certs"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-sidecar-enabled-config-volumesource-but-no-source
@@ -177,8 +173,7 @@ messages:
   lasts: true
   means: the CephNFS wants an SSSD sidecar with a custom file, but does not say where the file is
   cure: 'Name a ConfigMap, a Secret or another volume under spec.security.sssd.sidecar.sssdConfigFile.volumeSource, with the file sssd.conf in it and mode 0600; or remove sssdConfigFile.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephnfs <name>', if: 'to correct spec.security.sssd.sidecar'}
+  possible_fields: ['Object spec.security.sssd.sidecar']
   seen: 'failed to validate security spec for CephNFS "rook-ceph/my-nfs": System Security Services Daemon (SSSD) sidecar is enabled with config from a VolumeSource, but no source is specified'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-skipping-reconcile-nfs-daemon-label

@@ -46,8 +46,7 @@ messages:
   means: 'spec.gateway of the CephObjectStore sets ciphers, which exist only up to TLS 1.2, but allows only TLS 1.3'
   cure: 'Set the ciphers of TLS 1.3 in cipherSuites instead of ciphers, or allow TLS 1.2 again in sslOptions.'
   look: ['CephObjectStore/{store} spec.security.sslOptions']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.security'
   seen: 'invalid object store "media" arguments: ciphers requires at least one TLS version of 1.2 or below to be enabled in sslOptions'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-commit-rgw-configuration-period-changes-signal
@@ -350,9 +349,7 @@ messages:
   lasts: true
   means: Rook speaks plain HTTP to the gateway, and its port answers HTTPS only
   cure: Tell Rook that the port uses HTTPS. For an external gateway set gateway.securePort of the CephObjectStore to it in place of gateway.port, and gateway.sslCertificateRef to a Secret with the certificate (cert) of the gateway or of its CA. For gateways that Rook runs keep gateway.port, and check port and useTls of hosting.advertiseEndpoint.
-  look: ['CephObjectStore/{store} spec.gateway.port']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.gateway.port'
   seen: 'failed to unmarshal radosgw http response. <html><head><title>400 The plain HTTP request was sent to HTTPS port</title></head>'
   source: https://github.com/rook/rook/issues/16550
 - id: rook-readiness-probe-http-statuscode-404
@@ -445,10 +442,9 @@ messages:
   lasts: true
   means: 'spec.gateway.rgwConfigFromSecret of the object store {store} names a Secret or a key that does not exist'
   cure: Create the Secret with that key in the namespace of the object store, or correct spec.gateway.rgwConfigFromSecret. The operator then continues automatically.
-  look: ['CephObjectStore/{store} spec.gateway.rgwConfigFromSecret']
+  possible_fields: ['CephObjectStore/{store} spec.gateway.rgwConfigFromSecret']
   run:
   - {changes: 'kubectl -n {where} create secret generic <secret> --from-file=<key>=<file>', if: 'if the Secret is missing'}
-  - {changes: 'kubectl -n {where} edit cephobjectstore {store}', if: 'if its name or key is wrong'}
   seen: 'unable to lookup secret for object store "rook-ceph/my-store" rgwConfigFromSecret "rgw_keystone_admin_password": key "password" not found in secret "keystone"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/config.go
 - id: rook-unknown-field-spec-gateway-allnodes

@@ -12,8 +12,7 @@ messages:
   says: 'CR store pools are missing: {...}'
   means: the CephObjectStore names no pools of its own, and the pools that it should take over do not exist
   cure: 'For a new store add metadataPool and dataPool to its spec, or sharedPools with pools that exist. A store with buckets needs the pool settings that it ran with: Rook would point the buckets at other shared pools, and applies other settings to the pools that exist.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  possible_fields: ['CephObjectStore/{store} spec.dataPool', 'CephObjectStore/{store} spec.sharedPools']
   seen: 'object store pools configuration failed: CR store pools are missing: [my-store.rgw.control my-store.rgw.meta]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-create-erasure-profile-pool-exit-status-1
@@ -82,8 +81,7 @@ messages:
   lasts: true
   means: 'a placement of the object store lists the storage class {class} twice'
   cure: Give each entry of storageClasses in spec.sharedPools.poolPlacements a name of its own. Keep the name of the one that holds data.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.sharedPools.poolPlacements'
   seen: 'invalidObjStorePoolConfig: invalid placement fast: invalid placement StorageClass "COLD": name must be unique'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalid-placement-storageclass-name-reserved
@@ -91,8 +89,7 @@ messages:
   lasts: true
   means: 'a placement of the object store names a storage class {class}, and that one always exists already'
   cure: Give the storage class in spec.sharedPools.poolPlacements another name; the placement's own pools serve {name}.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.sharedPools.poolPlacements'
   seen: 'invalidObjStorePoolConfig: invalid placement fast: invalid placement StorageClass "STANDARD": "STANDARD" name is reserved'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalidobjstorepoolconfig-invalid-placement-names
@@ -101,8 +98,7 @@ messages:
   means: 'two entries of spec.sharedPools.poolPlacements of the CephObjectStore are called {name}'
   cure: 'Give each placement a name of its own. Keep the name of the one that holds data.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.sharedPools.poolPlacements'
   seen: 'invalidObjStorePoolConfig: invalid placement default-placement: placement names must be unique'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalidobjstorepoolconfig-only-one-placement-can-set
@@ -111,8 +107,7 @@ messages:
   means: several placements of the object store are marked as the default
   cure: 'Leave default: true on one entry of spec.sharedPools.poolPlacements of the CephObjectStore only: in a store with buckets, on the one that was the default so far.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.sharedPools.poolPlacements'
   seen: 'invalidObjStorePoolConfig: only one placement can be set as default'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-invalidobjstorepoolconfig-placement-name-must-marked
@@ -121,8 +116,7 @@ messages:
   means: the placement {name} of the object store must be the default one, and is not marked as such
   cure: 'The name {name} is reserved. If the store has buckets, give a new entry of spec.sharedPools.poolPlacements another name and do not mark it default: Rook would point the buckets at other pools or namespaces. Set default: true only in a store without buckets, or on an entry that ran with it before.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.sharedPools.poolPlacements'
   seen: 'invalidObjStorePoolConfig: placement with name default must be marked as default'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/shared_pools.go
 - id: rook-metadata-pool-does-not-exist
@@ -133,9 +127,7 @@ messages:
   lasts: true
   means: 'the CephObjectStore is to use the shared pool {pool}, which does not exist'
   cure: 'If the store has buckets in other pools, undo the change of spec.sharedPools: Rook would point them at the new pools. Otherwise create a CephBlockPool with that name and with application rgw, or correct spec.sharedPools.'
-  look: ['CephObjectStore/{store} spec.sharedPools']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools']
   seen:
   - 'metadata pool does not exist: "rgw-metadata"'
   - 'data pool does not exist: "rgw-data"'
@@ -145,9 +137,7 @@ messages:
   in: [rook-ceph-operator]
   means: the CephObjectStore has a pool of its own and a shared pool for the same purpose
   cure: Remove either metadataPool and dataPool or sharedPools from the spec; keep the kind that already holds data.
-  look: ['CephObjectStore/{store} spec.sharedPools']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools']
   seen: 'invalidObjStorePoolConfig: object store dataPool and sharedPools.dataPool=rgw-data are mutually exclusive. Only one of them can be set'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-non-cephfs-application-enabled
@@ -155,9 +145,7 @@ messages:
   lasts: true
   means: the CephFilesystem is set to use a pool that is tagged for another use, such as RBD or RGW
   cure: Give the refused entry of spec.dataPools a name that no other pool has; leave the entries that the filesystem already uses as they are. Only for an empty pool that nothing uses remove the tag with "ceph osd pool application disable".
-  look: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'to give only the refused pool another name'}
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.name']
   seen: 'Error EINVAL: pool ''myfs-data0'' (id ''5'') has a non-CephFS application enabled.'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/FSCommands.cc
 - id: rook-object-store-shared-pool-immutable
@@ -184,9 +172,7 @@ messages:
   lasts: true
   means: 'the CephObjectStore is to use the shared pools {metadata} and {data}, and neither exists'
   cure: 'If the store has buckets in other pools, undo the change of spec.sharedPools: Rook would point them at the new pools. Otherwise create both as CephBlockPools with application rgw, or correct spec.sharedPools.'
-  look: ['CephObjectStore/{store} spec.sharedPools']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools']
   seen: 'pools do not exist: "rgw-meta" and "rgw-data"'
   source: https://github.com/rook/rook/blob/v1.14.12/pkg/operator/ceph/object/objectstore.go
 - id: rook-radosgw-admin-signal-interrupt
@@ -213,9 +199,7 @@ messages:
   lasts: true
   means: 'spec.sharedPools of the CephObjectStore names a pool that Ceph does not have yet'
   cure: 'If the store has buckets, first undo any change of their pools or of the default placement in spec.sharedPools: Rook would point them at the new pools. If the pool is still missing, create a CephBlockPool with the name that the message gives and application rgw, or correct the name.'
-  look: ['CephObjectStore/{store} spec.sharedPools']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if a name is wrong and the store is not in use'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools']
   seen:
   - 'object store cannot be configured until shared pools exist: sharedPool do not exist: pool rgw-data for placement fast'
   - 'object store cannot be configured until shared pools exist: sharedPool do not exist: rgw-meta'
@@ -225,8 +209,7 @@ messages:
   means: the object store is set to keep the index of a placement in the pool {pool}, which Ceph does not have
   cure: 'If the store has buckets, first undo any change of their pools or of the default placement in spec.sharedPools: Rook would point them at the new pools. If the pool is still missing, create a CephBlockPool {pool}, or correct metadataPoolName of this placement.'
   look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.metadataPoolName']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the name is wrong and no bucket uses the placement'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools']
   seen: 'failed to configure object store: sharedPool does not exist: pool fast-meta for placement fast'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/objectstore.go
 - id: rook-spec-name-unsupported-value-supported-values-rgw
@@ -268,8 +251,6 @@ messages:
   releases: 'rook >=1.19.3'
   means: 'another pool was set for the object store, but the former one, {pool}, still has data for {field}, so Rook leaves this part where it is'
   cure: 'If sharedPools was changed, put it back exactly as it was, and check the placements in "radosgw-admin zone get": Rook remaps them anyway, and does not restore those of a store with pools of its own. If it was not changed, leave it. To use other pools, create a new object store and copy the buckets. Do not delete {pool}.'
-  look: ['CephObjectStore/{store} spec.sharedPools']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if sharedPools was changed, to undo that'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools']
   seen: 'zone pool field "log_pool" is being remapped from "my-store.rgw.log" which still contains data'
   source: https://github.com/rook/rook/commit/845293c3c

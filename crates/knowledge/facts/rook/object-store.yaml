@@ -52,8 +52,8 @@ messages:
   risky:
     loses: a provisioner wipes the disk of a released PersistentVolume unless its reclaim policy is Retain, so set that first, and copy what LVM holds on the disk
     advice: Remove a second PersistentVolume of the same disk. If no OSD has the disk, you can take it out of multipath or LVM.
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if two entries of spec.storage name the same disk'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the disk is free'}
   - {reads: 'lsblk -o NAME,TYPE,FSTYPE,MOUNTPOINT', on: '{node}'}
   seen: '-1  ** ERROR: error creating empty object store in /var/lib/ceph/osd/ceph-1/: (16) Device or resource busy'
@@ -107,9 +107,7 @@ messages:
   lasts: true
   means: an entry of spec.hosting.dnsNames of the CephObjectStore is not a plain host name
   cure: 'Write each as a host name in lowercase letters, without https://, port, path or a leading "*.": the gateway serves buckets below these names anyway. List every name that clients use in spec.hosting.dnsNames: the gateways then refuse all others.'
-  look: ['CephObjectStore/{store} spec.hosting.dnsNames']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  field: 'CephObjectStore/{store} spec.hosting.dnsNames'
   seen: 'one or more hosting.dnsNames is not a valid DNS-1123 subdomain: [a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/object.go
 - id: rook-hostname-parsed-endpoint-not-valid-dns-1123
@@ -117,11 +115,7 @@ messages:
   lasts: true
   means: 'the object store is reached by {endpoint}, whose host name cannot be read'
   cure: Write a plain host name or an address into spec.hosting.advertiseEndpoint.dnsName or spec.gateway.externalRgwEndpoints of the CephObjectStore, with lowercase letters, digits, dots and dashes only.
-  look:
-  - 'CephObjectStore/{store} spec.hosting.advertiseEndpoint'
-  - 'CephObjectStore/{store} spec.gateway.externalRgwEndpoints'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  possible_fields: ['CephObjectStore/{store} spec.hosting.advertiseEndpoint', 'CephObjectStore/{store} spec.gateway.externalRgwEndpoints']
   seen: 'hostname "s3_internal.example.com" parsed from endpoint "s3_internal.example.com:443" is not a valid DNS-1123 subdomain: [a lowercase RFC 1123 subdomain]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-http-443
@@ -176,9 +170,7 @@ messages:
   lasts: true
   means: 'the address {endpoint} has a colon at its end or the protocol twice, so no host name can be read from it'
   cure: 'Write the address as https://host:port, or as the bare host name, in spec of the CephObjectStore or its zone.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'if the address stands in the CephObjectStore'}
-  - {changes: 'kubectl -n {ns} edit cephobjectzone <zone>', if: 'if it stands in its zone'}
+  possible_fields: ['CephObjectStore/{store} spec.hosting.advertiseEndpoint', 'CephObjectStore/{store} spec.gateway.externalRgwEndpoints']
   seen: 'host "http:" parsed from endpoint "https://http://s3.example.com" has invalid colon (:) placement'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/spec.go
 - id: rook-radosgw-admin-failed-code-1-signal-interrupt

@@ -47,8 +47,7 @@ messages:
   says: 'could not find CephObjectStore "{store}" referenced by CephObjectStoreUser'
   means: spec.store of the CephObjectStoreUser names {store}, and no such CephObjectStore exists in that namespace
   cure: Correct spec.store. If the store is in another namespace, set spec.clusterNamespace of the user and list the namespace of the user in spec.allowUsersInNamespaces of the store.
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to correct spec.store or spec.clusterNamespace'}
+  possible_fields: ['Object spec.store']
   seen: 'could not find CephObjectStore "my-store" referenced by CephObjectStoreUser "app/my-user"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-displayname-not-iam-compatible
@@ -83,9 +82,7 @@ messages:
   lasts: true
   means: spec.capabilities of the CephObjectStoreUser {user} has one that this Ceph version does not support
   cure: Remove the newest ones from spec.capabilities, or upgrade Ceph. The documentation of radosgw for your Ceph version lists those that it has.
-  look: ['Object spec.capabilities']
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to take the newest ones out of spec.capabilities'}
+  possible_fields: ['Object spec.capabilities']
   seen: 'failed to create/update object store user "app": failed to update ceph object user "app" capabilities: InvalidCapability tx00000a1b2 my-store'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-generate-userkeyspec-get-secret-value
@@ -104,8 +101,7 @@ messages:
   lasts: true
   means: spec.opMask of the CephObjectStoreUser {user} has a value that the gateway does not support
   cure: 'List only read, write and delete in spec.opMask; leave the field out to allow all three.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephobjectstoreuser <user>', if: 'to correct spec.opMask'}
+  possible_fields: ['Object spec.opMask']
   seen: 'invalid op-mask specified for user "apps/reader"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/user/controller.go
 - id: rook-no-keys-set-user

@@ -41,9 +41,9 @@ messages:
   means: the storage of a device set was raised, but the StorageClass {class} forbids volume expansion
   cure: Set allowVolumeExpansion to true in the StorageClass {class}, if its driver can do it; otherwise put the old size back into the device set and add new volumes instead.
   look: ['StorageClass/{class} provisioner']
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
   - {changes: 'kubectl patch storageclass {class} --type merge -p ''{"allowVolumeExpansion":true}''', if: 'if its driver can expand volumes'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'otherwise, to put the old size back'}
   seen: 'cannot expand PVC "set1-data-0abcde". storage class "local-block" does not allow expansion'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pvc.go
 - id: rook-cannot-unmarshal-affinity
@@ -107,8 +107,7 @@ messages:
   releases: 'rook >=1.20.2'
   means: the key config of the ConfigMap rook-config-override does not end with a line break
   cure: Write the value of the key config as a block (config with a vertical bar, then the lines) or add an empty last line. The operator then continues automatically.
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  field: 'ConfigMap/{ns}/rook-config-override data.config'
   seen: 'invalid configmap "rook-config-override": config data must end with a trailing newline'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/utils.go
 - id: rook-copy-connection-config-etc-ceph-write
@@ -264,8 +263,7 @@ messages:
   means: the network plugin reported the address {ip} for the Ceph network, but the canary pod has no such address on that interface
   cure: Write the address range of the network into spec.network.addressRanges.public (and cluster, if there is one) of the CephCluster; Rook then starts no canary pod.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.network.addressRanges'
   seen: 'failed to cross reference network "public" canary pod status annotation and internal ip results: failed getting CIDR for IP "192.168.20.5": no info for ip "192.168.20.5"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: rook-failed-list-ceph-json-cannot-unmarshal
@@ -284,8 +282,7 @@ messages:
   weak: true
   means: the text in the ConfigMap rook-config-override is not a valid ceph.conf, so the operator cannot write its own and sets up nothing more
   cure: 'Correct data.config of the ConfigMap rook-config-override; the end of the message says what is wrong there. Remove what you do not need: most settings belong in spec.cephConfig of the CephCluster.'
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   seen: 'failed to merge global config with "rook-config-override": failed to load config data from "rook-config-override": empty key name: = 3'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/config.go
 - id: rook-failed-load-operator-settings-configmap
@@ -394,8 +391,7 @@ messages:
   means: the size in the device set is smaller than the volume that exists, and volumes never shrink
   cure: Set the size in volumeClaimTemplates of the device set back to the size of the PVC {pvc} or more.
   look: ['PersistentVolumeClaim/{ns}/{pvc} spec.resources.requests.storage']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage'
   seen: 'ignoring request to shrink PVC "set1-data-0abcde" size from 100Gi to 50Gi, only expansion is allowed'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/pvc.go
 - id: rook-immutable
@@ -432,10 +428,7 @@ messages:
   lasts: true
   means: the daemon is still starting when its liveness probe begins, so Kubernetes kills it before it is ready, repeatedly
   cure: Upgrade Rook to 1.8.2 or later, which waits with a startup probe. If it happens with a newer version, raise failureThreshold of the daemon in spec.healthCheck.startupProbe of the CephCluster, for an MDS in spec.metadataServer.startupProbe of the CephFilesystem. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
-  look: ['CephCluster spec.healthCheck.startupProbe']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'from Rook 1.8.2 on, to raise failureThreshold in spec.healthCheck.startupProbe'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for an MDS'}
+  possible_fields: ['CephCluster spec.healthCheck.startupProbe', 'CephFilesystem/{filesystem} spec.metadataServer.startupProbe']
   seen: 'Liveness probe failed: no valid command found; 10 closest matches: 0 1 2 abort assert config diff admin_socket: invalid command'
   source: https://github.com/rook/rook/issues/9283
 - id: rook-load-config-data-rook-override-key-value
@@ -443,8 +436,7 @@ messages:
   lasts: true
   means: a line in the ConfigMap rook-config-override is not a setting of the form "name = value", so the operator cannot write its ceph.conf and sets up nothing more
   cure: 'Correct that line in data.config of the ConfigMap rook-config-override: section names go in square brackets, settings have an equals sign, comments begin with #. The operator then continues automatically.'
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  field: 'ConfigMap/{ns}/rook-config-override data.config'
   seen: 'failed to merge global config with "rook-config-override": failed to load config data from "rook-config-override": key-value delimiter not found: osd_pool_default_size 3'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/config.go
 - id: rook-load-config-data-rook-override-unclosed-section
@@ -452,8 +444,7 @@ messages:
   lasts: true
   means: 'the name of a section in the ConfigMap rook-config-override lacks its closing bracket, so the operator cannot write its ceph.conf and sets up nothing more'
   cure: Close the bracket in data.config of the ConfigMap rook-config-override, as in "[global]". The operator then continues automatically.
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
+  field: 'ConfigMap/{ns}/rook-config-override data.config'
   seen: 'failed to load config data from "rook-config-override": unclosed section: [global'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/config.go
 - id: rook-module-rbd-not-found-directory
@@ -479,9 +470,9 @@ messages:
   lasts: true
   means: spec.cephConfigFromSecret references the entry {key} of the Secret {secret}, which is not there
   cure: 'Put the value under exactly the name {key} into the Secret {secret} in the namespace {ns}, or correct spec.cephConfigFromSecret of the CephCluster.'
+  possible_fields: ['CephCluster spec.cephConfigFromSecret']
   run:
   - {changes: 'kubectl -n {ns} patch secret {secret} --type merge -p ''{"stringData":{"{key}":"<value>"}}''', if: 'with the value'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to correct spec.cephConfigFromSecret'}
   seen: 'failed to get value for key "rgw_keystone_admin_password" in module "global" from secret "keystone": secret "keystone" is missing key "password"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-must-not-used-conflicts-internal-path
@@ -513,8 +504,7 @@ messages:
   lasts: true
   means: '{node} runs a 32-bit system, and there are no images of Ceph and Rook for 32-bit ARM'
   cure: 'Install the 64-bit system on {node}, which a Raspberry Pi 3 and later can run. Until then keep the pods off it with spec.placement.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'until then, to keep the pods off the node by spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'failed to pull and unpack image "quay.io/ceph/ceph:v19.2.3": no match for platform in manifest: not found'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md
 - id: rook-not-valid-node-selector-operator
@@ -522,8 +512,7 @@ messages:
   lasts: true
   means: spec.placement has a nodeAffinity with the operator {operator}, which Kubernetes does not support
   cure: Write In, NotIn, Exists, DoesNotExist, Gt or Lt there, with this exact spelling.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'failed to check if node node1 meets affinity terms. regarding as not match. "in" is not a valid node selector operator'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-oomkilled
@@ -568,9 +557,7 @@ messages:
   weak: true
   means: 'the daemon has not opened its socket when the probe runs: it is still starting, or it has exited'
   cure: Ignore it if it appears once after a start. If it persists, fix the fault in the log of the daemon or of its last run; after OOMKilled raise its memory limit. If it only starts slowly, give a custom probe in spec.healthCheck of the CephCluster more initialDelaySeconds and failureThreshold.
-  look: ['CephCluster spec.healthCheck.livenessProbe']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if a probe of your own leaves too little time'}
+  possible_fields: ['CephCluster spec.healthCheck.livenessProbe']
   seen: 'Liveness probe failed: admin_socket: exception getting command descriptions: [Errno 2] No such file or directory'
   source: https://github.com/rook/rook/issues/7842
 - id: rook-progress-deadline-exceeded-deployment

@@ -22,8 +22,7 @@ messages:
   says: 'can not be specified as metadataDevice in the global OSD configuration'
   means: metadataDevice is a partition, and Rook accepts partitions for that only per device
   cure: Name another whole, empty disk as metadataDevice, or move the setting to spec.storage.nodes[].devices[].config of the one device that should use the partition.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'Partition device /dev/nvme0n1p3 can not be specified as metadataDevice in the global OSD configuration or in the node level OSD configuration'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-ceph-volume-osd-prepare-does-not-support
@@ -31,8 +30,7 @@ messages:
   weak: true
   means: the metadataDevice is a partition, and with one Rook creates a single OSD per disk, whatever osdsPerDevice says
   cure: 'Remove osdsPerDevice for this node in spec.storage of the CephCluster. If you need several OSDs per disk, name a whole disk as metadataDevice.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  possible_fields: ['CephCluster spec.storage']
   seen: 'W | cephosd: `ceph-volume osd prepare` doesn''t support multiple OSDs per device'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-command-returned-non-zero-exit-status-127
@@ -96,8 +94,8 @@ messages:
   lasts: true
   means: the metadataDevice of this node has no room for another OSD, or holds something that ceph-volume did not create
   cure: Look at the free space of its volume group with `vgs` on the node. Name another metadataDevice for the new disk, or leave it out, in spec.storage of the CephCluster. Do not clear the device while other OSDs keep their database on it.
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name another metadataDevice, or none'}
   - {reads: 'vgs; lvs -o lv_name,vg_name,lv_size,lv_tags', on: '{node}'}
   seen: 'exec: --> 1 fast devices were passed, but none are available'
   source: https://github.com/rook/rook/issues/8726
@@ -107,8 +105,8 @@ messages:
   means: the volume group has {have} extents left, and the new OSD needs {need}
   cure: 'If the two numbers are almost equal, it is a rounding bug in older Ceph versions: use a newer image. Otherwise lower databaseSizeMB, or give the new disk another metadataDevice. Do not delete any logical volume that an OSD uses.'
   look: ['CephCluster spec.storage.config.databaseSizeMB']
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the two numbers differ much'}
   - {reads: 'vgs; lvs', on: '{node}'}
   seen: 'stderr: Volume group "ceph-6a7578eb-fe6c-46b1-97e7-d841a6019817" has insufficient free space (238460 extents): 238467 required.'
   source: https://github.com/rook/rook/issues/6881
@@ -124,9 +122,9 @@ messages:
   says: 'metadata device {device} is not found'
   means: the metadataDevice {device} of spec.storage does not exist on this node
   cure: Name the metadataDevice per node in spec.storage.nodes[].config, by the path below /dev/disk/by-id of the disk that is meant for it, as Rook writes to it; then restart the operator.
+  field: 'CephCluster spec.storage'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   - {reads: 'ls -l /dev/disk/by-id', on: '{node}'}
   seen: 'failed to configure devices: failed to initialize osd: metadata device nvme1n1 is not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
@@ -135,8 +133,8 @@ messages:
   unless: 'metadata device /'
   means: the metadataDevice {vg}/{lv} is written without /dev/, and Rook finds a logical volume only by its full path
   cure: Write metadataDevice as /dev/{vg}/{lv} in spec.storage of the CephCluster. The operator then runs the prepare jobs again; where it does not, restart it.
+  field: 'CephCluster spec.storage'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if no prepare job starts'}
   seen: 'failed to configure devices: failed to initialize osd: metadata device fast/db-1 is not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
@@ -145,9 +143,9 @@ messages:
   releases: 'rook <1.19.2'
   means: the new OSD is to be on a multipath disk and have a metadata device, and this Rook version hands ceph-volume a name of the disk that it does not know
   cure: Upgrade Rook to 1.19.2 or later. Until then leave out metadataDevice for this disk in spec.storage of the CephCluster; without it the OSD is created. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.2', if: 'on Rook 1.19, without Helm'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to create this OSD without metadataDevice'}
   seen: 'using /dev/nvme0n1 as metadataDevice for device /dev/dm-0 and let ceph-volume lvm batch decide how to create volumes'
   source: https://github.com/rook/rook/issues/17057
 - id: rook-more-than-1-databasesizemb-value-set
@@ -155,24 +153,21 @@ messages:
   lasts: true
   means: 'two disks share one metadataDevice, but have different values of databaseSizeMB'
   cure: 'Give all disks that share a metadataDevice the same databaseSizeMB in spec.storage of the CephCluster, or leave it out, so that they share it evenly.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'failed to initialize osd: metadataDevice (/dev/nvme0n1) has more than 1 databaseSizeMB value set: 20480 != 40960'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-more-than-1-osdsperdevice-value-set
   says: 'has more than 1 osdsPerDevice value set'
   means: two disks share one metadataDevice, but have different values of osdsPerDevice
   cure: Give all disks that share a metadataDevice the same osdsPerDevice in spec.storage, or another metadataDevice.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'metadataDevice (nvme0n1) has more than 1 osdsPerDevice value set: 1 != 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-not-picked-because-osdsperdevice-1-lv
   says: 'is not picked because osdsPerDevice > 1 on LV is not supported'
   means: osdsPerDevice is more than 1, which works on whole disks only, not on a logical volume
   cure: Remove osdsPerDevice for that device in spec.storage, or create one logical volume per OSD and name each.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'I | cephosd: logical volume "/dev/vg0/ceph" is not picked because osdsPerDevice > 1 on LV is not supported'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-partition-metadatadevice-can-only-used-one-data
@@ -180,8 +175,7 @@ messages:
   lasts: true
   means: several disks of this node are set to keep their database on the one partition {device}
   cure: 'Give each disk a partition of its own: set metadataDevice in spec.storage.nodes[].devices[].config per disk. Or name the whole device, which ceph-volume then divides. Existing OSDs keep theirs.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'W | cephosd: partition metadataDevice /dev/nvme0n1p3 can only be used by one data device'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-partition-pass-lvs-raw-block-devices
@@ -189,9 +183,9 @@ messages:
   lasts: true
   means: '{device} is a partition, which cannot be combined with a metadataDevice or with several OSDs on one device'
   cure: Remove metadataDevice and osdsPerDevice from the config of this partition in spec.storage of the CephCluster, or give the OSD a whole disk. Then restart the operator.
+  field: 'CephCluster spec.storage'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   seen: 'RuntimeError: /dev/nvme0n1p2 is a partition, please pass LVs or raw block devices'
   source: https://github.com/rook/rook/issues/14503
 - id: rook-read-label-dev-ceph-2-no-such
@@ -213,9 +207,9 @@ messages:
   lasts: true
   means: databaseSizeMB is larger than the share of the metadataDevice that each OSD can get
   cure: Lower databaseSizeMB in spec.storage of the CephCluster to the size that the message offers, or leave it out; then restart the operator. Existing OSDs keep theirs.
+  field: 'CephCluster spec.storage'
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   seen: 'exec: --> 60.00 GB was requested for block_db_size, but only 37.25 GB can be fulfilled'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph-volume/ceph_volume/devices/lvm/batch.py
 - id: rook-skipping-device-because-contains-filesystem-lvm2
@@ -268,7 +262,6 @@ messages:
   lasts: true
   means: ceph-volume does not accept the metadataDevice {want} for the disk {data}, as it knows it by another name
   cure: Name the metadataDevice as the message shows it after "actual", for multipath as /dev/mapper/..., in spec.storage of the CephCluster. Rook 1.19.2 and later handle multipath disks automatically.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'wrong db device for /dev/sda, required: /dev/dm-3, actual: /dev/mapper/mpatha'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go

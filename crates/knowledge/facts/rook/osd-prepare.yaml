@@ -39,9 +39,9 @@ messages:
   means: ceph-volume would create fewer OSDs than spec.storage specifies on this node; its lines above say why
   cure: 'Correct spec.storage of the CephCluster: if the metadataDevice is full, name a larger one or fewer disks for it; if a disk is too small for osdsPerDevice, lower that. Then restart the operator. Any other reason is in the lines above that start with -->.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   seen: 'failed to configure devices: failed to initialize osd: failed to create enough required devices, required: [], actual: []'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/volume.go
 - id: rook-failed-destroy-osd-exit-status-1

@@ -4,9 +4,7 @@ messages:
   lasts: true
   means: 'the name of a device set, with what Rook adds to it, is longer than the 63 characters that Kubernetes allows'
   cure: 'Choose a shorter name for the entry of spec.storage.storageClassDeviceSets, at most about 40 characters. Rename only a set that has no OSDs yet: for another name Rook creates new PVCs.'
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only if the set has no OSDs yet'}
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   seen: 'Job.batch "rook-ceph-osd-prepare-1a2b" is invalid: spec.template.spec.volumes[10].name: Invalid value: "ocs-deviceset-local-volume-storageclass-of-the-large-disks-0-data-0abc": must be no more than 63 characters'
   source: https://github.com/rook/rook/commit/6f5cc9b01
 - id: rook-ceph-username-required-osd
@@ -35,9 +33,7 @@ messages:
   says: 'device set "{set}" name is duplicated, OSDs cannot be configured'
   means: two entries of spec.storage.storageClassDeviceSets have the name {set}
   cure: Give the newer entry another name in the CephCluster. Keep the name of the one whose PVCs exist, since their names come from it.
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage.storageClassDeviceSets.*.name'
   seen: 'device set "set1" name is duplicated, OSDs cannot be configured'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-did-not-find-available-persistent-volumes-bind
@@ -59,11 +55,8 @@ messages:
   risky:
     loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
     advice: If the OSD is to go, lower the count of its device set first, so that Rook creates no replacement, and then purge the OSD as the guide for OSD management says.
-  look:
-  - 'PersistentVolumeClaim/{ns}/{pvc} metadata.labels.ceph\.rook\.io/DeviceSet'
-  - 'CephCluster spec.storage.storageClassDeviceSets.*.name'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the OSD shall stay'}
+  look: ['PersistentVolumeClaim/{ns}/{pvc} metadata.labels.ceph\.rook\.io/DeviceSet']
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.name']
   seen: 'failed to update OSD 3. failed to generate config for OSD 3 on PVC "set1-data-0q9fjw": failed to find valid VolumeSource for PVC "set1-data-0q9fjw"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-found-duplicate-volume-claim-template-device-set
@@ -71,9 +64,7 @@ messages:
   lasts: true
   means: two volumeClaimTemplates of the device set {set} have the name {template}, and Rook creates a volume only for the first
   cure: 'If the set has OSDs, remove the second template, and rename none: they would get empty volumes. In a new set give each template a name of its own: data, metadata or wal. A template without a name counts as data.'
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name'
   seen: 'found duplicate volume claim template "data" for device set "set1"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/deviceSet.go
 - id: rook-invalid-pvc-index-found-device-set
@@ -123,9 +114,7 @@ messages:
   lasts: true
   means: the volume for a new OSD has not been created, because the StorageClass of its device set does not exist, or has no free block volume of that size
   cure: Correct storageClassName in spec.storage.storageClassDeviceSets; the examples name gp2 or gp3, which only AWS has. For local disks create a PersistentVolume with volumeMode Block for each, at least as large as the PVC.
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if storageClassName is wrong'}
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
   seen: '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/pvc-cluster.md
 - id: rook-skipping-device-because-contains-filesystem-rook-before-1
@@ -144,9 +133,7 @@ messages:
   says: 'for storageClassDeviceSet "{set}". missing the data template'
   means: no volumeClaimTemplate of the device set {set} has the name data
   cure: 'In a new set name the template of the main volume data; metadata and wal are the only other names that Rook knows. If the set has OSDs, put its former templates back: another name gets empty volumes.'
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name'
   seen: 'failed to create OSD provisioner for storageClassDeviceSet "set1". missing the data template'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/create.go
 - id: rook-storageclassdeviceset-no-volumeclaimtemplate
@@ -155,8 +142,7 @@ messages:
   - 'no volumeClaimTemplate specified for device set "{set}"'
   means: the device set {set} has no volumeClaimTemplates, so Rook cannot request its volumes
   cure: Add volumeClaimTemplates with metadata.name data, volumeMode Block, a size and a storageClassName to the device set {set} of the CephCluster. If the set has OSDs, put its former templates back instead, with the same names.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.metadata.name'
   seen:
   - 'failed to provision OSDs on PVC for storageClassDeviceSet "set1". no volumeClaimTemplate is specified. user must specify a volumeClaimTemplate'
   - 'cannot use device set "set1" for creating osds no volumeClaimTemplate specified for device set "set1"'

@@ -154,9 +154,7 @@ messages:
   risky:
     loses: removing an OSD gives up its replicas for good, so wait until "ceph osd safe-to-destroy" agrees, and remove one at a time
     advice: Otherwise remove the OSD following the documented steps, after its data has moved away.
-  look: ['CephCluster spec.storage.nodes.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the OSD shall stay'}
+  possible_fields: ['CephCluster spec.storage.nodes.*.name']
   seen: 'not updating OSD 3 on node "worker-1". node no longer exists in the storage spec. if the user wishes to remove OSDs from the node, they must do so manually.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/update.go
 - id: rook-osd-does-not-exist-tree

@@ -3,9 +3,9 @@ messages:
   says: 'has both CR device class "{class}" and node label "{label}" set'
   means: the device class of this node is set twice, as {class} in spec.storage and as {label} in the node label osd.rook.io/device-class
   cure: Remove one of the two, and keep the class that the OSDs of the node have in "ceph osd tree"; the operator then continues automatically.
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {changes: 'kubectl label node <node> osd.rook.io/device-class-', if: 'to keep the class {class}'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, to keep {label} and take deviceClass out of spec.storage'}
   seen: 'node "worker-1" has both CR device class "ssd" and node label "nvme" set; remove one to resolve the conflict'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/osd/osd.go
 - id: rook-check-main-bdev-label-not-all-labels
@@ -84,11 +84,10 @@ messages:
   lasts: true
   means: no node that is Ready matches the nodeAffinity in spec.placement.all
   cure: 'Compare its labels with those of the nodes, and give the storage nodes the label that is missing. If they have taints, spec.placement.all needs tolerations as well. Then restart the operator.'
-  look: ['CephCluster spec.placement.all']
+  possible_fields: ['CephCluster spec.placement.all']
   run:
   - {changes: 'kubectl label node <node> <label>=<value>', if: 'for each storage node'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if they have taints'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   seen: 'W | op-osd: no valid nodes available to run osds on nodes in namespace "rook-ceph"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-no-valid-nodes-available-run-osds-namespace
@@ -106,11 +105,10 @@ messages:
   lasts: true
   means: no node that is Ready matches the nodeAffinity in spec.placement.osd
   cure: 'Compare its labels with those of the nodes, and give the storage nodes the label that is missing. If they have taints, spec.placement.osd needs tolerations as well. Then restart the operator.'
-  look: ['CephCluster spec.placement.osd']
+  possible_fields: ['CephCluster spec.placement.osd']
   run:
   - {changes: 'kubectl label node <node> <label>=<value>', if: 'for each storage node'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if they have taints'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   seen: 'W | op-osd: no valid nodes available to run osds on nodes in namespace "rook-ceph"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-node-did-not-resolve
@@ -163,9 +161,9 @@ messages:
   means: '{name} carries a taint, and Rook treats a node with any taint that the OSDs do not tolerate, even PreferNoSchedule, as ineligible: osd.{id} is not updated'
   cure: Remove the taint from {name}, once what set it is finished; the operator then updates osd.{id}. If the taint is there for good, add a toleration for it to spec.placement.osd of the CephCluster; with useAllNodes Rook then also takes the disks of other nodes with that taint, so check those first.
   look: ['Node/{name} spec.taints']
+  possible_fields: ['CephCluster spec.placement.osd']
   run:
   - {changes: 'kubectl taint node {name} <key>-', if: 'when what set the taint is finished'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it is there for good, to tolerate it in spec.placement.osd'}
   seen: 'not updating OSD 3 on node "worker-1". node no longer exists in the storage spec. if the user wishes to remove OSDs from the node, they must do so manually.'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-only-one-data-devices-device-filter-path

@@ -112,9 +112,9 @@ messages:
   lasts: true
   means: spec.cephConfigFromSecret of the CephCluster names the Secret {secret}, which does not exist, and Rook does no work on the OSDs until it does
   cure: 'Create the Secret {secret} in the namespace of the CephCluster, or correct its name in spec.cephConfigFromSecret.'
+  possible_fields: ['CephCluster spec.cephConfigFromSecret']
   run:
   - {changes: 'kubectl -n {ns} create secret generic {secret} --from-file=<key>=<file>', if: 'with the value in a file'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'instead, if the name is wrong'}
   seen: 'failed to get value for key "rgw_keystone_admin_password" in module "global" from secret "keystone": failed to get secret "keystone": secrets "keystone" not found'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-no-osds-available-device-class-allowdeviceclassupdate-rook-then
@@ -152,8 +152,7 @@ messages:
   lasts: true
   means: osdsPerDevice is 0 or negative in spec.storage, so no OSD can be created on that disk
   cure: Set osdsPerDevice to "1", or remove it, in spec.storage of the CephCluster.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.storage'
   seen: 'failed to parse device list: osds per device should be greater than 0 (0)'
   source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/osd.go
 - id: rook-pgs-not-healthy-update-osds

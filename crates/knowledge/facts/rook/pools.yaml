@@ -15,9 +15,7 @@ messages:
   - 'both erasurecoded and replicated fields cannot be set at the same time'
   means: the pool has replicated and erasureCoded settings at once
   cure: Remove one of the two; for a pool that exists, keep the kind that it has. It cannot change from one kind to the other; create a new pool for that.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
+  possible_fields: ['CephBlockPool/{pool} spec.replicated', 'CephBlockPool/{pool} spec.erasureCoded']
   seen:
   - 'invalid pool CR "replicapool" spec: both replication and erasure code settings cannot be specified'
   - 'invalid pool spec: both erasurecoded and replicated fields cannot be set at the same time'
@@ -58,9 +56,9 @@ messages:
   lasts: true
   means: Ceph wants more settings for the algorithm {value} than Rook can provide
   cure: Set spec.erasureCoded.algorithm of a new pool to isa or jerasure, or leave it out. If the pool exists, put its former algorithm back.
+  field: 'CephBlockPool/{pool} spec.erasureCoded.algorithm'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"algorithm":null}}}''', if: 'for a CephBlockPool that is new or had no algorithm before'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'failed to create erasure code profile for pool "ec-pool": failed to set ec-profile: exit status 22'
   source: https://github.com/rook/rook/commit/d7f08693e
 - id: rook-crushnumfailuredomains-crushosdsperfailuredomain
@@ -111,9 +109,9 @@ messages:
   says: 'either of erasurecoded or replicated fields should be set'
   means: the pool has neither replicated.size nor erasureCoded settings
   cure: Set replicated.size of a new pool to 3, or give dataChunks and codingChunks under erasureCoded. If the pool exists, write what "ceph osd pool ls detail" shows for it.
+  field: 'CephBlockPool/{pool} spec.replicated.size'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a replicated CephBlockPool that is new or has size 3 in Ceph'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool spec: either of erasurecoded or replicated fields should be set'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-erasurecoded-needs-minimum-value
@@ -121,9 +119,7 @@ messages:
   lasts: true
   means: the erasure coded pool has fewer {part} than the {least} that it needs
   cure: 'For a new pool set dataChunks to 2 or more and codingChunks to 1 or more in erasureCoded, with an OSD host for each chunk. If the pool exists, put its former numbers back: Rook forces others into its profile, which can make its data unreadable.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
+  field: 'CephBlockPool/{pool} spec.erasureCoded'
   seen: 'invalid pool spec: erasurecoded.codingchunks needs minimum value of 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-error-pool-size-replicasperfailuredomain
@@ -131,10 +127,7 @@ messages:
   lasts: true
   means: all {size} replicas of the pool would be in one failure domain
   cure: 'Set replicated.size of a new pool to a multiple of replicasPerFailureDomain, for instance 4 with 2 in each domain, or remove replicasPerFailureDomain. For a pool with data put the former values back: Rook applies another size at once.'
-  look: ['CephBlockPool/{pool} spec.replicated']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
+  field: 'CephBlockPool/{pool} spec.replicated'
   seen: 'invalid pool CR "replicapool" spec: error pool size is 2 and replicasPerFailureDomain is 2, size must be greater'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-error-pool-size-requiresafereplicasize-true
@@ -144,10 +137,10 @@ messages:
   risky:
     loses: with a single replica the failure of any OSD loses data, so keep nothing there that you need
     advice: On a test cluster you can set replicated.requireSafeReplicaSize to false instead.
+  field: 'CephBlockPool/{pool} spec.replicated.size'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, if three hosts have room for its data'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: error pool size is 1 and requireSafeReplicaSize is true, must be false'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-failed-create-crush-rule-exit-cluster-no-osd
@@ -166,20 +159,17 @@ messages:
   says: 'failed to create crush rule {rule}: exit status 2'
   means: Ceph rejects the CRUSH rule {rule}, because the crushRoot of the pool does not exist
   cure: Correct crushRoot in the spec of the pool to a root that "ceph osd tree" shows, usually default, or remove it. For a pool with data take the root that it uses now, or all of it moves. Rook then continues automatically.
-  look: ['CephBlockPool/{pool} spec.crushRoot']
+  field: 'CephBlockPool/{pool} spec.crushRoot'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'failed to create crush rule replicapool: exit status 2'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
 - id: rook-failed-create-crush-rule-exit-status-22
   says: 'failed to create crush rule {rule}: exit status 22'
   means: 'Ceph rejects the CRUSH rule {rule}: no OSD has the deviceClass of the pool, or the cluster does not know its failureDomain'
   cure: Correct deviceClass (hdd, ssd, nvme) in the spec of the pool to a class that "ceph osd crush class ls" shows, and failureDomain to one that "ceph osd tree" has, such as host. For a pool with data put the former values back, or all of it moves. Rook then continues automatically.
-  look: ['CephBlockPool/{pool} spec.deviceClass']
+  possible_fields: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.crushRoot', 'CephBlockPool/{pool} spec.failureDomain']
   run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush class ls'}
   seen: 'failed to create replicated crush rule "shared-replicated": failed to create crush rule shared-replicated: exit status 22'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/crush/CrushWrapper.cc
@@ -291,10 +281,7 @@ messages:
   lasts: true
   means: spec.parameters of the pool sets {property} to {value}, and Ceph does not accept that
   cure: 'Correct spec.parameters of the pool, or remove the entry. It accepts the names that ceph osd pool set knows, each with its value in quotes. Rook applies it at once: pg_num and crush_rule move data, and a higher min_size can stop I/O.'
-  look: ['CephBlockPool/{pool} spec.parameters']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
+  field: 'CephBlockPool/{pool} spec.parameters'
   seen: 'failed to set property "compresion_mode" to pool "replicapool" to "aggressive". failed to set pool property "compresion_mode" on pool "replicapool". : exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-failed-validate-pool-spec-unknown-compression-mode
@@ -302,19 +289,16 @@ messages:
   lasts: true
   means: compression_mode of the pool is {mode}, which Ceph does not support
   cure: 'Set compression_mode in parameters of the pool to none, passive, aggressive or force.'
+  field: 'CephBlockPool/{pool} spec.parameters.compression_mode'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_mode":"<mode>"}}}''', if: 'for a CephBlockPool, with none, passive, aggressive or force'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: failed to validate pool spec unknown compression mode "zstd"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-failure-subfailure-domain-cannot-identical
   says: 'failure and subfailure domain{...}cannot be identical'
   means: failureDomain and replicated.subFailureDomain of the pool name the same level
   cure: 'Set subFailureDomain to a level below failureDomain, such as host below zone, or remove it.'
-  look: ['CephBlockPool/{pool} spec.replicated']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
+  field: 'CephBlockPool/{pool} spec.replicated'
   seen: 'invalid pool CR "replicapool" spec: failure and subfailure domain cannot be identical'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-fetch-ceph-blockpool-cannot-create-rados-namespace
@@ -328,10 +312,7 @@ messages:
   lasts: true
   means: 'the schedule for snapshots begins at {time}, and Ceph cannot read that as a time of day'
   cure: 'Write startTime in ISO 8601 with its offset, for example 14:00:00-05:00, in quotes.'
-  look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit cephfilesystem {filesystem}', if: 'for a CephFilesystem'}
+  possible_fields: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules', 'CephFilesystem/{filesystem} spec.mirroring.snapshotSchedules']
   seen: 'failed to enable snapshot scheduling for pool "mirroredpool": Error EINVAL: Invalid start time 2pm: Invalid isoformat string'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Block-Storage/ceph-block-pool-crd.md
 - id: rook-invalid-topology-value-appears-under-both
@@ -382,30 +363,24 @@ messages:
   lasts: true
   means: quotas.maxSize of the pool {pool} is not a size that Rook can read
   cure: Write it as a number with a unit, for instance 10Gi or 500G, in quotas.maxSize of the pool. It must be more than the pool holds, or writes stop.
-  look: ['CephBlockPool/{pool} spec.quotas.maxSize']
+  field: 'CephBlockPool/{pool} spec.quotas.maxSize'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a size above what it holds'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'maxSize quota incorrectly formatted for pool "replicapool", valid units include k, M, G, T, P, E, Ki, Mi, Gi, Ti, Pi, Ei'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-must-factor-replica-count
   says: 'must be a factor of the replica count'
   means: replicated.size of the pool cannot be divided by replicasPerFailureDomain
   cure: 'For a new pool choose both so that the division is even, for example size 4 with replicasPerFailureDomain 2. For a pool with data put the former values back: Rook applies another size at once.'
-  look: ['CephBlockPool/{pool} spec.replicated']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
+  field: 'CephBlockPool/{pool} spec.replicated'
   seen: 'error replicasPerFailureDomain is 2 must be a factor of the replica count 3'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-no-osds-available-device-class
   says: 'no osds available for the device class "{class}"'
   means: the pool requires OSDs of the device class {class}, and there are none
   cure: Correct deviceClass of the pool to one that "ceph osd crush class ls" shows; for a pool with data, to the one that it had. Or add new disks with deviceClass {class} in spec.storage of the CephCluster. Do not change the class of OSDs that other pools use.
-  look: ['CephBlockPool/{pool} spec.deviceClass']
+  field: 'CephBlockPool/{pool} spec.deviceClass'
   run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush class ls'}
   seen: 'failed to validate primary device class "nvme": no osds available for the device class "nvme"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
@@ -460,8 +435,7 @@ messages:
   lasts: true
   means: the pool {pool} is neither replicated nor erasure coded in the resource that creates it
   cure: 'Set replicated.size, or erasureCoded, in its spec. For a CephObjectStore fill in both metadataPool and dataPool, or for a new one use sharedPools. Rook before 1.15.3 needs them even if the pools exist: write what "ceph osd pool ls detail" shows then, as Rook applies it.'
-  run:
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'to set replicated.size or erasureCoded in the resource that creates the pool'}
+  possible_fields: ['CephBlockPool/{pool} spec.replicated']
   seen: 'failed to create metadata pools: failed to create pool "test1.rgw.control": pool "test1.rgw.control" type is not defined as replicated or erasure coded'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-provided-pool-does-not-exist-before-1-16-3
@@ -552,9 +526,9 @@ messages:
   lasts: true
   means: erasureCoded.stripeUnit of the pool is "{unit}", which is not a whole number of bytes
   cure: 'Give erasureCoded.stripeUnit as a whole number of bytes, for example 4Ki or 16Ki.'
+  field: 'CephBlockPool/{pool} spec.erasureCoded.stripeUnit'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"stripeUnit":"<size>"}}}''', if: 'for a CephBlockPool, with a size such as 4Ki or 16Ki'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'erasure-coded stripeUnit "100m" cannot be represented as a byte stripe for Ceph'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/erasure-code-profile.go
 - id: rook-successfully-blocklisted-client-ip-pool
@@ -603,10 +577,9 @@ messages:
   says: 'unrecognized crush root {root}'
   means: crushRoot of the pool is {root}, and the CRUSH map has no such root
   cure: Correct crushRoot, or leave it out to use the root default; for a pool with data take the root that it uses now. "ceph osd crush tree" lists the roots; a root of your own must be created with Ceph commands in the toolbox first.
-  look: ['CephBlockPool/{pool} spec.crushRoot']
+  field: 'CephBlockPool/{pool} spec.crushRoot'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized crush root ssd'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-unrecognized-crush-sub-domain
@@ -614,19 +587,18 @@ messages:
   lasts: true
   means: replicated.subFailureDomain of the pool is {name}, a bucket type that the CRUSH map does not know
   cure: Set subFailureDomain to host, rack or another type that "ceph osd crush dump" lists under types, below the failureDomain of the pool.
+  field: 'CephBlockPool/{pool} spec.replicated'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"subFailureDomain":"<kind>"}}}''', if: 'for a CephBlockPool, with host, rack or another kind'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized crush sub domain server'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-unrecognized-failure-domain
   says: 'unrecognized failure domain'
   means: failureDomain of the pool is a value that the CRUSH map does not know as a bucket type
   cure: Set failureDomain to host, rack, zone or another type of which "ceph osd tree" shows one for each replica or chunk. For a pool with data put the former value back.
-  look: ['CephBlockPool/{pool} spec.failureDomain']
+  field: 'CephBlockPool/{pool} spec.failureDomain'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"<kind>"}}''', if: 'for a CephBlockPool, with its former value, or for a new pool a kind that the cluster has enough of'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized failure domain node'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-update-crush-location-22-invalid-argument

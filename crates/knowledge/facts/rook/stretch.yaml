@@ -15,8 +15,8 @@ messages:
   means: OSDs were found in more than two zones, so a node with disks is in the arbiter zone or has a wrong zone label
   cure: Remove the nodes of the arbiter zone from spec.storage, or correct their label topology.kubernetes.io/zone, before OSDs are created there.
   look: ['CephCluster spec.mon.stretchCluster.zones']
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take the nodes of the arbiter zone out of spec.storage'}
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'if a node without OSDs has a wrong zone'}
   seen: 'failed to configure stretch cluster: cannot configure stretch cluster with more than 2 failure domains, and found 3 of type "zone"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
@@ -44,27 +44,23 @@ messages:
   says: 'erasure coded pools are not supported in stretch clusters'
   means: the pool has erasureCoded settings in a stretch cluster, which supports replicated pools only
   cure: Use replicated with size 4 instead of erasureCoded.
+  field: 'CephBlockPool/{pool} spec.erasureCoded'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":4}}}''', if: 'for a CephBlockPool that was never created'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "ecpool" spec: erasure coded pools are not supported in stretch clusters'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-expecting-exactly-three-zones-stretch-cluster
   says: 'expecting exactly three zones for the stretch cluster'
   means: spec.mon.stretchCluster.zones does not have three entries, two for data and one for the arbiter
   cure: List exactly three zones there and mark one of them with arbiter true; it needs no OSDs.
-  look: ['CephCluster spec.mon.stretchCluster.zones']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mon.stretchCluster.zones'
   seen: 'failed to perform validation before cluster creation: expecting exactly three zones for the stretch cluster, but found 2'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-expecting-find-exactly-one-arbiter-zone
   says: 'expecting to find exactly one arbiter zone'
   means: none or several entries of spec.mon.stretchCluster.zones have arbiter true
   cure: Set arbiter to true for one zone only, the one without OSDs.
-  look: ['CephCluster spec.mon.stretchCluster.zones']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mon.stretchCluster.zones'
   seen: 'failed to perform validation before cluster creation: expecting to find exactly one arbiter zone, but found 0'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-failed-find-two-failure-domains-crush-map
@@ -83,10 +79,10 @@ messages:
   lasts: true
   means: 'each zone of the stretch cluster must give its monitors nodes of their own, and one zone has none that is free'
   cure: 'Compare the zone label of the nodes with spec.mon.stretchCluster.zones. Each zone with data needs two nodes that the monitors may use, the arbiter zone one. Correct the labels, or let the monitors onto tainted nodes with tolerations in spec.placement.mon and in spec.placement.arbiter.'
-  look: ['Pods {ns} mon_canary=true', 'CephCluster spec.mon.stretchCluster.zones']
+  look: ['Pods {ns} mon_canary=true']
+  possible_fields: ['CephCluster spec.mon.stretchCluster.zones']
   run:
   - {changes: 'kubectl label node <node> <failure domain label>=<zone>', if: 'if a node lacks its zone'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to add tolerations to spec.placement.mon and arbiter'}
   seen: 'failed to schedule monitor: failed to schedule canary pod(s)'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-found-failure-domains-different-weights
@@ -110,9 +106,7 @@ messages:
   lasts: true
   means: 'a zone under spec.mon.stretchCluster.zones has no name'
   cure: 'Give each of the three zones the name that its nodes carry in the label named by failureDomainLabel.'
-  look: ['CephCluster spec.mon.stretchCluster.zones']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
+  field: 'CephCluster spec.mon.stretchCluster.zones'
   seen: 'failed to perform validation before cluster creation: missing zone name for the stretch cluster'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/cluster.go
 - id: rook-module-devicehealth-failed
@@ -153,9 +147,9 @@ messages:
   says: 'pools in a stretch cluster must have replication size 4'
   means: a pool of a stretch cluster has a replicated.size other than 4, two replicas per zone
   cure: Set replicated.size of the pool to 4.
+  field: 'CephBlockPool/{pool} spec.replicated.size'
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":4}}}''', if: 'for a CephBlockPool'}
-  - {changes: 'kubectl -n {ns} edit <kind> <name>', if: 'for a pool of a CephFilesystem or CephObjectStore'}
   seen: 'invalid pool CR "replicapool" spec: pools in a stretch cluster must have replication size 4'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-refusing-failover-arbiter-mon-stretched-cluster
@@ -174,9 +168,8 @@ messages:
   lasts: true
   means: Ceph rejects the monitor {mon} as arbiter, because it has no location or is in the same zone as a data monitor
   cure: 'Check with "ceph mon dump" where {mon} is. Correct the zones in spec.mon.stretchCluster of the CephCluster and the topology label of its node: the arbiter needs a third zone of its own. Let the operator place that monitor again.'
-  look: ['CephCluster spec.mon.stretchCluster.zones']
+  possible_fields: ['CephCluster spec.mon.stretchCluster.zones']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the zones are wrong there'}
   - {changes: 'kubectl label node <node> <failure domain label>=<zone> --overwrite', if: 'if the node of the arbiter has a wrong zone'}
   seen: 'failed to set new mon tiebreaker: failed to set new mon tiebreaker "f": exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/mon.go
@@ -233,9 +226,7 @@ messages:
   says: 'A zone is not available to assign a new mon'
   means: every zone in spec.mon.zones or spec.mon.stretchCluster.zones already has its mons, so the new mon finds no zone
   cure: Bring back the zone that is down, or add a zone to the CephCluster; give its nodes the label named in failureDomainLabel.
-  look: ['CephCluster spec.mon.zones.*.name', 'CephCluster spec.mon.stretchCluster.zones.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to add a zone to spec.mon.zones'}
+  possible_fields: ['CephCluster spec.mon.zones.*.name', 'CephCluster spec.mon.stretchCluster.zones.*.name']
   seen: 'failed to start new mon: zone not available: A zone is not available to assign a new mon'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/cluster/mon/mon.go
 - id: rook-zone-not-found-mon

@@ -336,9 +336,8 @@ messages:
   weak: true
   means: the pod of the Job rook-ceph-detect-version did not complete within 15 minutes, so Rook does not know the Ceph version of the image
   cure: If the image is not pulled, correct spec.cephVersion.image of the CephCluster, but never to an older Ceph than any daemon runs. If the pod is Pending, correct spec.placement.mon, which this Job uses too; it must still allow the nodes of the mons. If it is stuck in ContainerCreating, fix the pod network of its node. The operator then reruns the Job automatically.
-  look: ['Pods {ns} app=rook-ceph-detect-version', 'CephCluster spec.cephVersion.image']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the image or spec.placement.mon is wrong'}
+  look: ['Pods {ns} app=rook-ceph-detect-version']
+  possible_fields: ['CephCluster spec.cephVersion.image', 'CephCluster spec.placement.mon']
   seen: 'failed the ceph version check: failed to complete ceph version job: failed to run CmdReporter rook-ceph-detect-version successfully. failed waiting for results ConfigMap rook-ceph-detect-version. timed out waiting for results ConfigMap'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/version.go
 - id: rook-run-image-must-specified

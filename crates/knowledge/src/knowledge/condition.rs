@@ -105,6 +105,13 @@ impl Condition {
         self.path.iter().fold(vec![whole], down)
     }
 
+    /// Its field down to the first `*`, and the value there.
+    pub fn outermost(&self, whole: &Value) -> (String, Value) {
+        let keys = Vec::from_iter(self.path.iter().map(String::as_str).take_while(|key| *key != "*"));
+        let value = keys.iter().try_fold(whole, |value, key| below(value, key).pop());
+        (keys.join("."), value.cloned().unwrap_or_default())
+    }
+
     /// `spec.mon.count`
     pub fn field(&self) -> String {
         let keys = self.path.iter().filter(|key| self.subject != Subject::Setting || *key != "*");

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::Condition;
+use super::{Condition, Subject};
 
 /// `StorageClass/{storageclass} parameters.pool`, or `Pods {ns} app=rook-ceph-mgr`.
 #[derive(Debug, PartialEq, Deserialize)]
@@ -22,6 +22,22 @@ impl TryFrom<String> for Look {
             ["Pods", ns, labels] => Ok(Self::Pods { ns: ns.to_owned(), labels: labels.to_owned() }),
             [_, _] => words.parse().map(Self::Field),
             _ => Err(format!("{words:?} is not SUBJECT FIELD, or Pods NAMESPACE LABELS")),
+        }
+    }
+}
+
+/// A field of an object: `CephCluster spec.mgr.modules`.
+#[derive(Debug, PartialEq, Deserialize)]
+#[serde(try_from = "String")]
+pub struct Field(pub Condition);
+
+impl TryFrom<String> for Field {
+    type Error = String;
+
+    fn try_from(words: String) -> Result<Self, String> {
+        match Look::try_from(words.clone()) {
+            Ok(Look::Field(it)) if !matches!(it.subject, Subject::Ceph | Subject::Setting) => Ok(Self(it)),
+            _ => Err(format!("{words:?} is not SUBJECT FIELD, with a Kubernetes object as its subject")),
         }
     }
 }

@@ -44,6 +44,7 @@ fn message(message: &Message, ids: &BTreeSet<&str>, kinds: &[&str]) -> Result<()
         return Err(format!("`fix` can only set or remove a field of CephCluster, Setting or a ConfigMap: {fix}"));
     }
     let fields = message.look.iter().filter_map(|look| if let Look::Field(field) = look { Some(field) } else { None });
+    let fields = fields.chain(message.fields());
     let refuting =
         message.refuted_by.iter().filter_map(|it| if let Refutation::Field(it) = it { Some(it) } else { None });
     message.conditions.iter().chain(&message.fix).chain(fields).chain(refuting).try_for_each(|it| kind(it, kinds))?;
@@ -88,7 +89,7 @@ fn placeholders(message: &Message) -> Result<(), String> {
         Look::Field(field) => [object_name(field), ""],
         Look::Pods { ns, labels } => [ns.as_str(), labels.as_str()],
     });
-    let of_conditions = message.conditions.iter().skip(1).map(object_name);
+    let of_conditions = message.conditions.iter().skip(1).chain(message.fields()).map(object_name);
     let later = of_sentences.chain(of_looks.chain(of_conditions).flat_map(names_in));
     let later = later.filter(|name| *name != "value" || message.conditions.is_empty());
     let first = message.conditions.iter().take(1).map(object_name).flat_map(names_in);

@@ -6,8 +6,8 @@ use serde_json::Value;
 use crate::changes::fields::Values;
 use crate::changes::{Change, Field};
 use crate::check::ObjectRef;
-use crate::cluster::ceph::head_request;
 use crate::facts::{Facts, Gap, Select, kinds, optional};
+use crate::hop::gateway;
 use crate::objects::object_bucket::{BucketClaim, BucketEndpoint, ObjectBucket};
 use crate::objects::rook::ObjectStore;
 use crate::reads::Reads;
@@ -41,7 +41,7 @@ fn is_unreachable(facts: &Facts<'_>, store: &ObjectRef, fields: &[Field]) -> Res
     let port = port.unwrap_or(&current["port"]).as_u64().and_then(|it| it.try_into().ok());
     let Some((host, port)) = host.unwrap_or(&current["dnsName"]).as_str().zip(port) else { return Ok(false) };
     // A 404 ends with the rollback if it is the gateway's, but it may be a proxy's. That risk is not for a store that works.
-    Ok(head_request::failure(facts, host, port)?.is_some_and(|it| !it.is_not_found || answers(facts, store)))
+    Ok(gateway::failure(facts, host, port)?.is_some_and(|it| !it.is_not_found || answers(facts, store)))
 }
 
 #[derive(Clone, Copy)]
@@ -94,9 +94,7 @@ fn stays_served(endpoint: &BucketEndpoint, store: &ObjectRef, spec: &Value, sett
 fn answers(facts: &Facts<'_>, store: &ObjectRef) -> bool {
     let stores = facts.list::<ObjectStore>(Some(&store.namespace), Select::all()).unwrap_or_default();
     let url = stores.iter().find(|it| it.metadata.name == store.name).and_then(|it| it.status.info.get("endpoint"));
-    url.is_some_and(|url| {
-        head_request::send(facts, url).is_ok_and(|it| head_request::error(it).is_none() && it.status != 404)
-    })
+    url.is_some_and(|url| gateway::send(facts, url).is_ok_and(|it| gateway::error(it).is_none() && it.status != 404))
 }
 
 /// The CRD requires the host and the port, so neither can be removed alone.

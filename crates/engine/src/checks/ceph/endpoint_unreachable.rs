@@ -2,6 +2,7 @@ mod dns_name;
 mod endpoint_history;
 mod old_endpoint;
 mod operator_dns;
+mod operator_path;
 mod silent_clients;
 
 use crate::action::{Mutation, Object};
@@ -11,11 +12,11 @@ use crate::check::Summary;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Place, Remedy, Text};
 use crate::cluster::ceph::gateway_logs::SAMPLE;
 use crate::cluster::ceph::gateways::ready_gateway;
-use crate::cluster::ceph::head_request;
 use crate::cluster::rook::daemons::daemon_of_pod;
 use crate::cluster::rook::operator::restart;
 use crate::facts::{Facts, Gap, Select, both};
 use crate::findings::inspections;
+use crate::hop::gateway;
 use crate::objects::kube::{Pod, Service};
 use crate::objects::object_bucket::BucketClaim;
 use crate::objects::rook::ObjectStore;
@@ -29,7 +30,7 @@ check! {
     ///
     /// # What it looks at
     /// One anonymous HEAD request from the operator's pod to each URL in `status.info` of a CephObjectStore whose gateway is Ready. If
-    /// it fails: the Service, and `spec.hosting.advertiseEndpoint`.
+    /// it fails: the Service, `spec.hosting.advertiseEndpoint`, and the same request from a Ceph pod on the operator's node.
     /// After a 404, `rgw_dns_name`. The endpoint in each ObjectBucket. After a change of the endpoint, whether
     /// the pods of older OBCs have restarted or sent a request since.
     ///
@@ -76,17 +77,13 @@ fn judge(facts: &Facts<'_>, store: &ObjectStore, only: Option<&BucketClaim>) -> 
 
 fn of_urls(facts: &Facts<'_>, store: &ObjectStore) -> Result<Option<Finding>, Gap> {
     let (gateway, _) = both(ready_gateway(facts, &store.metadata.name), facts.operator_pods())?;
-    let urls: Vec<&String> = ["endpoint", "secureEndpoint"]
-        .iter()
-        .filter_map(|key| store.status.info.get(*key))
-        .filter(|it| head_request::is_origin(it))
-        .collect();
+    let urls = gateway::urls(store);
     if urls.is_empty() {
-        return Err(head_request::not_tried());
+        return Err(gateway::not_tried());
     }
     for url in urls {
-        let result = head_request::send(facts, url)?;
-        if let Some(error) = head_request::error(result) {
+        let result = gateway::send(facts, url)?;
+        if let Some(error) = gateway::error(result) {
             return finding(facts, store, facts.pod(&gateway.ns, &gateway.name)?, url, &error, result.curl_exit)
                 .map(Some);
         }
@@ -132,8 +129,14 @@ fn finding(
     let evidence =
         Evidence::field(&object, "status.info", format!("HEAD {url} from the operator's pod: {}", error.english()));
     if remedy.basis == Basis::Unknown
-        && curl_exit == head_request::UNRESOLVED
+        && curl_exit == gateway::UNRESOLVED
         && let Some(finding) = operator_dns::finding(&facts.fresh(), &object, &evidence)?
+    {
+        return Ok(finding);
+    }
+    if remedy.basis == Basis::Unknown
+        && curl_exit != 0
+        && let Some(finding) = operator_path::finding(&facts.fresh(), &object, (url, error), &evidence)?
     {
         return Ok(finding);
     }
@@ -149,6 +152,6 @@ fn finding(
     // A gateway that has just started explains neither a broken Service nor an advertised name that does not resolve.
     let is_elsewhere = service.is_none()
         || unmatched.is_some()
-        || (remedy.basis != Basis::Unknown && curl_exit == head_request::UNRESOLVED);
+        || (remedy.basis != Basis::Unknown && curl_exit == gateway::UNRESOLVED);
     Ok(finding.at(daemon_of_pod(&gateway.metadata.name).filter(|_| !is_elsewhere)))
 }

@@ -67,12 +67,13 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 }
 
 /// The Ceph user of a class that has Rook's own provisioner Secret.
-fn user_of(class: &StorageClass) -> Option<&str> {
+pub(crate) fn user_of(class: &StorageClass) -> Option<&str> {
     let user = class.parameters.get("csi.storage.k8s.io/provisioner-secret-name")?.strip_prefix("rook-")?;
     (user == format!("csi-{}-provisioner", family(&class.provisioner)?)).then_some(user)
 }
 
-fn needs(class: &StorageClass) -> Vec<Need<'_>> {
+/// What a class needs that these caps do not allow.
+pub(crate) fn denied<'c>(user: &CephUser, class: &'c StorageClass) -> Vec<Need<'c>> {
     let parameter = |key: &str| class.parameters.get(key).map(String::as_str);
     let of_storage = match parameter("fsName") {
         Some(filesystem) => vec![Need::ManageVolumes, Need::WriteMetadata { filesystem }],
@@ -81,7 +82,11 @@ fn needs(class: &StorageClass) -> Vec<Need<'_>> {
         }
         None => Vec::new(),
     };
-    [vec![Need::ReadMaps], of_storage].concat()
+    [Need::ReadMaps].into_iter().chain(of_storage).filter(|need| !need.may_be_met(caps_for(user, need))).collect()
+}
+
+fn caps_for<'u>(user: &'u CephUser, need: &Need<'_>) -> &'u str {
+    user.caps.get(need.daemon()).map_or("", String::as_str)
 }
 
 fn describe(need: Need<'_>) -> Text {
@@ -95,9 +100,7 @@ fn describe(need: Need<'_>) -> Text {
 
 fn finding(facts: &Facts<'_>, user: &CephUser, waiting: &[(&Claim, &StorageClass)]) -> Result<Option<Finding>, Gap> {
     let Some((_, class)) = waiting.first() else { return Ok(None) };
-    let caps_for = |need: &Need<'_>| user.caps.get(need.daemon()).map_or("", String::as_str);
-    let mut denied = needs(class);
-    denied.retain(|need| !need.may_be_met(caps_for(need)));
+    let denied = denied(user, class);
     let Some(&first) = denied.first() else { return Ok(None) };
     let mut caps = user.caps.clone();
     for need in &denied {
@@ -125,9 +128,9 @@ fn finding(facts: &Facts<'_>, user: &CephUser, waiting: &[(&Claim, &StorageClass
         say!("PVCs of StorageClass {} stay Pending", object.name),
         say!("the caps of {} do not allow {}", user.entity, describe(first))
     ));
-    let evidence = denied
-        .iter()
-        .map(|it| Evidence::ceph("auth ls", format!("{}: caps {} = \"{}\"", user.entity, it.daemon(), caps_for(it))));
+    let evidence = denied.iter().map(|it| {
+        Evidence::ceph("auth ls", format!("{}: caps {} = \"{}\"", user.entity, it.daemon(), caps_for(user, it)))
+    });
     let pvcs = waiting.iter().map(|(pvc, _)| &pvc.metadata);
     Ok(Some(
         Finding::critical(object, summary, remedy)

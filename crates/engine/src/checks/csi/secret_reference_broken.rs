@@ -16,11 +16,11 @@ use crate::cluster::unread;
 use crate::cure::commands::import_again;
 use crate::cure::storage_class::recreate_class;
 use crate::facts::{Cluster, Facts, Gap, Settled, Unknown, both, kinds, known, optional};
+use crate::hop::secret;
 use crate::objects::kube::{Claim, Event, StorageClass};
 use crate::products::version::Version;
 use crate::reads::if_offered;
 use crate::references::{self};
-use crate::route::secret;
 use crate::shell::{Command, quoted};
 use crate::{plural, say, time};
 

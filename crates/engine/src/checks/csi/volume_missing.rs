@@ -10,9 +10,9 @@ use crate::facts::tables::VolumeRow;
 use crate::facts::{Fact, Facts, Gap, Select, Unknown, Why, both, kinds, optional};
 use crate::findings::about;
 use crate::findings::inspections::{self, Incomplete};
+use crate::hop::volume::{Backing, Volume};
 use crate::objects::kube::PersistentVolume;
 use crate::reads::complete;
-use crate::route::volume::{Backing, Volume};
 use crate::say;
 use crate::shell::Command;
 

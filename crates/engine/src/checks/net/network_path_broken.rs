@@ -1,5 +1,4 @@
 mod path_remedies;
-mod suspects;
 mod waiting;
 
 use std::collections::BTreeSet;
@@ -9,7 +8,7 @@ use ipnet::IpNet;
 use serde_json::Value;
 
 use self::path_remedies::{OddLink, describe, measured, of_pod, restore_route};
-use self::suspects::suspects;
+use self::waiting::daemons::daemons;
 use self::waiting::{Waiting, waiting};
 use crate::action::{Mutation, Object};
 use crate::activity::Replaced;
@@ -24,10 +23,10 @@ use crate::cluster::unread::is_skipped;
 use crate::facts::inspect::node::{Link, NodeOutput};
 use crate::facts::tables::PodRow;
 use crate::facts::{Fact, Facts, Gap, Inspection, Why, both, kinds, optional};
+use crate::hop::connect::{Endpoint, probe};
+use crate::hop::faults::{Failure, Fault, Mechanism, faults};
+use crate::hop::requester::{Requester, Role};
 use crate::objects::kube::Node;
-use crate::route::connect::{Endpoint, probe};
-use crate::route::faults::{Failure, Fault, Mechanism, faults};
-use crate::route::requester::Role;
 use crate::say;
 use crate::shell::Command;
 
@@ -38,7 +37,7 @@ check! {
     /// # What it looks at
     /// A symptom that points to the network: a running monitor out of quorum, a running OSD that is down, PGs that
     /// wait for a peer, slow heartbeats or slow ops. It then connects to the monitors and OSDs from a Ceph pod on each of up
-    /// to four nodes, and sends full-size packets.
+    /// to four nodes, and sends full-size packets. Such a monitor or OSD is tested from its own pod, and compared with a neighbour.
     ///
     /// For a request that waits, whatever its error, it also connects from the pod that makes it: from the provisioner
     /// for a PVC, from the CSI node plugin for a mount, and from the operator for an OBC or a resource of Rook.
@@ -66,11 +65,12 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
     if facts.cluster()?.external {
         return Ok(Answered::NotApplicable(EXTERNAL));
     }
-    let (suspects, Waiting { requesters, resources, has_hung, gaps }) = both(suspects(facts), waiting(facts))?;
+    let (suspects, Waiting { mut requesters, resources, has_hung, gaps }) = both(daemons(facts), waiting(facts))?;
     if suspects.is_none() && requesters.is_empty() {
         return Ok(Answered::passed().blind(gaps));
     }
-    let mut probed = probe(facts, suspects.as_deref().unwrap_or_default(), &requesters)?;
+    requesters.extend(suspects.iter().flat_map(|it| &it.pods).map(|it| Requester::daemon(it)));
+    let mut probed = probe(facts, suspects.as_ref().map_or(&[], |it| &it.nodes), &requesters)?;
     if probed.origins.is_empty()
         && probed.unread.iter().all(|it| it.why == Why::NotCaptured && !matches!(it.fact, Fact::Object { .. }))
     {

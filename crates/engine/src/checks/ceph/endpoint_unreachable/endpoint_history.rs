@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use crate::check::{Evidence, ObjectRef};
-use crate::cluster::ceph::head_request;
 use crate::cluster::names::list;
 use crate::facts::{Facts, Gap, Select, optional};
+use crate::hop::gateway;
 use crate::objects::kube::{Meta, ReplicaSet, Service};
 use crate::objects::object_bucket::{BucketEndpoint, ObjectBucket};
 use crate::objects::rook::ObjectStore;
@@ -141,7 +141,7 @@ impl<'s> History<'s> {
         let is_closed = had_service_port && self.has_closed_port(since.max(created));
         let current = self.current_revision().filter(|_| self.may_have_advertised(endpoint));
         for (revision, host) in named.into_iter().chain(current).filter_map(|it| Some((it, advertised_host(it)?))) {
-            let failure = head_request::failure(facts, host, endpoint.bucket_port);
+            let failure = gateway::failure(facts, host, endpoint.bucket_port);
             if let Some(failure) = if is_closed { optional(failure)?.flatten() } else { failure? } {
                 let revision = ObjectRef::of::<ReplicaSet>(&revision.metadata);
                 return Ok(Earlier::Fails(Evidence::field(&revision, "--rgw-dns-name", failure.line())));

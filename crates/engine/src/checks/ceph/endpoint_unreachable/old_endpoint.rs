@@ -11,12 +11,12 @@ use crate::action::{Mutation, Object};
 use crate::check::Summary;
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Severity};
 use crate::cluster::ceph::gateways::{clients, store_of};
-use crate::cluster::ceph::head_request;
-use crate::cluster::ceph::head_request::Failure;
 use crate::cluster::names::{list, name_some};
 use crate::cluster::rook::operator::restart;
 use crate::cluster::unread::is_unavailable;
 use crate::facts::{Facts, Gap, Select, Why, both, optional};
+use crate::hop::gateway;
+use crate::hop::gateway::Failure;
 use crate::objects::kube::{Pod, Service};
 use crate::objects::object_bucket::{BucketClaim, BucketEndpoint, ObjectBucket};
 use crate::objects::rook::ObjectStore;
@@ -120,7 +120,7 @@ impl Gateway<'_> {
         let others = self.with_endpoint(|it| it.bucket_port != 0 && !self.history.is_current(it));
         let endpoints = others.iter().map(|(_, it)| (&it.spec.endpoint.bucket_host, it.spec.endpoint.bucket_port));
         let endpoints = BTreeSet::from_iter(endpoints);
-        let mut tried = facts.each(&endpoints, |facts, (host, port)| head_request::failure(facts, host, *port))?;
+        let mut tried = facts.each(&endpoints, |facts, (host, port)| gateway::failure(facts, host, *port))?;
         let mut failures: Vec<_> = tried.seen.iter().filter_map(|(_, failure)| failure.as_ref()).collect();
         failures.sort_by_key(|it| it.is_timeout);
         for failure in &failures {
@@ -131,7 +131,7 @@ impl Gateway<'_> {
         if failures.is_empty() && tried.seen.len() == endpoints.len() {
             return Ok(None);
         }
-        Err(tried.blind.pop().map_or_else(head_request::not_tried, Gap::Unknown))
+        Err(tried.blind.pop().map_or_else(gateway::not_tried, Gap::Unknown))
     }
 
     fn of_failure(&self, facts: &Facts<'_>, failure: &Failure) -> Result<Option<Finding>, Gap> {

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use crate::action::{Mutation, Object};
 use crate::check::{Evidence, Finding, ObjectRef, Place, Remedy, Source, Text};
 use crate::checks::node::service_proxy_down::restart_proxy;
+use crate::cluster::rook::daemons::daemon_of;
 use crate::facts::inspect::node::Link;
+use crate::hop::connect::Endpoint;
+use crate::hop::faults::{Failure, Fault, Mechanism};
+use crate::hop::requester::Role;
 use crate::lang::listed;
-use crate::route::connect::Endpoint;
-use crate::route::faults::{Failure, Fault, Mechanism};
-use crate::route::requester::Role;
 use crate::say;
 use crate::shell::{Command, quoted};
 
@@ -141,7 +142,7 @@ pub(crate) fn describe(fault: &Fault<'_, '_>, first: &Failure<'_, '_>, odd: Opti
 pub(crate) fn of_pod(fault: &Fault<'_, '_>) -> Option<Finding> {
     let (origin, first) = (fault.pod?, fault.failures.first()?);
     let requester = origin.requester.as_ref()?;
-    let alike = || fault.failures.iter().filter(|it| it.mechanism == first.mechanism);
+    let alike = || fault.failures.iter().filter(|it| it.mechanism == first.mechanism && it.from.is_in(requester.pod));
     let daemons = alike().filter_map(|it| if let Place::Daemon(name) = &it.to.daemon { Some(name) } else { None });
     let (who, daemons) = (requester.name(), listed(BTreeSet::from_iter(daemons)));
     let ports = listed(BTreeSet::from_iter(alike().map(|it| it.to.address.port())).iter().map(u16::to_string));
@@ -168,6 +169,7 @@ pub(crate) fn of_pod(fault: &Fault<'_, '_>) -> Option<Finding> {
     .steps(fault.has_neighbour.then(|| restart.when("if no policy or rule of the node blocks it")));
     let object = ObjectRef::pod_row(pod, &pod.ns, origin.access.pod.stable_name());
     let finding = Finding::critical(object, summary, remedy).evidence(fault.failures.iter().take(3).map(measured));
+    let finding = finding.at(daemon_of(pod).filter(|_| requester.role == Role::Daemon));
     // Without a neighbour, its node may be at fault as well.
     Some(if fault.has_neighbour { finding } else { finding.inferred() })
 }

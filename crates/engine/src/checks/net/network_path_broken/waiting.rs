@@ -1,5 +1,7 @@
 //! The pods whose requests to Ceph wait.
 
+pub(super) mod daemons;
+
 use std::collections::BTreeSet;
 
 use crate::check::ObjectRef;
@@ -10,10 +12,10 @@ use crate::checks::opr::reconcile_failing::unfinished_resources;
 use crate::cluster::csi::config::is_own;
 use crate::cluster::csi::pending_pvcs::unprovisioned;
 use crate::facts::{Facts, Gap, Unknown};
+use crate::hop::requester::{Requester, node_plugin, operator, provisioners};
 use crate::objects::kube::StorageClass;
 use crate::products::ceph_csi::family;
 use crate::reads::{Reads, has_failed};
-use crate::route::requester::{Requester, node_plugin, operator, provisioners};
 use crate::subject::Subject;
 use crate::time;
 

@@ -1,5 +1,6 @@
 //! The life of an OSD that has an id.
 
+use super::{Connections, Outcome, Route};
 use crate::check::{Finding, Severity};
 use crate::checks::img::upgrade_blocked::{held, refused_osds};
 use crate::checks::opr::reconcile_failing::error_of_cluster;
@@ -9,19 +10,24 @@ use crate::cluster::osd::walk::Stop;
 use crate::cluster::osd::{by_osd, walk};
 use crate::cluster::rook::operator::operator_log;
 use crate::facts::{Facts, Gap, both, optional};
-use crate::route::{Outcome, Route};
+use crate::hop::connect::has_network;
 use crate::say;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, id: i64) -> Result<Option<Route>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, id: i64, connections: Connections) -> Result<Option<Route>, Gap> {
     let tree = || facts.ceph_status().and_then(|_| facts.osd_tree());
     let (pods, known) = both(facts.osd_pods(), optional(tree()))?;
     let Some(osd) = walk::walk(&by_osd(pods), None, known).into_iter().find(|it| it.id == id) else { return Ok(None) };
     let unfinished = || Outcome::unfinished(facts, &Subject::daemon("osd", id));
     let in_ceph = |stop| tree().map(|_| Outcome::of(osd.stop != Some(stop)));
     let is_destroyed = osd.in_map.is_some_and(|it| it.status == "destroyed");
+    // Its init container needs the mons too.
+    let waiting = osd.pods.iter().flat_map(|it| &it.rows).copied().find(|row| has_network(row));
+    let waiting = waiting.filter(|_| osd.in_map.is_some_and(|it| it.is_down()));
+    let (starting, running) = (waiting.filter(|it| it.is_initializing()), waiting.filter(|it| !it.is_initializing()));
     Route::new(say!("osd.{}", id))
         .then(say!("ID created"), || if is_destroyed { Ok(Outcome::Failed) } else { in_ceph(Stop::NotInMap) })?
+        .then_peers(facts, starting, connections)?
         .then(say!("pod runs"), || match (&osd.pods, osd.stop) {
             (Some(pods), _) if pods.node().is_some_and(|node| facts.nodes().is_ok_and(|all| is_lost(all, node))) => {
                 Ok(Outcome::Failed)
@@ -29,6 +35,7 @@ pub(super) fn walk(facts: &Facts<'_>, id: i64) -> Result<Option<Route>, Gap> {
             (None, _) | (_, Some(Stop::PodNotReady)) => unfinished(),
             _ => facts.nodes().map(|_| Outcome::Passed),
         })?
+        .then_peers(facts, running, connections)?
         .then(say!("{}", "up"), || if osd.stop == Some(Stop::Down) { unfinished() } else { in_ceph(Stop::Down) })?
         .then(say!("{}", "in"), || in_ceph(Stop::Out))?
         .then(say!("has room"), || {

@@ -1,5 +1,6 @@
 //! The way of a disk to an OSD, by the latest prepare job of its node.
 
+use super::{Outcome, Route};
 use crate::checks::osd::osd_missing::expected_on;
 use crate::checks::osd::osd_missing::skipped_node::{host_osds, refusal};
 use crate::checks::osd::osd_prepare_failed::failure;
@@ -10,7 +11,6 @@ use crate::cluster::osd::prepare_log::{CONTAINER, Verdict, parse};
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, optional};
 use crate::objects::kube::Node;
-use crate::route::{Outcome, Route};
 use crate::say;
 use crate::status::{Phase, reconcile};
 use crate::subject::Subject;

@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 
 use super::Outcome;
 use super::connect::{CLOSED_PORT, Endpoint, Origin, Peers, Probed};
+use super::requester::Requester;
 use crate::facts::inspect::network::{Interface, Way};
 
 /// How a path fails. Of several on one node the first is reported, because it explains the others.
@@ -58,11 +59,14 @@ fn failures<'p, 's>(Probed { origins, endpoints, .. }: &'p Probed<'s>) -> Vec<Fa
 }
 
 /// Whether the requesters reach the daemons of this kind, and the command that repeats a connection that fails.
-pub(super) fn of_hop(probed: &Probed<'_>, kind: &str) -> (Outcome, Option<String>) {
-    if let Some(failure) = failures(probed).iter().find(|it| it.from.is_client() && it.to.is_of(kind)) {
+pub(crate) fn of_hop(probed: &Probed<'_>, from: &[Requester<'_>], kind: &str) -> (Outcome, Option<String>) {
+    let is_requester = |origin: &Origin<'_>| from.iter().any(|it| origin.is_in(it.pod));
+    if let Some(failure) = failures(probed).iter().find(|it| is_requester(it.from) && it.to.is_of(kind)) {
         return (Outcome::Failed, (!connects(failure.result)).then(|| failure.from.repeat(failure.result)));
     }
-    let endpoints = Vec::from_iter(probed.endpoints.iter().filter(|it| it.is_of(kind) && it.peers != Peers::Osds));
+    let is_other = |to: &Endpoint<'_>| from.iter().all(|it| it.pod.name != to.pod.name);
+    let endpoints =
+        Vec::from_iter(probed.endpoints.iter().filter(|it| it.is_of(kind) && it.peers != Peers::Osds && is_other(it)));
     let reaches = |from: &Origin<'_>| {
         let mut each = endpoints
             .iter()
@@ -70,15 +74,15 @@ pub(super) fn of_hop(probed: &Probed<'_>, kind: &str) -> (Outcome, Option<String
         // A standby mgr does not listen.
         if kind == "mgr" { each.any(|it| it) } else { !endpoints.is_empty() && each.all(|it| it) }
     };
-    let mut clients = probed.origins.iter().filter(|it| it.is_client()).peekable();
+    let mut clients = probed.origins.iter().filter(|it| is_requester(it)).peekable();
     let has_passed = clients.peek().is_some() && clients.all(reaches) && probed.unread.is_empty();
     (if has_passed { Outcome::Passed } else { Outcome::Unknown }, None)
 }
 
 pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
     let (mut failures, mut faults) = (failures(probed), Vec::new());
-    for pod in probed.origins.iter().filter(|it| it.is_client() && !it.access.is_on_host_network()) {
-        let daemons = || probed.origins.iter().filter(|it| !it.is_client());
+    for pod in probed.origins.iter().filter(|it| it.requester.is_some() && !it.access.is_on_host_network()) {
+        let daemons = || probed.origins.iter().filter(|it| it.requester.is_none());
         let has_neighbour = daemons().any(|it| it.node == pod.node);
         let gets_through = |Failure { to, result, .. }: &Failure<'_, '_>| {
             let others = daemons().filter(|it| if has_neighbour { it.node == pod.node } else { it.node != to.node });
@@ -87,7 +91,11 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
         let is_own = |it: &mut Failure<'_, '_>| {
             it.from.access.pod.metadata.name == pod.access.pod.metadata.name && gets_through(it)
         };
-        let own = Vec::from_iter(failures.extract_if(.., is_own));
+        let mut own = Vec::from_iter(failures.extract_if(.., is_own));
+        // Its replies take the same way.
+        if !own.is_empty() {
+            own.extend(failures.extract_if(.., |it| pod.is_in(it.to.pod)));
+        }
         faults.extend((!own.is_empty()).then_some(Fault {
             node: pod.node,
             peer: None,
@@ -128,7 +136,8 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
     let failed = |mechanism, result| Some(Failure { mechanism, from, to, result, interface });
     let local = origins.iter().find(|origin| origin.node == to.node);
     let from_own_node = local.and_then(|origin| origin.result(to.address));
-    if connects(direct) {
+    // Not every network lets a pod reach its own Service.
+    if connects(direct) && !from.is_in(to.pod) {
         let service = to.service.and_then(|address| Some((address, from.result(address)?)));
         if let Some((address, result)) = service.filter(|(_, result)| is_lost(result)) {
             // One Service that fails from everywhere is not the fault of a node.
@@ -138,7 +147,7 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
             }
         }
     }
-    if from.node == to.node && !from.is_client() {
+    if from.is_in(to.pod) || (from.node == to.node && from.requester.is_none()) {
         return None;
     }
     if connects(direct) {
@@ -146,7 +155,7 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
         return match interface.zip(other_end) {
             _ if direct.whole == Some(false) && direct.fits > 0 => failed(Mechanism::LargePacketsDropped, direct),
             // A host and a pod may have different MTUs.
-            _ if from.is_client() => None,
+            _ if from.is_client() || from.node == to.node => None,
             Some((one, other)) if one.mtu == other.mtu && is_narrower(direct, one, origins) => {
                 failed(Mechanism::LargePacketsDropped, direct)
             }

@@ -28,7 +28,7 @@ pub(crate) struct Origin<'s> {
     pub node: &'s str,
     pub access: Access<'s>,
     pub seen: &'s Seen,
-    /// `None` for a daemon.
+    /// `None` for a daemon that stands for its node.
     pub requester: Option<Requester<'s>>,
 }
 
@@ -38,8 +38,12 @@ impl<'s> Origin<'s> {
         self.seen.ways.iter().find(|way| way.to == key(address) && way.error != "not tried")
     }
 
+    pub fn is_in(&self, pod: &PodRow) -> bool {
+        (&self.access.pod.metadata.namespace, &self.access.pod.metadata.name) == (&pod.ns, &pod.name)
+    }
+
     pub fn is_client(&self) -> bool {
-        self.requester.is_some()
+        self.requester.as_ref().is_some_and(|it| it.role != Role::Daemon)
     }
 
     /// The command that connects from here to this address.
@@ -71,19 +75,29 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     let ((nodes, networks), (osds, mons)) =
         both(both(facts.nodes(), storage_networks(facts)), both(facts.osd_pods(), mons(facts)))?;
     let is_usable = |row: &&PodRow| has_network(row) && nodes.iter().any(|it| it.name == row.node && it.is_ready());
-    let from = Vec::from_iter(from.iter().filter(|it| is_usable(&it.pod)));
+    let (waiting, from): (Vec<_>, Vec<_>) =
+        from.iter().filter(|it| is_usable(&it.pod)).partition(|it| it.role == Role::Daemon);
+    let waiting = Vec::from_iter(waiting.iter().map(|it| it.pod).take(SUSPECTS));
     let is_wanted = |kind| from.iter().any(|it| it.role.daemons().contains(&kind));
     let mon_rows: Vec<&PodRow> = mons.iter().map(|mon| mon.pod).filter(is_usable).collect();
     // An OSD has all networks, so it stands for its node.
     let mut by_node: BTreeMap<&str, &PodRow> = BTreeMap::new();
     let mut rows: Vec<&PodRow> = osds.iter().filter(is_usable).chain(mon_rows.iter().copied()).collect();
     rows.sort_by_key(|row| row.status != "Running");
-    for row in rows {
+    for row in &rows {
         by_node.entry(&row.node).or_insert(row);
     }
-    let first = suspects.iter().copied().chain(from.iter().map(|it| it.pod.node.as_str()));
+    let first = suspects
+        .iter()
+        .copied()
+        .chain(waiting.iter().copied().chain(from.iter().map(|it| it.pod)).map(|it| it.node.as_str()));
     let mut chosen: Vec<&PodRow> = first.filter_map(|node| by_node.remove(node)).take(SUSPECTS).collect();
     chosen.extend(by_node.into_values().take(if is_wanted("osd") { OSD_NODES } else { NODES } - chosen.len()));
+    // A daemon that waits and a neighbour that does not. One of them may stand for the node already.
+    let waits = |name: &str| waiting.iter().any(|it| it.name == name);
+    let neighbours = waiting.iter().filter_map(|own| rows.iter().find(|it| it.node == own.node && !waits(&it.name)));
+    let mut names = BTreeSet::from_iter(chosen.iter().take(NODES).map(|it| &it.name));
+    let pairs = Vec::from_iter(waiting.iter().chain(neighbours).copied().filter(|it| names.insert(&it.name)));
 
     let aside = facts.fresh();
     let of_kind = |kind, rows: Result<&'s [PodRow], Gap>| if is_wanted(kind) { optional(rows) } else { Ok(None) };
@@ -95,8 +109,8 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
         Ok(Access::all_of(facts.pod(&it.pod.ns, &it.pod.name)?).find(|access| access.container.name == it.container))
     });
     let map = optional(facts.object::<ConfigMap>(&facts.cluster()?.ns, ENDPOINTS));
-    let (((hosts, mon_pods), (others, clients)), (map, (dump, filesystems))) = both(
-        both(both(open(&chosen), open(&mon_rows)), both(open(&others), clients)),
+    let ((((hosts, pairs), mon_pods), (others, clients)), (map, (dump, filesystems))) = both(
+        both(both(both(open(&chosen), open(&pairs)), open(&mon_rows)), both(open(&others), clients)),
         both(map, both(optional(facts.osd_dump()), filesystems)),
     )?;
     let listed = map.flatten().and_then(|map| map.data.get("data")).map_or("", String::as_str);
@@ -110,7 +124,12 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     // Then the mounts use the network of a holder pod, and not that of the host.
     let has_holders =
         !networks.is_empty() && plugins(&aside)?.iter().any(|it| it.metadata.name.contains("plugin-holder-"));
-    let daemons = hosts.seen.iter().take(NODES).filter_map(|(_, pod)| Some((Access::all_of(pod).next()?, None)));
+    let daemons = hosts
+        .seen
+        .iter()
+        .take(NODES)
+        .chain(&pairs.seen)
+        .filter_map(|(_, pod)| Some((Access::all_of(pod).next()?, None)));
     let requesters = clients.seen.iter().filter_map(|(it, access)| Some(((*access)?, Some((*it).clone()))));
     let results = facts.each(daemons.chain(requesters), |facts, (access, requester)| {
         let role = requester.as_ref().map(|it| it.role);
@@ -118,7 +137,9 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
             Some(Role::Provisioner(_)) => network == "public",
             Some(Role::NodePlugin) => network == "public" && !has_holders,
             Some(Role::Operator) => false,
-            None => networks.iter().any(|it| it.role == network && it.interface_of(access.pod).is_some()),
+            None | Some(Role::Daemon) => {
+                networks.iter().any(|it| it.role == network && it.interface_of(access.pod).is_some())
+            }
         };
         let is_needed = |to: &&Endpoint<'_>| role.is_none_or(|it| it.daemons().iter().any(|kind| to.is_of(kind)));
         let reachable = || {
@@ -136,6 +157,14 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     let origins = results.seen.into_iter();
     let origins =
         origins.map(|((access, requester), seen)| Origin { node: &access.pod.spec.node_name, access, seen, requester });
-    let unread = [results.blind, hosts.blind, mon_pods.blind, others.blind, clients.blind].concat();
-    Ok(Probed { origins: origins.collect(), endpoints, unread })
+    let mut origins = Vec::from_iter(origins);
+    // Only a neighbour tells a fault of its pod from one of its node.
+    let beside = origins.iter().filter(|it| !it.is_client() && !waits(&it.access.pod.metadata.name));
+    let nodes = BTreeSet::from_iter(beside.map(|it| it.node));
+    for origin in origins.iter_mut().filter(|it| !it.is_client() && nodes.contains(it.node)) {
+        let pod = waiting.iter().find(|it| it.name == origin.access.pod.metadata.name);
+        origin.requester = pod.map(|it| Requester::daemon(it));
+    }
+    let unread = [results.blind, hosts.blind, pairs.blind, mon_pods.blind, others.blind, clients.blind].concat();
+    Ok(Probed { origins, endpoints, unread })
 }

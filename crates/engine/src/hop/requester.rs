@@ -1,8 +1,9 @@
 //! The pods that make requests to Ceph.
 
-use crate::check::{ObjectRef, Text};
+use crate::check::{ObjectRef, Place, Text};
 use crate::cluster::csi::csi_plugins::plugins;
 use crate::cluster::csi::{driver_object, node_mounts};
+use crate::cluster::rook::daemons::daemon_of;
 use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both, kinds};
@@ -17,6 +18,8 @@ pub(crate) enum Role<'s> {
     /// It has the network of the kernel clients.
     NodePlugin,
     Operator,
+    /// A mon or an OSD that waits for its peers.
+    Daemon,
 }
 
 #[derive(Clone, Debug)]
@@ -34,16 +37,26 @@ impl Role<'_> {
             Self::Provisioner(_) => &["mon", "osd"],
             Self::NodePlugin => &["mon", "osd", "mds"],
             Self::Operator => &["mon"],
+            Self::Daemon => &["mon", "osd"],
         }
     }
 }
 
-impl Requester<'_> {
+impl<'s> Requester<'s> {
+    /// It is tested in whichever of its containers runs.
+    pub fn daemon(pod: &'s PodRow) -> Self {
+        Self { role: Role::Daemon, pod, container: String::new() }
+    }
+
     pub fn name(&self) -> Text {
         match self.role {
             Role::Provisioner(driver) => say!("the provisioner of {} on {}", driver, self.pod.node),
             Role::NodePlugin => say!("the CSI node plugin on {}", self.pod.node),
             Role::Operator => say!("the operator on {}", self.pod.node),
+            Role::Daemon => match daemon_of(self.pod) {
+                Some(Place::Daemon(name)) => say!("the pod of {} on {}", name, self.pod.node),
+                _ => say!("the pod of {} on {}", self.pod.name, self.pod.node),
+            },
         }
     }
 
@@ -51,7 +64,7 @@ impl Requester<'_> {
     pub fn object(&self) -> Option<ObjectRef> {
         match self.role {
             Role::Provisioner(driver) => Some(driver_object(driver)),
-            Role::NodePlugin => None,
+            Role::NodePlugin | Role::Daemon => None,
             Role::Operator => Some(ObjectRef::new(kinds::DEPLOYMENT, &self.pod.ns, OPERATOR)),
         }
     }

@@ -2,8 +2,11 @@
 
 use crate::check::Text;
 use crate::cluster::names::is_name;
+use crate::cluster::rook::operator::OPERATOR;
 use crate::facts::query::HttpResult;
+use crate::facts::tables::PodRow;
 use crate::facts::{Facts, Gap, both};
+use crate::objects::rook::ObjectStore;
 use crate::say;
 
 // Exit codes of curl.
@@ -12,7 +15,31 @@ const TIMEOUT: u8 = 28;
 
 pub(crate) fn send<'s>(facts: &Facts<'s>, url: &str) -> Result<&'s HttpResult, Gap> {
     let operator = facts.operator_pods()?.iter().find(|row| row.is_well() && is_origin(url));
-    facts.request(operator.ok_or_else(not_tried)?, url)
+    facts.request(operator.ok_or_else(not_tried)?, OPERATOR, url)
+}
+
+/// The operator's pod, and a mon or an OSD on its node that gets an answer while the operator again gets none.
+pub(crate) fn fails_only_for_operator<'s>(facts: &Facts<'s>, url: &str) -> Result<Option<[&'s PodRow; 2]>, Gap> {
+    let (operators, (mons, osds)) = both(facts.operator_pods(), both(facts.mon_pods(), facts.osd_pods()))?;
+    let operator = operators.iter().find(|row| row.is_well()).ok_or_else(not_tried)?;
+    let mut daemons = mons.iter().map(|it| (it, "mon")).chain(osds.iter().map(|it| (it, "osd")));
+    let Some((neighbour, container)) = daemons.find(|(it, _)| it.is_well() && it.node == operator.node) else {
+        return Ok(None);
+    };
+    // A busy gateway misses some requests, so both ask at once. The slash makes it a new request.
+    let url = format!("{url}/");
+    let (own, other) = both(facts.request(operator, OPERATOR, &url), facts.request(neighbour, container, &url))?;
+    Ok((own.curl_exit != 0 && error(other).is_none()).then_some([operator, neighbour]))
+}
+
+/// Those that Rook gives to clients. It uses the last one itself.
+pub(crate) fn urls(store: &ObjectStore) -> Vec<&str> {
+    let all = ["endpoint", "secureEndpoint"].iter().filter_map(|key| store.status.info.get(*key));
+    all.map(String::as_str).filter(|it| is_origin(it)).collect()
+}
+
+pub(crate) fn repeat(operator: &PodRow, url: &str) -> String {
+    format!("kubectl -n {} exec {} -- curl -ksSI -m 3 {url}", operator.ns, operator.name)
 }
 
 pub(crate) fn not_tried() -> Gap {

@@ -1,5 +1,6 @@
 //! The life of a mon.
 
+use super::{Connections, Outcome, Route};
 use crate::checks::mon::mon_endpoints_mismatch::service;
 use crate::checks::mon::mon_not_running::exits::failed;
 use crate::checks::mon::mon_out_of_quorum::flapping;
@@ -9,12 +10,11 @@ use crate::cluster::mon::{ENDPOINTS, PREFIX, Quorum, mons, quorum};
 use crate::facts::{Facts, Gap, MonPod, both, optional};
 use crate::objects::address::is_masked;
 use crate::objects::kube::ConfigMap;
-use crate::route::{Outcome, Route};
 use crate::say;
 use crate::status::repeated_starts;
 use crate::subject::Subject;
 
-pub(super) fn walk(facts: &Facts<'_>, id: &str) -> Result<Option<Route>, Gap> {
+pub(super) fn walk(facts: &Facts<'_>, id: &str, connections: Connections) -> Result<Option<Route>, Gap> {
     let walk = Route::new(say!("mon.{}", id));
     let (mons, address) = both(mons(facts), optional(address(facts, id)))?;
     let (mon, canary) = (mons.into_iter().find(|it| it.id == id), format!("{id}-canary"));
@@ -46,11 +46,13 @@ pub(super) fn walk(facts: &Facts<'_>, id: &str) -> Result<Option<Route>, Gap> {
         Some(true) => Ok("peon"),
         _ => facts.mon_socket(&MonPod { id, pod: &mon.pod.name }).map(|it| it.state.as_str()),
     };
+    let waits = optional(is_inside())?.flatten() == Some(false);
     walk.then(say!("pod runs"), || match mon.pod.is_well() {
         true => Ok(Outcome::of(!is_lost(facts.nodes()?, &mon.pod.node))),
         false => Outcome::unfinished(facts, &Subject::pod(mon.pod)),
     })?
     .then(say!("store opens"), || state().map(|_| Outcome::Passed))?
+    .then_peers(facts, waits.then_some(mon.pod), connections)?
     .then(say!("reaches its peers"), || if state()? == "probing" { unfinished() } else { Ok(Outcome::Passed) })?
     .then(say!("in quorum"), || match is_inside()? {
         Some(true) => Ok(Outcome::Passed),
