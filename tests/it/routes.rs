@@ -187,3 +187,44 @@ fn secrets_are_only_listed_by_name_and_a_denial_changes_nothing_else() {
     let ran = fixture.run("diagnose");
     assert!(ran.code == Some(0) && !ran.says("ACC002"), "{ran:?}");
 }
+
+#[test]
+fn daemon_is_blamed_only_if_its_neighbour_gets_through() {
+    const CUT: &str = "osd-pod-cannot-reach-mons";
+    let with_neighbour = edited(capture(CUT), &[PROBE, "rook-ceph-mon-c-"], |seen| {
+        each(&mut seen["ways"], |way| {
+            let to = way["to"].as_str().unwrap();
+            if to.ends_with(" 3300") && !to.starts_with("10.244.1.") {
+                way["error"] = "timeout".into();
+            }
+        });
+    });
+    assert!(roots(capture(CUT)).starts_with("NET027 the pod of osd.1"));
+    let roots = roots(with_neighbour);
+    assert!(roots.starts_with("NET027") && roots.contains("node1") && !roots.contains("the pod of"), "{roots}");
+}
+
+#[test]
+fn operator_is_blamed_only_if_it_fails_again_while_its_neighbour_gets_an_answer() {
+    let cut = || capture("operator-cannot-reach-gateway");
+    let is_blamed = |pod: &str, answer: Value| {
+        let tree = edited(cut(), &["inspect_endpoint", pod, "80_.stdout"], |it| *it = answer.clone());
+        roots(tree).contains("the operator on node1 cannot reach")
+    };
+    assert!(is_blamed("rook-ceph-operator", json!({"curl_exit": 7, "status": 0})));
+    assert!(!is_blamed("rook-ceph-operator", json!({"curl_exit": 0, "status": 200})));
+    assert!(!is_blamed("rook-ceph-mon", json!({"curl_exit": 28, "status": 0})));
+}
+
+#[test]
+fn walks_of_a_bucket_and_an_osd_end_at_the_cut() {
+    for (name, subject, hop) in [
+        ("operator-cannot-reach-gateway", "obc/default/new", "it answers"),
+        ("osd-pod-cannot-reach-mons", "osd.1", "connects to mon"),
+    ] {
+        let answer = Fixture::serve(capture(name)).run(&format!("why {subject} -o json")).json();
+        let (last, before) = answer["items"][0]["hops"].as_array().unwrap().split_last().unwrap();
+        assert_eq!((&last["name"], &last["outcome"]), (&hop.into(), &"failed".into()));
+        assert!(last["repeat"].is_string() && outcomes(before).iter().all(|it| *it == "passed"), "{answer}");
+    }
+}

@@ -239,3 +239,6 @@ orphan-image-keeps-pool: {truth: The image leftover has no PV and keeps the dele
 provisioner-port-blocked: {truth: 'A firewall rule drops port 3300 for the CephFS provisioner, and a PVC is Pending.', roots: [NET027], confidence: high, says: [provisioner, '3300'], never: [pool init]}
 subvolume-removed: {truth: The subvolume of the PVC new was removed., roots: [CSI029], confidence: high, says: [default/new]}
 gateway-back-after-drain: {truth: 'Healthy. A quarter of an hour ago, during a rolling restart, the operator could not connect to the gateway.', roots: [], past: [OPR004]}
+operator-cannot-reach-gateway: {truth: "A firewall rule in the operator's pod drops its connections to the gateway, and an OBC is Pending. Clients work.", roots: [CEPH023], confidence: high, says: [the operator on node1]}
+osd-pod-cannot-reach-mons: {truth: 'A firewall rule in the pod of osd.1 drops port 3300, and the OSD is down.', roots: [NET027], confidence: high, says: [pod of osd.1, '3300']}
+mon-pod-cannot-reach-peers: {truth: 'A firewall rule in the pod of mon.b rejects its connections to the other mons.', roots: [NET027], confidence: high, says: [pod of mon.b]}

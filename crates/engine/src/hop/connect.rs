@@ -18,6 +18,8 @@ use crate::objects::kube::ConfigMap;
 /// Nodes with symptoms that are probed, and nodes in all.
 const SUSPECTS: usize = 3;
 const NODES: usize = 4;
+/// Daemons that are probed from their own pods.
+const DAEMONS: usize = 5;
 /// A requester connects to one OSD on each of so many nodes.
 const OSD_NODES: usize = 16;
 /// Nothing listens on the discard port, so "connection refused" shows that the address is reachable.
@@ -77,7 +79,7 @@ pub(crate) fn probe<'s>(facts: &Facts<'s>, suspects: &[&'s str], from: &[Request
     let is_usable = |row: &&PodRow| has_network(row) && nodes.iter().any(|it| it.name == row.node && it.is_ready());
     let (waiting, from): (Vec<_>, Vec<_>) =
         from.iter().filter(|it| is_usable(&it.pod)).partition(|it| it.role == Role::Daemon);
-    let waiting = Vec::from_iter(waiting.iter().map(|it| it.pod).take(SUSPECTS));
+    let waiting = Vec::from_iter(waiting.iter().map(|it| it.pod).take(DAEMONS));
     let is_wanted = |kind| from.iter().any(|it| it.role.daemons().contains(&kind));
     let mon_rows: Vec<&PodRow> = mons.iter().map(|mon| mon.pod).filter(is_usable).collect();
     // An OSD has all networks, so it stands for its node.

@@ -134,8 +134,7 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
     let direct = from.result(to.address)?;
     let interface = from.seen.interface(&direct.from);
     let failed = |mechanism, result| Some(Failure { mechanism, from, to, result, interface });
-    let local = origins.iter().find(|origin| origin.node == to.node);
-    let from_own_node = local.and_then(|origin| origin.result(to.address));
+    let local = || origins.iter().filter(|origin| origin.node == to.node);
     // Not every network lets a pod reach its own Service.
     if connects(direct) && !from.is_in(to.pod) {
         let service = to.service.and_then(|address| Some((address, from.result(address)?)));
@@ -151,7 +150,7 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
         return None;
     }
     if connects(direct) {
-        let other_end = local.and_then(|origin| origin.seen.interface(&to.address.ip().to_string()));
+        let other_end = local().next().and_then(|origin| origin.seen.interface(&to.address.ip().to_string()));
         return match interface.zip(other_end) {
             _ if direct.whole == Some(false) && direct.fits > 0 => failed(Mechanism::LargePacketsDropped, direct),
             // A host and a pod may have different MTUs.
@@ -166,7 +165,10 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
     let is_reachable = from.result(SocketAddr::new(to.address.ip(), CLOSED_PORT)).is_some_and(|it| !is_lost(it));
     if !is_lost(direct) {
         // A refusal comes from a firewall only if the daemon does listen.
-        return from_own_node.filter(|it| connects(it)).and(failed(Mechanism::PortBlocked, direct));
+        return local()
+            .filter_map(|it| it.result(to.address))
+            .find(|it| connects(it))
+            .and(failed(Mechanism::PortBlocked, direct));
     }
     if interface.is_some_and(|interface| interface.is_down) {
         failed(Mechanism::LinkDown, direct)
@@ -174,9 +176,9 @@ fn failure<'p, 's>(origins: &[Origin<'s>], from: &'p Origin<'s>, to: &'p Endpoin
         failed(Mechanism::NoRoute, direct)
     } else if !is_reachable {
         failed(Mechanism::Unreachable, direct)
-    } else if from_own_node.is_some_and(is_lost)
-        && local.is_some_and(|origin| origin.access.pod.status.pod_ip == to.address.ip().to_string())
-    {
+    } else if local().any(|it| {
+        it.access.pod.status.pod_ip == to.address.ip().to_string() && it.result(to.address).is_some_and(is_lost)
+    }) {
         // It does not answer in its own pod either: the daemon hangs, and its backlog is full.
         None
     } else {

@@ -17,7 +17,7 @@ const CODES: &[&str] =
 const WAITING: &[&str] = &["laggy", "peering", "activating", "unknown"];
 
 pub(crate) struct Daemons<'s> {
-    /// Those that are out of quorum or down, although their pods have a network.
+    /// Those that are out of quorum or down, although their pods have a network; then the other mons, which may not answer such a mon.
     pub pods: Vec<&'s PodRow>,
     /// Theirs, and those of the OSDs whose requests or heartbeats are late.
     pub nodes: Vec<&'s str>,
@@ -35,9 +35,11 @@ pub(crate) fn daemons<'s>(facts: &Facts<'s>) -> Result<Option<Daemons<'s>>, Gap>
         }
         Err(unknown) => return Err(Gap::Unknown(unknown)),
     };
-    let outside = running.iter().filter(|mon| !status.quorum_names.iter().any(|name| name == mon.id));
-    let pods = Vec::from_iter(outside.map(|mon| mon.pod).chain(unheard_osds(facts, status, osds)?));
+    let (inside, outside): (Vec<&Mon<'_>>, Vec<_>) =
+        running.iter().partition(|mon| status.quorum_names.iter().any(|name| name == mon.id));
+    let mut pods = Vec::from_iter(outside.iter().map(|mon| mon.pod).chain(unheard_osds(facts, status, osds)?));
     let mut nodes = Vec::from_iter(pods.iter().map(|it| it.node.as_str()));
+    pods.extend(inside.iter().filter(|_| !outside.is_empty()).map(|mon| mon.pod));
     let is_waiting = status.pgmap.pgs_by_state.iter().any(|it| WAITING.iter().any(|word| it.state_name.contains(word)));
     if nodes.is_empty() && !is_waiting && CODES.iter().all(|code| status.health.raised(code).is_none()) {
         return Ok(None);
