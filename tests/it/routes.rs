@@ -228,3 +228,34 @@ fn walks_of_a_bucket_and_an_osd_end_at_the_cut() {
         assert!(last["repeat"].is_string() && outcomes(before).iter().all(|it| *it == "passed"), "{answer}");
     }
 }
+
+/// mon.b is out of quorum, and only these connections fail.
+fn with_mon_errors(error: &str, from: &[&str], to: impl Fn(&str) -> bool) -> String {
+    let set = |seen: &mut Value, error: &str, to: &dyn Fn(&str) -> bool| {
+        each(&mut seen["ways"], |way| {
+            if to(way["to"].as_str().unwrap()) {
+                way["error"] = error.into();
+            }
+        });
+    };
+    let open = edited(capture("mon-pod-cannot-reach-peers"), &[PROBE], |it| set(it, "", &|to| to.ends_with(" 3300")));
+    roots(from.iter().fold(open, |tree, pod| edited(tree, &[PROBE, pod], |it| set(it, error, &to))))
+}
+
+#[test]
+fn mon_need_not_reach_an_osd() {
+    let is_osd = |to: &str| ["10.244.1.7 ", "10.244.2.8 ", "10.244.3.8 "].iter().any(|it| to.starts_with(it));
+    assert!(!with_mon_errors("timeout", &["rook-ceph-mon-"], is_osd).contains("NET027"));
+}
+
+#[test]
+fn peers_are_not_blamed_for_a_mon_that_does_not_answer_them() {
+    let is_mon_b = |to: &str| to == "10.244.2.4 3300";
+    let roots = with_mon_errors("timeout", &["rook-ceph-mon-a-", "rook-ceph-mon-c-"], is_mon_b);
+    assert!(
+        roots.matches("NET027").count() == 1 && roots.contains("node2") && !roots.contains("the pod of"),
+        "{roots}"
+    );
+    // It may have started between two tests.
+    assert!(!with_mon_errors("refused", &["rook-ceph-mon-a-"], is_mon_b).contains("NET027"));
+}

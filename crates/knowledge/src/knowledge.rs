@@ -27,6 +27,8 @@ use std::thread;
 use aho_corasick::{AhoCorasick, MatchKind};
 use serde::Deserialize;
 
+use crate::lang::Text;
+use crate::say;
 pub use condition::{Change, Condition, Subject, filled};
 pub use failures::{Failure, Step};
 pub use files::FileError;
@@ -96,7 +98,7 @@ pub struct Message {
     /// The field whose value it complains about.
     #[serde(default)]
     pub field: Option<Field>,
-    /// The fields that its fix may change, where none is known to be wrong.
+    /// Fields that its fix may change, but that are not known to be wrong.
     #[serde(default)]
     pub possible_fields: Vec<Field>,
     /// The fixed state, if one reversible change is the complete fix.
@@ -111,6 +113,22 @@ impl Message {
     /// Its `field`, and its `possible_fields`.
     pub fn fields(&self) -> impl Iterator<Item = &Condition> {
         self.field.iter().chain(&self.possible_fields).map(|it| &it.0)
+    }
+
+    /// Its cure, with the kinds and fields that it is about, for where they cannot be read.
+    pub fn cure_with_fields(&'static self, words: &Words) -> Text {
+        let places = self.fields().map(|it| match &it.subject {
+            Subject::CephCluster => format!("CephCluster {}", it.field()),
+            Subject::Named { kind, name } if kind == "ConfigMap" => {
+                format!("{kind} {} {}", name.rsplit('/').next().unwrap_or_default(), it.field())
+            }
+            Subject::Named { kind, .. } => format!("{kind} {}", it.field()),
+            _ => it.field(),
+        });
+        match Vec::from_iter(places) {
+            places if places.is_empty() => self.cure.text(words),
+            places => say!("{}. See {}", self.cure.text(words), places.join(", ")),
+        }
     }
 
     pub fn has_lookups(&self) -> bool {

@@ -87,7 +87,7 @@ fn of_message(meaning: &Meaning, loses_by: Option<RankKey>) -> Fact {
         id: &message.id,
         step: None,
         meaning: message.means.text(&words),
-        fix: message.cure.text(&words),
+        fix: message.cure_with_fields(&words),
         commands: commands(&message.run, &words),
         source: &message.source,
         conditions: message.conditions.iter().map(ToString::to_string).collect(),

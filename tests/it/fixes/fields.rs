@@ -59,3 +59,11 @@ fn field_is_quoted_without_its_secrets() {
         assert!(!fixture.run(arguments).says("Canary4711"), "{arguments}");
     }
 }
+
+#[test]
+fn without_a_cluster_the_fix_names_the_field() {
+    let message = "invalid range set 0: Network has host bits set. For a subnet mask of length 24 the network address is 192.168.20.0";
+    let ran = crate::cli::run(&["explain", "--message", message, "-o", "json"]);
+    let fix = &serde_json::from_slice::<Value>(&ran.stdout).unwrap()["matches"][0]["fix"];
+    assert!(fix.as_str().unwrap().ends_with("/24. See NetworkAttachmentDefinition spec.config"), "{fix}");
+}

@@ -7,7 +7,7 @@ pub(crate) use super::endpoints::{Endpoint, Peers};
 use super::endpoints::{of_mds_or_mgr, of_mon, of_osd};
 use super::requester::{Requester, Role};
 use crate::cluster::csi::csi_plugins::plugins;
-use crate::cluster::mon::{ENDPOINTS, mons};
+use crate::cluster::mon::{ENDPOINTS, PREFIX, mons};
 use crate::cluster::net::networks::storage_networks;
 use crate::cluster::node::node_access::Access;
 use crate::facts::inspect::network::{Seen, Way};
@@ -42,6 +42,10 @@ impl<'s> Origin<'s> {
 
     pub fn is_in(&self, pod: &PodRow) -> bool {
         (&self.access.pod.metadata.namespace, &self.access.pod.metadata.name) == (&pod.ns, &pod.name)
+    }
+
+    pub fn is_mon(&self) -> bool {
+        self.access.pod.metadata.name.starts_with(PREFIX)
     }
 
     pub fn is_client(&self) -> bool {

@@ -1,7 +1,7 @@
 //! From the results of test connections to the end and the mechanism at fault.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
 use super::Outcome;
@@ -48,9 +48,13 @@ pub(crate) struct Fault<'p, 's> {
 /// The gravest first.
 fn failures<'p, 's>(Probed { origins, endpoints, .. }: &'p Probed<'s>) -> Vec<Failure<'p, 's>> {
     let to_one = |to: &'p Endpoint<'s>| {
-        let all = Vec::from_iter(
-            origins.iter().filter(|it| to.is_open_to(it.access.pod)).filter_map(|from| failure(origins, from, to)),
-        );
+        // A mon connects only to mons, unless it is the only pod that can stand for its node.
+        let is_first =
+            |from: &Origin<'_>| origins.iter().find(|it| it.node == from.node).is_some_and(|it| std::ptr::eq(it, from));
+        let needs_it = |from: &&Origin<'_>| {
+            to.is_open_to(from.access.pod) && (to.is_of("mon") || !from.is_mon() || is_first(from))
+        };
+        let all = Vec::from_iter(origins.iter().filter(needs_it).filter_map(|from| failure(origins, from, to)));
         if to.peers == Peers::Clients && !all.iter().any(|it| it.from.is_client()) { Vec::new() } else { all }
     };
     let mut failures = Vec::from_iter(endpoints.iter().flat_map(to_one));
@@ -81,17 +85,21 @@ pub(crate) fn of_hop(probed: &Probed<'_>, from: &[Requester<'_>], kind: &str) ->
 
 pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
     let (mut failures, mut faults) = (failures(probed), Vec::new());
+    let daemons = || probed.origins.iter().filter(|it| it.requester.is_none());
+    let has_neighbour = |pod: &Origin<'_>| daemons().any(|it| it.node == pod.node);
+    let fails_alone = |Failure { from, to, result, .. }: &Failure<'_, '_>| {
+        let others = daemons().filter(|it| if has_neighbour(from) { it.node == from.node } else { it.node != to.node });
+        others.flat_map(|it| &it.seen.ways).any(|it| it.to == result.to && connects(it) && it.whole != Some(false))
+    };
+    let mons = BTreeSet::from_iter(probed.endpoints.iter().filter(|it| it.is_of("mon")).map(|it| &it.pod.name)).len();
     for pod in probed.origins.iter().filter(|it| it.requester.is_some() && !it.access.is_on_host_network()) {
-        let daemons = || probed.origins.iter().filter(|it| it.requester.is_none());
-        let has_neighbour = daemons().any(|it| it.node == pod.node);
-        let gets_through = |Failure { to, result, .. }: &Failure<'_, '_>| {
-            let others = daemons().filter(|it| if has_neighbour { it.node == pod.node } else { it.node != to.node });
-            others.flat_map(|it| &it.seen.ways).any(|it| it.to == result.to && connects(it) && it.whole != Some(false))
-        };
-        let is_own = |it: &mut Failure<'_, '_>| {
-            it.from.access.pod.metadata.name == pod.access.pod.metadata.name && gets_through(it)
-        };
-        let mut own = Vec::from_iter(failures.extract_if(.., is_own));
+        let is_own = |it: &Failure<'_, '_>| std::ptr::eq(it.from, pod) && fails_alone(it);
+        // Between two daemons, either may be at fault.
+        let targets = BTreeSet::from_iter(failures.iter().filter(|it| is_own(it)).map(|it| &it.to.pod.name)).len();
+        if !pod.is_client() && targets < 2 && mons != 1 {
+            continue;
+        }
+        let mut own = Vec::from_iter(failures.extract_if(.., |it| is_own(it)));
         // Its replies take the same way.
         if !own.is_empty() {
             own.extend(failures.extract_if(.., |it| pod.is_in(it.to.pod)));
@@ -100,10 +108,16 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
             node: pod.node,
             peer: None,
             pod: Some(pod),
-            has_neighbour,
+            has_neighbour: has_neighbour(pod),
             failures: own,
         }));
     }
+    // A daemon that only one other has missed may have started between their tests.
+    let targets = Vec::from_iter(failures.iter().map(|it| it.to.address));
+    failures.retain(|it| {
+        let is_single = targets.iter().filter(|to| **to == it.to.address).count() == 1;
+        !(is_single && it.from.requester.is_some() && !it.from.is_client() && fails_alone(it))
+    });
     while let Some(first) = failures.first() {
         let mechanism = first.mechanism;
         // These are seen on the node itself; for the others either end may be at fault.

@@ -92,7 +92,9 @@ impl Candidate {
                 let remedy =
                     remedy_by(&message.cure, &message.run, &words).changing(facts, changes.unwrap_or_default());
                 let field = self.evidence.first().and_then(|it| looked::field(facts, finding, it, message, &words));
-                (cause, other_program::fit(facts, finding, message, Remedy { field, ..remedy }))
+                let is_unread = field.is_none() && facts.ceph_cluster().is_err();
+                let summary = if is_unread { message.cure_with_fields(&words) } else { remedy.summary };
+                (cause, other_program::fit(facts, finding, message, Remedy { summary, field, ..remedy }))
             }
             Cause::Missing(object, origin) => {
                 (say!("{} does not exist or is incomplete", object), remedy_by(&origin.cure, &origin.run, &words()))

@@ -41,7 +41,7 @@ pub(super) fn field(
     message: &Message,
     words: &Words,
 ) -> Option<NamedField> {
-    let culprit = message.fields().find_map(|field| {
+    let (at, culprit) = message.fields().enumerate().find_map(|(at, field)| {
         let (_, whole) = decided::subject(facts, finding, said, &field.subject, words).ok()??;
         let object = match &field.subject {
             Subject::CephCluster if !whole.is_null() => ObjectRef::cluster(facts.cluster().ok()?),
@@ -54,9 +54,9 @@ pub(super) fn field(
             _ => return None,
         };
         let (field, value) = field.outermost(&whole);
-        Some(Culprit::new(object, field, value, Flaw::Differs))
+        Some((at, Culprit::new(object, field, value, Flaw::Differs)))
     })?;
-    Some(NamedField { culprit: Box::new(culprit), is_blamed: message.field.is_some() && !message.weak })
+    Some(NamedField { culprit: Box::new(culprit), is_blamed: at == 0 && message.field.is_some() && !message.weak })
 }
 
 fn of_field(

@@ -24,31 +24,39 @@ pub(super) fn walk(facts: &Facts<'_>, kind: Kind, ns: &str, name: &str) -> Resul
         })?
         .then_connects(facts, &from, Role::Operator.daemons())?;
     let Some(object) = optional(facts.whole(kind, ns, name))?.flatten() else { return Ok(route) };
-    if !references::of(kind, object).is_empty() {
-        route = route
-            .then(say!("references"), || Ok(Outcome::of(references::all_wrong(facts, kind, object)?.is_empty())))?;
+    // Not every reference can be looked up, so none is shown as passed.
+    if let Some(wrong) = optional(references::all_wrong(facts, kind, object))?.into_iter().flatten().next() {
+        route = route.then(say!("{} {}", wrong.field, wrong.name()), || Ok(Outcome::Failed))?;
     }
-    let store = if kind == kinds::BUCKET_CLAIM {
-        optional(facts.object(ns, name).and_then(|obc| obc.map_or(Ok(None), |it| store_of(facts, it))))?.flatten()
+    let (ns, store) = if kind == kinds::BUCKET_CLAIM {
+        let store = facts.object(ns, name).and_then(|obc| obc.map_or(Ok(None), |it| store_of(facts, it)));
+        (cluster.ns.as_str(), optional(store)?.flatten())
     } else if kind == kinds::OBJECT_STORE {
-        Some(name)
+        (ns, Some(name))
     } else {
-        object["spec"]["store"].as_str()
+        (references::cluster_of(object).unwrap_or(ns), object["spec"]["store"].as_str())
     };
     match store.filter(|_| !route.has_stopped()) {
-        Some(store) => to_gateway(facts, route, from.first(), store),
+        Some(store) => to_gateway(facts, route, from.first(), ns, store),
         None => Ok(route),
     }
 }
 
 /// The operator creates buckets and users through the store's endpoint.
-fn to_gateway(facts: &Facts<'_>, route: Route, from: Option<&Requester<'_>>, name: &str) -> Result<Route, Gap> {
-    let ns = &facts.cluster()?.ns;
+fn to_gateway(
+    facts: &Facts<'_>,
+    route: Route,
+    from: Option<&Requester<'_>>,
+    ns: &str,
+    name: &str,
+) -> Result<Route, Gap> {
+    let is_here = ns == facts.cluster()?.ns;
     let stores = facts.list::<ObjectStore>(Some(ns), Select::all());
     let store = optional(stores.clone())?.into_iter().flatten().find(|it| it.metadata.name == name);
-    let mut route =
-        route.then(say!("{} {}", "CephObjectStore", name), || stores.map(|_| Outcome::of(store.is_some())))?;
-    let (Some(store), Some(from)) = (store, from) else { return Ok(route) };
+    let mut route = route.then(say!("{} {}", "CephObjectStore", format!("{ns}/{name}")), || {
+        stores.map(|_| Outcome::of(store.is_some()))
+    })?;
+    let (Some(store), Some(from)) = (store.filter(|_| is_here), from) else { return Ok(route) };
     if store.spec.gateway.external_rgw_endpoints.is_empty() {
         route = route.then(say!("gateway runs"), || match ready_gateway(facts, name) {
             Err(Gap::NotOffered(_)) => Outcome::unfinished(facts, &Subject::object(kinds::OBJECT_STORE, ns, name)),
@@ -56,10 +64,8 @@ fn to_gateway(facts: &Facts<'_>, route: Route, from: Option<&Requester<'_>>, nam
         })?;
     }
     let url = gateway::urls(store).pop().unwrap_or_default();
-    let repeat = gateway::repeat(from.pod, url);
-    route
-        .then_by(say!("its name resolves"), repeat.clone(), || {
-            Ok(Outcome::of(gateway::send(facts, url)?.curl_exit != gateway::UNRESOLVED))
-        })?
-        .then_by(say!("it answers"), repeat, || Ok(Outcome::of(gateway::error(gateway::send(facts, url)?).is_none())))
+    let result = if route.has_stopped() { Err(gateway::not_tried()) } else { gateway::send(facts, url) };
+    let is_unresolved = result.as_ref().is_ok_and(|it| it.curl_exit == gateway::UNRESOLVED);
+    let name = if is_unresolved { say!("its name resolves") } else { say!("it answers") };
+    route.then_by(name, gateway::repeat(from.pod, url), || Ok(Outcome::of(gateway::error(result?).is_none())))
 }

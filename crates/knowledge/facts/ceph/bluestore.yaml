@@ -206,8 +206,8 @@ messages:
   in: [rook-ceph-osd]
   means: the OSD's disk is completely full, past all limits that should have stopped the writes
   cure: Enlarge the disk or its PVC, which lets the OSD start again. Otherwise add OSDs and leave this one stopped until all PGs are active+clean without it. If someone raised the full ratios, set them back to their defaults once all OSDs are below those; any earlier, that stops writes.
-  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3) ENOSPC from bluestore, misconfigured cluster'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc

@@ -36,7 +36,7 @@ messages:
   risky:
     loses: deleting a pool deletes all that it holds, so check the copy first
     advice: Delete the old pool only when nothing uses it any more.
-  field: 'CephBlockPool/{pool} spec.erasureCoded'
+  possible_fields: ['CephBlockPool/{pool} spec.erasureCoded']
   seen: 'Error ENOTSUP: can not change the size of an erasure-coded pool'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/OSDMonitor.cc
 - id: ceph-candidate-ec-mismatch

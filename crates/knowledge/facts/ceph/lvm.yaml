@@ -44,7 +44,7 @@ messages:
   means: the requested size is smaller than one extent of the volume group, or the group has no free space
   cure: Use "vgs" to check the free space of the group on the metadata device. Set databaseSizeMB in spec.storage of the CephCluster to a realistic size (1 to 4 % of the OSD), or leave it out.
   look: ['CephCluster spec.storage.config.databaseSizeMB']
-  field: 'CephCluster spec.storage'
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {reads: 'vgs', on: '{node}'}
   seen: ' stderr: Calculated size of logical volume is 0 extents. Needs to be larger.'

@@ -4,8 +4,8 @@ messages:
   lasts: true
   means: the OSD's disk has no free extent left that is large enough for its database, so the OSD cannot start
   cure: 'Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it.'
-  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: '/src/os/bluestore/BlueFS.cc: 2768: ceph_abort_msg("bluefs enospc")'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueFS.cc
@@ -72,8 +72,8 @@ messages:
   in: [rook-ceph-osd]
   means: the OSD's disk has no free extent left that is large enough for its database, so the OSD cannot start
   cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it.
-  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: 'debug 2026-01-10T09:59:05.434+0000 7ff21a9db080 -1 bluefs _allocate allocation failed, needed 0x80cbb'
   source: https://github.com/rook/rook/issues/12433
@@ -82,8 +82,8 @@ messages:
   in: [rook-ceph-osd]
   means: the OSD's disk has no free extent left that is large enough for its database
   cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Then add OSDs, and keep disks below 85 %.
-  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: 'bluefs _allocate unable to allocate 0x90000 on bdev 1, allocator name block, allocator type hybrid, capacity 0x4ffc00000, block size 0x10000, free 0x0'
   source: https://github.com/rook/rook/issues/9885

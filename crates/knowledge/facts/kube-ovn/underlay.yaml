@@ -172,7 +172,7 @@ messages:
   says: 'IP address {ip} has already been used by host with MAC'
   means: 'another machine already uses address {ip} in the underlay network'
   cure: 'Add the addresses that other machines use to excludeIps of the Subnet, then delete the pod so that it gets another one. If its MAC begins with 00:00:00 it is a Kube-OVN pod: look for a stale pod with that address, and upgrade Kube-OVN 1.11 to its latest patch.'
-  field: 'Subnet/{subnet} spec.excludeIps'
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once {ip} is excluded'}
   seen: 'configure nic failed IP address 10.24.118.16 has already been used by host with MAC 00:00:00:83:f9:81 '

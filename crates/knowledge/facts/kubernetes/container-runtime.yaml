@@ -600,8 +600,8 @@ messages:
   means: 'the memory limit of a container is {bytes} bytes, less than CRI-O accepts'
   cure: 'Correct resources.limits.memory of the container: 128Mi is 128 MiB, while 128m is a fraction of a byte and 128 is 128 bytes.'
   look: ['Object spec.containers.*.resources.limits.memory']
-  possible_fields: ['CephCluster spec.resources']
   run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, to correct its limit in spec.resources'}
   - {disrupts: 'kubectl -n {object_ns} set resources {workload} -c <container> --limits=memory=<size>', if: 'for a workload of your own'}
   seen: 'failed to create pod network sandbox: set memory limit 4194304 too low; should be at least 12582912 bytes'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/config/cgmgr/cgmgr_linux.go

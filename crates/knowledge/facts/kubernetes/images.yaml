@@ -217,7 +217,8 @@ messages:
   means: the image was built for a different CPU architecture than that of this node
   cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
-  possible_fields: ['CephCluster spec.placement']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   seen: 'standard_init_linux.go:207: exec user process caused "exec format error"'
   source: https://github.com/ceph/ceph-csi/issues/253
 - id: kubernetes-executable-file-not-found
@@ -461,7 +462,8 @@ messages:
   means: the image does not exist for {arch}, the CPU architecture of this node
   cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
-  possible_fields: ['CephCluster spec.placement']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   seen: 'choosing image instance: no image found in image index for architecture "arm64", variant "v8", OS "linux"'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-no-match-platform-manifest
@@ -469,7 +471,8 @@ messages:
   means: the image does not exist for the CPU architecture of this node
   cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
   look: ['Node status.nodeInfo.architecture']
-  possible_fields: ['CephCluster spec.placement']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
 - id: kubernetes-no-policy-json-file-found-any-following

@@ -97,8 +97,8 @@ messages:
   means: '{program} was built for a different CPU architecture than that of this node'
   cure: 'Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. If the architecture is right, the file was damaged: delete the image on the node and let it be pulled again.'
   look: ['Node status.nodeInfo.architecture']
-  possible_fields: ['CephCluster spec.placement']
   run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'if the image is built for this processor'}
   seen: 'exec /usr/local/bin/rook: exec format error'
   source: https://github.com/rook/rook/issues/1696

@@ -69,7 +69,10 @@ messages:
   says: 'an entry in the ''ips'' field is NOT in CIDR notation, got: ''{ip}'''
   means: the pod requests the address {ip} without a prefix length, which the static IPAM plugin needs
   cure: Write the address in annotation k8s.v1.cni.cncf.io/networks with its prefix length, such as {ip}/24.
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'plugin type="macvlan" failed (add): an entry in the ''ips'' field is NOT in CIDR notation, got: ''192.168.20.9'''
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-error-dialing-dhcp-daemon
@@ -172,7 +175,10 @@ messages:
   lasts: true
   means: the pod requests the address {ip} without a prefix length
   cure: Write it with the prefix length in the annotation k8s.v1.cni.cncf.io/networks, such as {ip}/24.
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'plugin type="static" failed (add): the ''ip'' field is expected to be in CIDR notation, got: ''192.168.20.7'''
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-ipam-config-missing-key
@@ -265,7 +271,10 @@ messages:
   says: 'plugin type="macvlan"{...}failed to set "{iface}" UP: address already in use'
   means: another interface on the same master already has the MAC address that this pod requests
   cure: 'Remove mac from the annotation k8s.v1.cni.cncf.io/networks of the pod template, or give each pod its own: a Deployment with several replicas and a fixed MAC can run only one pod per node.'
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'plugin type="macvlan" name="public-net" failed (add): failed to set "net1" UP: address already in use'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-range-set-overlaps

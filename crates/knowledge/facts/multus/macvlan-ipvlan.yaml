@@ -67,7 +67,10 @@ messages:
   lasts: true
   means: 'the MAC address that the annotation gives the pod is not unicast: its first byte is odd, which marks multicast'
   cure: 'Choose a MAC whose first byte is 02, 06, 0a or 0e, in the field mac of annotation k8s.v1.cni.cncf.io/networks, or leave mac out.'
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: cannot assign requested address'
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/issues/1378'
 - id: multus-failed-create-macvlan-device-resource-busy
@@ -162,7 +165,7 @@ messages:
   says: 'no default route interface found'
   means: the NetworkAttachmentDefinition names no master interface, and the node has no default route to choose one by
   cure: 'Write the name of the storage interface as master into spec.config of the NetworkAttachmentDefinition.'
-  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'plugin type="macvlan" failed (add): no default route interface found'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/main/macvlan/macvlan.go
 - id: multus-plugin-type-macvlan-add-link-not-found

@@ -5,7 +5,10 @@ messages:
   - 'k8s args: failed to parse CIDR "{ip}"'
   means: the annotation k8s.v1.cni.cncf.io/networks of the pod requests the address {ip}, which is not valid
   cure: 'Correct ips in that annotation of the pod template: a list of addresses such as ["192.168.20.9/24"].'
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen:
   - 'Multus: [apps/web-0/11]: error loading k8s delegates k8s args: failed to parse IP address "192.168.20.300"'
   - 'Multus: [apps/web-0/11]: error loading k8s delegates k8s args: failed to parse CIDR "192.168.20.9/33": invalid CIDR address: 192.168.20.9/33'
@@ -23,7 +26,10 @@ messages:
   says: 'multus does not support ECMP for default-route'
   means: the annotation of the pod specifies two default gateways of one address family for an interface
   cure: Keep one gateway per address family in default-route of annotation k8s.v1.cni.cncf.io/networks. Ceph pods need no default route through the storage network.
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'multus does not support ECMP for default-route'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-empty-subnet-network-attachment-definition
@@ -38,8 +44,12 @@ messages:
   says: 'error setting default gateway: network is unreachable'
   means: default-route in the annotation of the pod names a gateway that is not in the range of that network
   cure: 'Set default-route in annotation k8s.v1.cni.cncf.io/networks to an address in the range of the NetworkAttachmentDefinition, or remove it. Ceph pods need no default route through the storage network.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look:
+  - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
+  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'Multus: [rook-ceph/web-0/11]: error setting default gateway: network is unreachable'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-error-setting-networks-status
@@ -145,7 +155,10 @@ messages:
   says: 'Failed to parse interface name: must be less than 15 chars'
   means: the interface name after the @ in annotation k8s.v1.cni.cncf.io/networks is too long or contains a forbidden character
   cure: 'Shorten the interface name to at most 14 letters and digits in the annotation of the pod template.'
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'parsePodNetworkObjectName: Failed to parse interface name: must be less than 15 chars and not contain ''/'' or spaces. interface name ''storage-network0'''
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parse-pod-network-attachment-selection-annotation
@@ -160,7 +173,10 @@ messages:
   lasts: true
   means: the annotation k8s.v1.cni.cncf.io/networks of the pod contains an invalid MAC address
   cure: 'Correct mac in the annotation of the pod template: six pairs of hexadecimal digits with colons, such as 02:23:45:67:89:01.'
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'parsePodNetworkAnnotation: failed to mac: address 02:23:45: invalid MAC address'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-invalid-network-object
@@ -208,6 +224,9 @@ messages:
   lasts: true
   means: the pod moves its default route to another network (default-route in its annotation), and this version fails when no other route is left
   cure: Upgrade Multus to 4.1.0 or later. Until then, remove default-route from the annotation k8s.v1.cni.cncf.io/networks, and set the route in the network itself if all its pods should have it.
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'error setting default gateway in cache: addDefaultGWCacheBytes: wrong routes format: <nil>'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/5fe124932

@@ -130,7 +130,7 @@ messages:
   says: 'in DADFAILED state'
   means: another machine in this network already uses the IPv6 address that the pod was given
   cure: 'Exclude the addresses of other machines from the range (exclude in whereabouts), and never use one host-local range on several nodes. Delete the pod so that it gets another address.'
-  field: 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'once the address is excluded'}
   seen: 'link net1 has address fd00:20::5 in DADFAILED state'

@@ -129,7 +129,10 @@ messages:
   says: 'parsePodNetworkAnnotation: failed to validate infiniband GUID'
   means: the annotation k8s.v1.cni.cncf.io/networks contains an invalid InfiniBand GUID
   cure: 'Write infiniband-guid in the annotation of the pod template as eight pairs of digits with colons, such as c2:11:22:33:44:55:66:77, or remove it.'
-  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
+  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
+  run:
+  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
+  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
   seen: 'parsePodNetworkAnnotation: failed to validate infiniband GUID: address c2:11:22: invalid MAC address'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-pci-address-already-allocated

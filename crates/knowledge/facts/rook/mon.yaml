@@ -109,6 +109,7 @@ messages:
     loses: with one replica the loss of any OSD loses data
     advice: Only for a test cluster set replicated.requireSafeReplicaSize to false instead.
   field: 'CephBlockPool/{pool} spec.replicated.size'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated.size', 'CephObjectStore/{store} spec.dataPool.replicated.size']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, if three failure domains have room for its data'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}

@@ -101,7 +101,7 @@ messages:
   says: 'Kerberos is enabled with {part} from a VolumeSource, but no source is specified'
   means: spec.security.kerberos of the CephNFS has an empty volumeSource for its {part}
   cure: Name the ConfigMap or Secret with the {part} under volumeSource of the CephNFS.
-  possible_fields: ['Object spec.security.sssd.sidecar']
+  possible_fields: ['Object spec.security.kerberos']
   seen: 'failed to validate security spec for CephNFS "rook-ceph/my-nfs": Kerberos is enabled with keytab from a VolumeSource, but no source is specified'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/nfs.go
 - id: rook-least-one-active-server-required

@@ -349,7 +349,7 @@ messages:
   lasts: true
   means: Rook speaks plain HTTP to the gateway, and its port answers HTTPS only
   cure: Tell Rook that the port uses HTTPS. For an external gateway set gateway.securePort of the CephObjectStore to it in place of gateway.port, and gateway.sslCertificateRef to a Secret with the certificate (cert) of the gateway or of its CA. For gateways that Rook runs keep gateway.port, and check port and useTls of hosting.advertiseEndpoint.
-  field: 'CephObjectStore/{store} spec.gateway.port'
+  possible_fields: ['CephObjectStore/{store} spec.gateway.port']
   seen: 'failed to unmarshal radosgw http response. <html><head><title>400 The plain HTTP request was sent to HTTPS port</title></head>'
   source: https://github.com/rook/rook/issues/16550
 - id: rook-readiness-probe-http-statuscode-404

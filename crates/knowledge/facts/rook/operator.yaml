@@ -263,7 +263,7 @@ messages:
   means: the network plugin reported the address {ip} for the Ceph network, but the canary pod has no such address on that interface
   cure: Write the address range of the network into spec.network.addressRanges.public (and cluster, if there is one) of the CephCluster; Rook then starts no canary pod.
   look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  field: 'CephCluster spec.network.addressRanges'
+  possible_fields: ['CephCluster spec.network.addressRanges']
   seen: 'failed to cross reference network "public" canary pod status annotation and internal ip results: failed getting CIDR for IP "192.168.20.5": no info for ip "192.168.20.5"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/controller/network.go
 - id: rook-failed-list-ceph-json-cannot-unmarshal

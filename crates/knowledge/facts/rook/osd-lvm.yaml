@@ -122,7 +122,7 @@ messages:
   says: 'metadata device {device} is not found'
   means: the metadataDevice {device} of spec.storage does not exist on this node
   cure: Name the metadataDevice per node in spec.storage.nodes[].config, by the path below /dev/disk/by-id of the disk that is meant for it, as Rook writes to it; then restart the operator.
-  field: 'CephCluster spec.storage'
+  possible_fields: ['CephCluster spec.storage']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   - {reads: 'ls -l /dev/disk/by-id', on: '{node}'}

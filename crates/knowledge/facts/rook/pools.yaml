@@ -15,7 +15,7 @@ messages:
   - 'both erasurecoded and replicated fields cannot be set at the same time'
   means: the pool has replicated and erasureCoded settings at once
   cure: Remove one of the two; for a pool that exists, keep the kind that it has. It cannot change from one kind to the other; create a new pool for that.
-  possible_fields: ['CephBlockPool/{pool} spec.replicated', 'CephBlockPool/{pool} spec.erasureCoded']
+  possible_fields: ['CephBlockPool/{pool} spec.replicated', 'CephBlockPool/{pool} spec.erasureCoded', 'CephFilesystem/{filesystem} spec.dataPools.*.replicated', 'CephObjectStore/{store} spec.dataPool.replicated']
   seen:
   - 'invalid pool CR "replicapool" spec: both replication and erasure code settings cannot be specified'
   - 'invalid pool spec: both erasurecoded and replicated fields cannot be set at the same time'
@@ -57,6 +57,7 @@ messages:
   means: Ceph wants more settings for the algorithm {value} than Rook can provide
   cure: Set spec.erasureCoded.algorithm of a new pool to isa or jerasure, or leave it out. If the pool exists, put its former algorithm back.
   field: 'CephBlockPool/{pool} spec.erasureCoded.algorithm'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.erasureCoded.algorithm', 'CephObjectStore/{store} spec.dataPool.erasureCoded.algorithm']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"algorithm":null}}}''', if: 'for a CephBlockPool that is new or had no algorithm before'}
   seen: 'failed to create erasure code profile for pool "ec-pool": failed to set ec-profile: exit status 22'
@@ -110,6 +111,7 @@ messages:
   means: the pool has neither replicated.size nor erasureCoded settings
   cure: Set replicated.size of a new pool to 3, or give dataChunks and codingChunks under erasureCoded. If the pool exists, write what "ceph osd pool ls detail" shows for it.
   field: 'CephBlockPool/{pool} spec.replicated.size'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated.size', 'CephObjectStore/{store} spec.dataPool.replicated.size']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a replicated CephBlockPool that is new or has size 3 in Ceph'}
   seen: 'invalid pool spec: either of erasurecoded or replicated fields should be set'
@@ -120,6 +122,7 @@ messages:
   means: the erasure coded pool has fewer {part} than the {least} that it needs
   cure: 'For a new pool set dataChunks to 2 or more and codingChunks to 1 or more in erasureCoded, with an OSD host for each chunk. If the pool exists, put its former numbers back: Rook forces others into its profile, which can make its data unreadable.'
   field: 'CephBlockPool/{pool} spec.erasureCoded'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.erasureCoded', 'CephObjectStore/{store} spec.dataPool.erasureCoded']
   seen: 'invalid pool spec: erasurecoded.codingchunks needs minimum value of 1'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/pool.go
 - id: rook-error-pool-size-replicasperfailuredomain
@@ -128,6 +131,7 @@ messages:
   means: all {size} replicas of the pool would be in one failure domain
   cure: 'Set replicated.size of a new pool to a multiple of replicasPerFailureDomain, for instance 4 with 2 in each domain, or remove replicasPerFailureDomain. For a pool with data put the former values back: Rook applies another size at once.'
   field: 'CephBlockPool/{pool} spec.replicated'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated', 'CephObjectStore/{store} spec.dataPool.replicated']
   seen: 'invalid pool CR "replicapool" spec: error pool size is 2 and replicasPerFailureDomain is 2, size must be greater'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-error-pool-size-requiresafereplicasize-true
@@ -138,6 +142,7 @@ messages:
     loses: with a single replica the failure of any OSD loses data, so keep nothing there that you need
     advice: On a test cluster you can set replicated.requireSafeReplicaSize to false instead.
   field: 'CephBlockPool/{pool} spec.replicated.size'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated.size', 'CephObjectStore/{store} spec.dataPool.replicated.size']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":3}}}''', if: 'for a CephBlockPool, if three hosts have room for its data'}
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"requireSafeReplicaSize":false}}}''', if: 'instead, only if its data may be lost'}
@@ -160,6 +165,7 @@ messages:
   means: Ceph rejects the CRUSH rule {rule}, because the crushRoot of the pool does not exist
   cure: Correct crushRoot in the spec of the pool to a root that "ceph osd tree" shows, usually default, or remove it. For a pool with data take the root that it uses now, or all of it moves. Rook then continues automatically.
   field: 'CephBlockPool/{pool} spec.crushRoot'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.crushRoot', 'CephObjectStore/{store} spec.dataPool.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
   seen: 'failed to create crush rule replicapool: exit status 2'
@@ -168,7 +174,7 @@ messages:
   says: 'failed to create crush rule {rule}: exit status 22'
   means: 'Ceph rejects the CRUSH rule {rule}: no OSD has the deviceClass of the pool, or the cluster does not know its failureDomain'
   cure: Correct deviceClass (hdd, ssd, nvme) in the spec of the pool to a class that "ceph osd crush class ls" shows, and failureDomain to one that "ceph osd tree" has, such as host. For a pool with data put the former values back, or all of it moves. Rook then continues automatically.
-  possible_fields: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.crushRoot', 'CephBlockPool/{pool} spec.failureDomain']
+  possible_fields: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.crushRoot', 'CephBlockPool/{pool} spec.failureDomain', 'CephFilesystem/{filesystem} spec.dataPools.*.deviceClass', 'CephObjectStore/{store} spec.dataPool.deviceClass']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush class ls'}
   seen: 'failed to create replicated crush rule "shared-replicated": failed to create crush rule shared-replicated: exit status 22'
@@ -282,6 +288,7 @@ messages:
   means: spec.parameters of the pool sets {property} to {value}, and Ceph does not accept that
   cure: 'Correct spec.parameters of the pool, or remove the entry. It accepts the names that ceph osd pool set knows, each with its value in quotes. Rook applies it at once: pg_num and crush_rule move data, and a higher min_size can stop I/O.'
   field: 'CephBlockPool/{pool} spec.parameters'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.parameters', 'CephObjectStore/{store} spec.dataPool.parameters']
   seen: 'failed to set property "compresion_mode" to pool "replicapool" to "aggressive". failed to set pool property "compresion_mode" on pool "replicapool". : exit status 22'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/client/pool.go
 - id: rook-failed-validate-pool-spec-unknown-compression-mode
@@ -290,6 +297,7 @@ messages:
   means: compression_mode of the pool is {mode}, which Ceph does not support
   cure: 'Set compression_mode in parameters of the pool to none, passive, aggressive or force.'
   field: 'CephBlockPool/{pool} spec.parameters.compression_mode'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.parameters.compression_mode', 'CephObjectStore/{store} spec.dataPool.parameters.compression_mode']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"parameters":{"compression_mode":"<mode>"}}}''', if: 'for a CephBlockPool, with none, passive, aggressive or force'}
   seen: 'invalid pool CR "replicapool" spec: failed to validate pool spec unknown compression mode "zstd"'
@@ -299,6 +307,7 @@ messages:
   means: failureDomain and replicated.subFailureDomain of the pool name the same level
   cure: 'Set subFailureDomain to a level below failureDomain, such as host below zone, or remove it.'
   field: 'CephBlockPool/{pool} spec.replicated'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated', 'CephObjectStore/{store} spec.dataPool.replicated']
   seen: 'invalid pool CR "replicapool" spec: failure and subfailure domain cannot be identical'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-fetch-ceph-blockpool-cannot-create-rados-namespace
@@ -364,6 +373,7 @@ messages:
   means: quotas.maxSize of the pool {pool} is not a size that Rook can read
   cure: Write it as a number with a unit, for instance 10Gi or 500G, in quotas.maxSize of the pool. It must be more than the pool holds, or writes stop.
   field: 'CephBlockPool/{pool} spec.quotas.maxSize'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.quotas.maxSize', 'CephObjectStore/{store} spec.dataPool.quotas.maxSize']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"quotas":{"maxSize":"<size>"}}}''', if: 'for a CephBlockPool, with a size above what it holds'}
   seen: 'maxSize quota incorrectly formatted for pool "replicapool", valid units include k, M, G, T, P, E, Ki, Mi, Gi, Ti, Pi, Ei'
@@ -373,13 +383,14 @@ messages:
   means: replicated.size of the pool cannot be divided by replicasPerFailureDomain
   cure: 'For a new pool choose both so that the division is even, for example size 4 with replicasPerFailureDomain 2. For a pool with data put the former values back: Rook applies another size at once.'
   field: 'CephBlockPool/{pool} spec.replicated'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated', 'CephObjectStore/{store} spec.dataPool.replicated']
   seen: 'error replicasPerFailureDomain is 2 must be a factor of the replica count 3'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/pool/validate.go
 - id: rook-no-osds-available-device-class
   says: 'no osds available for the device class "{class}"'
   means: the pool requires OSDs of the device class {class}, and there are none
   cure: Correct deviceClass of the pool to one that "ceph osd crush class ls" shows; for a pool with data, to the one that it had. Or add new disks with deviceClass {class} in spec.storage of the CephCluster. Do not change the class of OSDs that other pools use.
-  field: 'CephBlockPool/{pool} spec.deviceClass'
+  possible_fields: ['CephBlockPool/{pool} spec.deviceClass', 'CephFilesystem/{filesystem} spec.dataPools.*.deviceClass', 'CephObjectStore/{store} spec.dataPool.deviceClass']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd crush class ls'}
   seen: 'failed to validate primary device class "nvme": no osds available for the device class "nvme"'
@@ -527,6 +538,7 @@ messages:
   means: erasureCoded.stripeUnit of the pool is "{unit}", which is not a whole number of bytes
   cure: 'Give erasureCoded.stripeUnit as a whole number of bytes, for example 4Ki or 16Ki.'
   field: 'CephBlockPool/{pool} spec.erasureCoded.stripeUnit'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.erasureCoded.stripeUnit', 'CephObjectStore/{store} spec.dataPool.erasureCoded.stripeUnit']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":{"stripeUnit":"<size>"}}}''', if: 'for a CephBlockPool, with a size such as 4Ki or 16Ki'}
   seen: 'erasure-coded stripeUnit "100m" cannot be represented as a byte stripe for Ceph'
@@ -578,6 +590,7 @@ messages:
   means: crushRoot of the pool is {root}, and the CRUSH map has no such root
   cure: Correct crushRoot, or leave it out to use the root default; for a pool with data take the root that it uses now. "ceph osd crush tree" lists the roots; a root of your own must be created with Ceph commands in the toolbox first.
   field: 'CephBlockPool/{pool} spec.crushRoot'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.crushRoot', 'CephObjectStore/{store} spec.dataPool.crushRoot']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"crushRoot":null}}''', if: 'for a CephBlockPool that shall use the root default'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized crush root ssd'
@@ -588,6 +601,7 @@ messages:
   means: replicated.subFailureDomain of the pool is {name}, a bucket type that the CRUSH map does not know
   cure: Set subFailureDomain to host, rack or another type that "ceph osd crush dump" lists under types, below the failureDomain of the pool.
   field: 'CephBlockPool/{pool} spec.replicated'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated', 'CephObjectStore/{store} spec.dataPool.replicated']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"subFailureDomain":"<kind>"}}}''', if: 'for a CephBlockPool, with host, rack or another kind'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized crush sub domain server'
@@ -597,6 +611,7 @@ messages:
   means: failureDomain of the pool is a value that the CRUSH map does not know as a bucket type
   cure: Set failureDomain to host, rack, zone or another type of which "ceph osd tree" shows one for each replica or chunk. For a pool with data put the former value back.
   field: 'CephBlockPool/{pool} spec.failureDomain'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.failureDomain', 'CephObjectStore/{store} spec.dataPool.failureDomain']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"failureDomain":"<kind>"}}''', if: 'for a CephBlockPool, with its former value, or for a new pool a kind that the cluster has enough of'}
   seen: 'invalid pool CR "replicapool" spec: unrecognized failure domain node'

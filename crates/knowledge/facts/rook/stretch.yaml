@@ -45,6 +45,7 @@ messages:
   means: the pool has erasureCoded settings in a stretch cluster, which supports replicated pools only
   cure: Use replicated with size 4 instead of erasureCoded.
   field: 'CephBlockPool/{pool} spec.erasureCoded'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.erasureCoded', 'CephObjectStore/{store} spec.dataPool.erasureCoded']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"erasureCoded":null,"replicated":{"size":4}}}''', if: 'for a CephBlockPool that was never created'}
   seen: 'invalid pool CR "ecpool" spec: erasure coded pools are not supported in stretch clusters'
@@ -148,6 +149,7 @@ messages:
   means: a pool of a stretch cluster has a replicated.size other than 4, two replicas per zone
   cure: Set replicated.size of the pool to 4.
   field: 'CephBlockPool/{pool} spec.replicated.size'
+  possible_fields: ['CephFilesystem/{filesystem} spec.dataPools.*.replicated.size', 'CephObjectStore/{store} spec.dataPool.replicated.size']
   run:
   - {changes: 'kubectl -n {ns} patch cephblockpool {pool} --type merge -p ''{"spec":{"replicated":{"size":4}}}''', if: 'for a CephBlockPool'}
   seen: 'invalid pool CR "replicapool" spec: pools in a stretch cluster must have replication size 4'

@@ -1,6 +1,7 @@
 //! An endpoint that answers, but not the operator.
 
 use crate::check::{Evidence, Finding, ObjectRef, Remedy, Summary, Text};
+use crate::cluster::rook::daemons::deployment_name;
 use crate::facts::{Facts, Gap, optional};
 use crate::hop::gateway;
 use crate::say;
@@ -15,6 +16,9 @@ pub(super) fn finding(
     let Some([operator, neighbour]) = optional(gateway::fails_only_for_operator(facts, url))?.flatten() else {
         return Ok(None);
     };
+    if let Some(finding) = super::operator_dns::finding(facts, store, test)? {
+        return Ok(Some(finding));
+    }
     let cause = say!(
         "the operator on {} cannot reach the S3 endpoint ({}), unlike a Ceph pod on that node",
         operator.node,
@@ -28,5 +32,9 @@ pub(super) fn finding(
     .step(Command::reads(format!("kubectl -n {} describe networkpolicies", operator.ns)))
     .step(Command::reads(gateway::repeat(operator, url)));
     let passed = Evidence::field(store, "status.info", format!("HEAD {url} from pod {}: it answers", neighbour.name));
-    Ok(Some(Finding::warning(store.clone(), summary, remedy).lacks(Some(&[])).evidence([test.clone(), passed])))
+    let finding = Finding::warning(store.clone(), summary, remedy).lacks(Some(&[])).evidence([test.clone(), passed]);
+    // The Service may have sent the two to different gateways.
+    let deployment = deployment_name("rgw", &format!("{}-a", store.name));
+    let gateways = facts.rgw_pods()?.iter().filter(|it| it.is_well() && it.is_of_deployment(&deployment)).count();
+    Ok(Some(if gateways > 1 { finding.inferred() } else { finding }))
 }
