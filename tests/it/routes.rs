@@ -259,3 +259,24 @@ fn peers_are_not_blamed_for_a_mon_that_does_not_answer_them() {
     // It may have started between two tests.
     assert!(!with_mon_errors("refused", &["rook-ceph-mon-a-"], is_mon_b).contains("NET027"));
 }
+
+#[test]
+fn snapshot_is_missing_only_if_it_is_old_of_this_cluster_and_listed() {
+    const REMOVED: &str = "snapshots-removed";
+    let count = |tree| roots(tree).matches("CSI030").count();
+    let with = |edit: &dyn Fn(&mut Value)| {
+        count(edited(capture(REMOVED), &["volumesnapshotcontents"], |list| each(&mut list["items"], edit)))
+    };
+    assert_eq!(with(&|_| ()), 3);
+    assert_eq!(with(&|it| it["metadata"]["creationTimestamp"] = "2027-01-08T11:14:30Z".into()), 0);
+    assert_eq!(with(&|it| it["metadata"]["deletionTimestamp"] = "2027-01-08T11:14:30Z".into()), 0);
+    let elsewhere = |it: &mut Value| {
+        let handle = &mut it["status"]["snapshotHandle"];
+        *handle = handle.as_str().unwrap().replace("rook-ceph", "elsewhere").into();
+    };
+    assert_eq!(with(&elsewhere), 0);
+    for pool in [Value::Null, json!({"error": "timed out"})] {
+        let lists = ["inspect_volume-lists.stdout"];
+        assert_eq!(count(edited(capture(REMOVED), &lists, |it| it["pools"]["replicapool"] = pool.clone())), 1);
+    }
+}

@@ -188,6 +188,7 @@ pub static ALL: &[&Check] = &[
     &csi::mount_hangs::CHECK,
     &csi::operation_pending::CHECK,
     &csi::volume_missing::CHECK,
+    &csi::snapshot_missing::CHECK,
     &img::ceph_versions_mixed::CHECK,
     &img::rook_versions_mixed::CHECK,
     &img::image_overridden::CHECK,

@@ -242,3 +242,4 @@ gateway-back-after-drain: {truth: 'Healthy. A quarter of an hour ago, during a r
 operator-cannot-reach-gateway: {truth: "A firewall rule in the operator's pod drops its connections to the gateway, and an OBC is Pending. Clients work.", roots: [CEPH023], confidence: high, says: [the operator on node1]}
 osd-pod-cannot-reach-mons: {truth: 'A firewall rule in the pod of osd.1 drops port 3300, and the OSD is down.', roots: [NET027], confidence: high, says: [pod of osd.1, '3300']}
 mon-pod-cannot-reach-peers: {truth: 'A firewall rule in the pod of mon.b rejects its connections to the other mons.', roots: [NET027], confidence: high, says: [pod of mon.b]}
+snapshots-removed: {truth: 'The image of the snapshot block-a is in the trash. block-b and files-a were removed in Ceph.', roots: [CSI030, CSI030, CSI030], confidence: high, says: [default/block-a, trash]}

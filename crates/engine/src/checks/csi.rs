@@ -22,6 +22,7 @@ pub mod provisioning_failing;
 pub mod secret_reference_broken;
 pub mod sidecar_mismatch;
 pub mod snapshot_failing;
+pub mod snapshot_missing;
 pub mod snapshot_support_missing;
 pub mod two_layouts;
 pub mod volume_files_slow;

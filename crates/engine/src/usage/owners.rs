@@ -10,13 +10,13 @@ use crate::facts::query::usage::{StoredVolume, VolumeKind};
 use crate::facts::tables::VolumeRow;
 use crate::facts::{Facts, Gap, Select, optional};
 use crate::objects::kube::PersistentVolume;
+use crate::products::ceph_csi::uuid;
 use crate::say;
 
 /// ceph-csi creates a volume before its PV, and a large clone takes long to copy.
 const NEW_SECONDS: f64 = 600.0;
 /// A diagnosis reads no more PVs in full.
 const READ_AT_MOST: usize = 2000;
-const UUID_LENGTH: usize = 36;
 
 #[derive(Debug)]
 #[non_exhaustive]
@@ -82,12 +82,6 @@ impl Hint {
             Self::PossiblyOrphaned => say!("orphaned, or of another cluster"),
         }
     }
-}
-
-/// The UUID at the end of a name or a handle of ceph-csi, whatever the prefix.
-fn uuid(name: &str) -> Option<&str> {
-    let end = name.get(name.len().checked_sub(UUID_LENGTH)?..)?;
-    end.split('-').map(str::len).eq([8, 4, 4, 4, 12]).then_some(end)
 }
 
 impl Pvs {

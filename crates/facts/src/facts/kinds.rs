@@ -155,6 +155,7 @@ kinds! {
     CLUSTER_ROLE: kube::ClusterRole = "rbac.authorization.k8s.io" "v1" "clusterroles" "ClusterRole" false;
     SERVICE_MONITOR: prometheus::ServiceMonitor = "monitoring.coreos.com" "v1" "servicemonitors" "ServiceMonitor" true;
     SNAPSHOT_CLASS: snapshot::SnapshotClass = "snapshot.storage.k8s.io" "v1" "volumesnapshotclasses" "VolumeSnapshotClass" false;
+    SNAPSHOT_CONTENT: snapshot::SnapshotContent = "snapshot.storage.k8s.io" "v1" "volumesnapshotcontents" "VolumeSnapshotContent" false;
 }
 
 kinds! {
@@ -231,7 +232,6 @@ kinds! {
 
 /// Kinds on a storage path that no check reads. `capture --all` holds them.
 pub const UNCHECKED: &[Kind] = &[
-    untyped("snapshot.storage.k8s.io", "v1", "volumesnapshotcontents", "VolumeSnapshotContent", false),
     untyped("csiaddons.openshift.io", "v1alpha1", "reclaimspacejobs", "ReclaimSpaceJob", true),
     untyped("kubeovn.io", "v1", "ips", "IP", false),
     untyped("kubeovn.io", "v1", "vlans", "Vlan", false),
@@ -262,6 +262,7 @@ pub const OPTIONAL: &[Kind] = &[
     OBJECT_BUCKET,
     SERVICE_MONITOR,
     SNAPSHOT_CLASS,
+    SNAPSHOT_CONTENT,
 ];
 
 /// The kind of the object that a write names.

@@ -80,6 +80,7 @@ pub fn command(query: &str, subject: &str) -> Option<(Vec<String>, String)> {
         ADDRESSES => LIST_ADDRESSES.to_owned(),
         ENDPOINT => gateway::REQUEST.to_owned(),
         volumes::VOLUME_LISTS => usage::python(include_str!("query/volumes.py")),
+        volumes::SNAPSHOT_UUIDS => [CLIENT, AS_ADMIN, volumes::LIST_SNAPSHOT_UUIDS].concat(),
         OLDEST_OSDMAP => osdmap::READ_OLDEST.to_owned(),
         _ => usage::script(query)?,
     };

@@ -48,6 +48,29 @@ pub struct SnapshotClass {
     pub driver: String,
 }
 
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct SnapshotContent {
+    pub metadata: Meta,
+    pub spec: ContentSpec,
+    pub status: ContentStatus,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct ContentSpec {
+    pub driver: String,
+    pub volume_snapshot_ref: Meta,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct ContentStatus {
+    pub ready_to_use: bool,
+    pub snapshot_handle: String,
+    pub volume_group_snapshot_handle: String,
+}
+
 impl VolumeSnapshot {
     pub fn error(&self) -> &str {
         self.status.as_ref().map_or("", |status| status.error.message.as_str())

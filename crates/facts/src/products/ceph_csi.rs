@@ -51,6 +51,32 @@ pub fn install_named_drivers(operator_ns: &str, rook: &str, existing: &[&str]) -
     format!("helm -n {operator_ns} install {DRIVERS_CHART} -f {values} --set {}", quoted(&settings.join(",")))
 }
 
+const UUID_LENGTH: usize = 36;
+
+/// The UUID at the end of a name or a handle of ceph-csi, whatever the prefix.
+pub fn uuid(name: &str) -> Option<&str> {
+    let end = name.get(name.len().checked_sub(UUID_LENGTH)?..)?;
+    end.split('-').map(str::len).eq([8, 4, 4, 4, 12]).then_some(end)
+}
+
+/// The ID of a volume or a snapshot: `0001-0009-rook-ceph-0000000000000002-UUID`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Handle<'h> {
+    pub cluster_id: &'h str,
+    /// The ID of the pool, or of the filesystem.
+    pub location: i64,
+    pub uuid: &'h str,
+}
+
+impl<'h> Handle<'h> {
+    pub fn parse(text: &'h str) -> Option<Self> {
+        let (length, rest) = text.strip_prefix("0001-")?.split_once('-')?;
+        let (cluster_id, rest) = rest.split_at_checked(usize::from_str_radix(length, 16).ok()?)?;
+        let (location, end) = rest.strip_prefix('-')?.split_once('-')?;
+        Some(Self { cluster_id, location: i64::from_str_radix(location, 16).ok()?, uuid: uuid(end)? })
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

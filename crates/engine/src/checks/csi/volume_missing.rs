@@ -22,8 +22,8 @@ check! {
     ///
     /// # What it looks at
     /// The images of every pool and the subvolumes of every filesystem, compared with all Bound PVs of this cluster.
-    /// Ceph is then asked for a missing one by its name, and the PV is read again. External clusters, static CephFS
-    /// volumes and snapshots are not compared, and a subvolume that was removed with `--retain-snapshots` is still listed.
+    /// Ceph is then asked for a missing one by its name, and the PV is read again. External clusters and static CephFS
+    /// volumes are not compared, and a subvolume that was removed with `--retain-snapshots` is still listed.
     ///
     /// # Why it matters
     /// The PV and the PVC stay Bound, and a pod that has a removed subvolume mounted stays Ready. The next mount fails.
