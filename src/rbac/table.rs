@@ -22,7 +22,6 @@ const OPENED: &[(Kind, Where)] = &[
     (kinds::CLAIM, Where::Everywhere),
     (kinds::PERSISTENT_VOLUME, Where::Everywhere),
     (kinds::VOLUME_SNAPSHOT, Where::Everywhere),
-    (kinds::SNAPSHOT_CONTENT, Where::Everywhere),
     (kinds::VOLUME_ATTACHMENT, Where::Everywhere),
     // A blocking webhook may belong to anyone.
     (kinds::SERVICE, Where::Everywhere),

@@ -258,6 +258,7 @@ fn peers_are_not_blamed_for_a_mon_that_does_not_answer_them() {
     );
     // It may have started between two tests.
     assert!(!with_mon_errors("refused", &["rook-ceph-mon-a-"], is_mon_b).contains("NET027"));
+    assert!(with_mon_errors("timeout", &["rook-ceph-mon-a-"], is_mon_b).contains("NET027"));
 }
 
 #[test]
@@ -275,8 +276,53 @@ fn snapshot_is_missing_only_if_it_is_old_of_this_cluster_and_listed() {
         *handle = handle.as_str().unwrap().replace("rook-ceph", "elsewhere").into();
     };
     assert_eq!(with(&elsewhere), 0);
+    // A retained content still names a VolumeSnapshot that was created again.
+    assert_eq!(
+        with(&|it| it["metadata"]["name"] = format!("old-{}", it["metadata"]["name"].as_str().unwrap()).into()),
+        0
+    );
     for pool in [Value::Null, json!({"error": "timed out"})] {
         let lists = ["inspect_volume-lists.stdout"];
         assert_eq!(count(edited(capture(REMOVED), &lists, |it| it["pools"]["replicapool"] = pool.clone())), 1);
     }
+}
+
+#[test]
+fn snapshot_is_looked_for_where_its_handle_and_its_cluster_id_say() {
+    let without_pool = edited(capture("snapshots-removed"), &["volumesnapshotcontents"], |list| {
+        each(&mut list["items"], |it| {
+            let handle = &mut it["status"]["snapshotHandle"];
+            *handle = handle.as_str().unwrap().replace("0000000000000002", "0000000000000063").into();
+        });
+    });
+    let roots_of_gone = roots(without_pool);
+    assert!(roots_of_gone.contains("pool ID 99") && !roots_of_gone.contains("block-c"), "{roots_of_gone}");
+    let in_namespace = edited(capture("snapshots-removed"), &["/rook-ceph/core/configmaps"], |maps| {
+        each(&mut maps["items"], |map| {
+            if map["metadata"]["name"] == "ceph-csi-config" {
+                let mut entries: Value = serde_json::from_str(map["data"]["config.json"].as_str().unwrap()).unwrap();
+                each(&mut entries, |it| it["rbd"]["radosNamespace"] = "tenant".into());
+                map["data"]["config.json"] = entries.to_string().into();
+            }
+        });
+    });
+    assert!(roots(in_namespace).contains("rbd trash ls replicapool/tenant"));
+}
+
+#[test]
+fn role_without_snapshot_contents_keeps_its_exit_status() {
+    let fixture = Fixture::serve(capture("snapshots-removed"));
+    fixture.double.deny("list", "volumesnapshotcontents");
+    let ran = fixture.run("diagnose");
+    assert_eq!(ran.code, Some(0), "{ran:?}");
+}
+
+#[test]
+fn contents_are_read_after_ceph_was_asked() {
+    let fixture = Fixture::serve(capture("snapshots-removed"));
+    fixture.run("diagnose --only CSI030");
+    let requests = fixture.double.requests();
+    let at =
+        |part: &str| requests.iter().position(|it| it.contains(part)).unwrap_or_else(|| panic!("{part}: {requests:?}"));
+    assert!(at("snapshot-uuids-shared") < at("volumesnapshotcontents"), "{requests:?}");
 }

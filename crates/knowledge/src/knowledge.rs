@@ -117,17 +117,23 @@ impl Message {
 
     /// Its cure, with the kinds and fields that it is about, for where they cannot be read.
     pub fn cure_with_fields(&'static self, words: &Words) -> Text {
-        let places = self.fields().map(|it| match &it.subject {
-            Subject::CephCluster => format!("CephCluster {}", it.field()),
+        let cure = self.cure.text(words);
+        // The last words of a risky cure stay its warning.
+        if cure.clone().remove_risky() {
+            return cure;
+        }
+        let unnamed = self.fields().filter(|it| !self.cure.parts().any(|part| part.template().contains(&it.field())));
+        let places = unnamed.filter_map(|it| match &it.subject {
+            Subject::CephCluster => Some(format!("CephCluster {}", it.field())),
             Subject::Named { kind, name } if kind == "ConfigMap" => {
-                format!("{kind} {} {}", name.rsplit('/').next().unwrap_or_default(), it.field())
+                Some(format!("{kind} {} {}", name.rsplit('/').next()?, it.field()))
             }
-            Subject::Named { kind, .. } => format!("{kind} {}", it.field()),
-            _ => it.field(),
+            Subject::Named { kind, .. } => Some(format!("{kind} {}", it.field())),
+            _ => None,
         });
         match Vec::from_iter(places) {
-            places if places.is_empty() => self.cure.text(words),
-            places => say!("{}. See {}", self.cure.text(words), places.join(", ")),
+            places if places.is_empty() => cure,
+            places => say!("{}. See {}", cure, places.join(", ")),
         }
     }
 

@@ -243,3 +243,4 @@ operator-cannot-reach-gateway: {truth: "A firewall rule in the operator's pod dr
 osd-pod-cannot-reach-mons: {truth: 'A firewall rule in the pod of osd.1 drops port 3300, and the OSD is down.', roots: [NET027], confidence: high, says: [pod of osd.1, '3300']}
 mon-pod-cannot-reach-peers: {truth: 'A firewall rule in the pod of mon.b rejects its connections to the other mons.', roots: [NET027], confidence: high, says: [pod of mon.b]}
 snapshots-removed: {truth: 'The image of the snapshot block-a is in the trash. block-b and files-a were removed in Ceph.', roots: [CSI030, CSI030, CSI030], confidence: high, says: [default/block-a, trash]}
+attach-fails-after-node-authorizer-race: {truth: 'After a drain the kubelet was once denied the PVC of a new pod. The attachment then fails, as the CephFS controller does not answer. No role is missing.', roots: [CSI011], never: [lacks a permission, apply the roles, Restore the roles]}

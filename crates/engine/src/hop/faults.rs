@@ -112,11 +112,16 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
             failures: own,
         }));
     }
-    // A daemon that only one other has missed may have started between their tests.
+    // A daemon that has refused only one other may have started between their tests.
     let targets = Vec::from_iter(failures.iter().map(|it| it.to.address));
     failures.retain(|it| {
         let is_single = targets.iter().filter(|to| **to == it.to.address).count() == 1;
-        !(is_single && it.from.requester.is_some() && !it.from.is_client() && fails_alone(it))
+        !(is_single
+            && !connects(it.result)
+            && !is_lost(it.result)
+            && it.from.requester.is_some()
+            && !it.from.is_client()
+            && fails_alone(it))
     });
     while let Some(first) = failures.first() {
         let mechanism = first.mechanism;

@@ -11,7 +11,7 @@ use crate::say;
 
 // Exit codes of curl.
 pub(crate) const UNRESOLVED: u8 = 6;
-const TIMEOUT: u8 = 28;
+pub(crate) const TIMEOUT: u8 = 28;
 
 pub(crate) fn send<'s>(facts: &Facts<'s>, url: &str) -> Result<&'s HttpResult, Gap> {
     let operator = facts.operator_pods()?.iter().find(|row| row.is_well() && is_origin(url));

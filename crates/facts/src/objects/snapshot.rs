@@ -29,6 +29,7 @@ pub struct SnapshotSource {
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct SnapshotStatus {
+    pub bound_volume_snapshot_content_name: String,
     pub ready_to_use: bool,
     pub error: SnapshotError,
 }

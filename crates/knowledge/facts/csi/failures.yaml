@@ -60,7 +60,7 @@ failures:
   source: https://github.com/rook/rook/issues/12219
 - id: csi-volume-call-forbidden
   step: volume-call
-  says: ['is forbidden: User']
+  says: ['is forbidden: User {...}system:serviceaccount:']
   name: forbidden
   means: the driver's ServiceAccount lacks a permission
   cure: 'apply the roles of the installed Rook version again: common.yaml and, from Rook 1.18 on, csi-operator.yaml; with Helm the chart of the operator and, from Rook 1.20 on, ceph-csi-drivers. Keep the namespace and the values of your installation'

@@ -1,6 +1,7 @@
 messages:
 - id: kubernetes-cannot-resource-api-group
   says: 'cannot {verb} resource "{resource}" in API group'
+  unless: 'no relationship found between node'
   weak: true
   means: the ServiceAccount in the message has no permission to {verb} {resource}
   cure: 'Restore the roles of the program from the manifests or chart of the exact version that is running, with the same values: new versions need new permissions. For Rook they are in common.yaml and csi-operator.yaml; in namespaces other than rook-ceph correct the names in the RoleBindings.'

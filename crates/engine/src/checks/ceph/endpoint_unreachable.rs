@@ -136,7 +136,7 @@ fn finding(
     }
     if remedy.basis == Basis::Unknown
         && curl_exit != 0
-        && let Some(finding) = operator_path::finding(&facts.fresh(), &object, (url, error), &evidence)?
+        && let Some(finding) = operator_path::finding(&facts.fresh(), &object, (url, error, curl_exit), &evidence)?
     {
         return Ok(finding);
     }

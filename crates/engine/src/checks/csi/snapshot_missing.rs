@@ -1,17 +1,20 @@
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::check;
 use crate::check::{Answered, Evidence, Finding, ObjectRef, Remedy, Severity};
-use crate::cluster::csi::config::is_own;
+use crate::cluster::csi::config::{self, is_own};
+use crate::cluster::csi::pending_pvcs::unprovisioned;
+use crate::cluster::csi::{ceph_classes, claim_place};
 use crate::cluster::names::{grouped, is_name, name_some};
-use crate::facts::query::volumes::VolumeLists;
-use crate::facts::{Facts, Gap, Select, Unknown, Why, both, kinds};
+use crate::facts::query::volumes::VolumeList;
+use crate::facts::{Facts, Gap, Select, Why, both, kinds, optional};
 use crate::findings::about;
 use crate::findings::inspections::{self, Incomplete};
+use crate::objects::kube::Claim;
 use crate::objects::snapshot::{SnapshotContent, VolumeSnapshot};
 use crate::products::ceph_csi::{Handle, family, uuid};
-use crate::reads::complete;
 use crate::shell::Command;
+use crate::subject::metadata;
 use crate::{say, time};
 
 check! {
@@ -34,19 +37,19 @@ check! {
     /// # References
     /// ceph-csi: docs/design/proposals/rbd-snap-clone.md.
     "CSI030" "snapshot-missing" Csi,
-    needs: [Discovery, MonPods, Objects],
-    breaks: Volume,
+    needs: [Discovery, Claims, Volumes, StorageClasses, MonPods, Objects],
+    breaks: Backend,
 }
 
-/// So many of the missing snapshots of one pool or filesystem are read again, and quoted.
-const CONFIRMED: usize = 3;
+/// So many of the missing snapshots of one pool or filesystem are quoted.
+const QUOTED: usize = 3;
 const NOT_COMPARED: &str = "no snapshot was compared";
 
 type Snapshot<'s> = (&'s SnapshotContent, Handle<'s>);
 
 /// The snapshots that Ceph has in one pool or filesystem, by their UUIDs.
 struct Listed<'s> {
-    container: &'s str,
+    container: String,
     present: BTreeSet<&'s str>,
     in_trash: BTreeSet<&'s str>,
     /// The command that lists them.
@@ -59,7 +62,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         return Ok(Answered::NotApplicable(NOT_COMPARED));
     }
     let contents = match ready_contents(facts) {
-        Err(Gap::Unknown(Unknown { why: Why::NotCaptured, .. })) => Vec::new(),
+        Err(Gap::Unknown(it)) if it.why == Why::NotCaptured || metadata::is_optional(&it) => Vec::new(),
         contents => contents?,
     };
     let groups = grouped(contents.into_iter().filter_map(|content| {
@@ -74,7 +77,7 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
         if !is_own(facts, id)? {
             return Ok(Some(Vec::new()));
         }
-        let listed = if *family == "rbd" { of_pool(facts, *location) } else { of_filesystem(facts, *location) };
+        let listed = if *family == "rbd" { of_pool(facts, id, *location) } else { of_filesystem(facts, *location) };
         listed?.map(|it| findings(facts, &it, snapshots)).transpose()
     })?;
     let is_complete = judged.seen.iter().all(|(_, it)| it.is_some());
@@ -84,13 +87,23 @@ fn run(facts: &Facts<'_>) -> Result<Answered, Gap> {
 
 /// Without those that may have been created since Ceph was asked.
 fn ready_contents<'s>(facts: &Facts<'s>) -> Result<Vec<&'s SnapshotContent>, Gap> {
-    let ready = facts.list::<VolumeSnapshot>(None, Select::all())?.iter().filter(|it| it.is_ready());
-    let ready = BTreeSet::from_iter(ready.map(|it| (&it.metadata.namespace, &it.metadata.name)));
+    // CSI023 tells if not all of them can be listed.
+    let snapshots =
+        Vec::from_iter(facts.fresh().list::<VolumeSnapshot>(None, Select::all())?.iter().filter(|it| it.is_ready()));
+    let ready = BTreeSet::from_iter(
+        snapshots.iter().filter_map(|it| Some(&it.status.as_ref()?.bound_volume_snapshot_content_name)),
+    );
     if ready.is_empty() {
         return Ok(Vec::new());
     }
-    let is_ready = |SnapshotContent { metadata, spec, status }: &SnapshotContent| {
-        ready.contains(&(&spec.volume_snapshot_ref.namespace, &spec.volume_snapshot_ref.name))
+    // Ceph is asked first: a content is marked for deletion before its snapshot goes.
+    let tables = optional(may_be_of_cephfs(facts, &snapshots).and_then(|may| {
+        let all = if may { &facts.fresh().fs_dump()?.filesystems[..] } else { &[] };
+        facts.fresh().each(all, |facts, it| of_filesystem(facts, it.id))
+    }));
+    both(both(optional(facts.volume_lists()), optional(facts.fresh().pools())), tables)?;
+    let is_ready = |SnapshotContent { metadata, status, .. }: &SnapshotContent| {
+        ready.contains(&metadata.name)
             && status.ready_to_use
             && status.volume_group_snapshot_handle.is_empty()
             && metadata.deletion_timestamp.is_none()
@@ -99,44 +112,74 @@ fn ready_contents<'s>(facts: &Facts<'s>) -> Result<Vec<&'s SnapshotContent>, Gap
     Ok(facts.list::<SnapshotContent>(None, Select::all())?.iter().filter(|it| is_ready(it)).collect())
 }
 
-/// `None` if it was not listed. ceph-csi keeps each snapshot as an image of its own.
-fn of_pool<'s>(facts: &Facts<'s>, id: i64) -> Result<Option<Listed<'s>>, Gap> {
-    let (pools, VolumeLists { pools: lists, .. }) = both(facts.pools(), facts.volume_lists())?;
-    let pool = pools.iter().find(|it| it.pool == id && is_name(&it.pool_name));
-    let Some((container, Some(list))) = pool.and_then(|it| lists.get_key_value(&it.pool_name)) else { return Ok(None) };
-    let uuids = |names: &'s BTreeSet<String>| names.iter().filter_map(|it| uuid(it)).collect();
-    let (present, in_trash) = (uuids(&list.names), uuids(&list.trash));
-    Ok(list.error.is_none().then(|| Listed { container, present, in_trash, command: format!("rbd ls {container}") }))
+/// Whether the source of one of them is not known to be an RBD PVC.
+fn may_be_of_cephfs(facts: &Facts<'_>, snapshots: &[&VolumeSnapshot]) -> Result<bool, Gap> {
+    let (pvs, classes) = both(facts.volumes(), ceph_classes(facts))?;
+    let is_rbd = |class: &str| classes.get(class).is_some_and(|it| family(&it.provisioner) == Some("rbd"));
+    let of_rbd = BTreeSet::from_iter(pvs.iter().filter(|it| is_rbd(&it.storage_class)).map(|it| &it.claim));
+    let source =
+        |it: &VolumeSnapshot| format!("{}/{}", it.metadata.namespace, it.spec.source.persistent_volume_claim_name);
+    Ok(snapshots.iter().any(|it| !of_rbd.contains(&source(it))))
+}
+
+/// `None` if it was not listed. ceph-csi keeps each snapshot as an image of its own. Without that pool any other may have it.
+fn of_pool<'s>(facts: &Facts<'s>, cluster_id: &str, id: i64) -> Result<Option<Listed<'s>>, Gap> {
+    let ((pools, lists), entries) = both(both(facts.pools(), facts.volume_lists()), optional(config::current(facts)))?;
+    let pool = pools.iter().find(|it| it.pool == id).map(|it| &it.pool_name);
+    let lists = lists.pools.iter().filter(|(name, _)| pool.is_none_or(|it| it == *name));
+    let lists: Option<Vec<&VolumeList>> = lists.map(|(_, it)| it.as_ref().filter(|it| it.error.is_none())).collect();
+    let Some(lists) = lists.filter(|all| pool.is_none_or(|it| is_name(it) && !all.is_empty())) else { return Ok(None) };
+    let present = lists.iter().flat_map(|it| &it.names).filter_map(|it| uuid(it)).collect();
+    let Some(pool) = pool else {
+        return Ok(Some(Listed { present, ..Listed::gone(format!("pool ID {id}"), "ceph osd pool ls detail") }));
+    };
+    let entry = entries.iter().flatten().find(|it| it.id == cluster_id);
+    let namespace = entry.and_then(|it| it.rados_namespace()).filter(|it| is_name(it));
+    let container = namespace.map_or_else(|| pool.clone(), |it| format!("{pool}/{it}"));
+    let in_trash = lists.iter().flat_map(|it| &it.trash).filter_map(|it| uuid(it)).collect();
+    Ok(Some(Listed { command: format!("rbd ls {container}"), container, present, in_trash }))
 }
 
 /// `None` unless rank 0 is active.
 fn of_filesystem<'s>(facts: &Facts<'s>, id: i64) -> Result<Option<Listed<'s>>, Gap> {
-    let map = facts.fs_dump()?.filesystems.iter().find(|it| it.id == id).map(|it| &it.mdsmap);
-    let map =
-        map.filter(|it| is_name(&it.fs_name) && it.info.values().any(|it| it.rank == 0 && it.state == "up:active"));
-    let Some(container) = map.map(|it| it.fs_name.as_str()) else { return Ok(None) };
-    let present = facts.snapshot_uuids(container)?.iter().map(String::as_str).collect();
-    let command = format!("ceph tell mds.{container}:0 dump snaps --server");
-    Ok(Some(Listed { container, present, in_trash: BTreeSet::new(), command }))
+    let Some(map) = facts.fs_dump()?.filesystems.iter().find(|it| it.id == id).map(|it| &it.mdsmap) else {
+        return Ok(Some(Listed::gone(format!("filesystem ID {id}"), "ceph fs dump")));
+    };
+    if !is_name(&map.fs_name) || !map.info.values().any(|it| it.rank == 0 && it.state == "up:active") {
+        return Ok(None);
+    }
+    let present = facts.snapshot_uuids(&map.fs_name)?.iter().map(String::as_str).collect();
+    let command = format!("ceph tell mds.{}:0 dump snaps --server", map.fs_name);
+    Ok(Some(Listed { container: map.fs_name.clone(), present, in_trash: BTreeSet::new(), command }))
+}
+
+impl Listed<'_> {
+    fn gone(container: String, command: &str) -> Self {
+        Self { container, present: BTreeSet::new(), in_trash: BTreeSet::new(), command: command.to_owned() }
+    }
 }
 
 fn findings(facts: &Facts<'_>, listed: &Listed<'_>, snapshots: &[Snapshot<'_>]) -> Result<Vec<Finding>, Gap> {
     let missing = snapshots.iter().filter(|(_, it)| !listed.present.contains(it.uuid));
-    let groups: BTreeMap<_, _> = grouped(missing.map(|it| (listed.in_trash.contains(it.1.uuid), *it)));
-    let mut findings = Vec::new();
-    for (is_in_trash, group) in groups {
-        // They may have been deleted since they were listed.
-        let again = facts.each(group.iter().take(CONFIRMED), |facts, (content, _)| {
-            let content = facts.whole(kinds::SNAPSHOT_CONTENT, "", &content.metadata.name)?;
-            Ok(content.is_some_and(|it| it["metadata"]["deletionTimestamp"].is_null()))
-        })?;
-        let mut missing = Vec::from_iter(complete(again)?.into_iter().filter(|it| it.1).map(|it| *it.0));
-        if missing.len() == CONFIRMED {
-            missing.extend(&group[CONFIRMED..]);
-        }
-        findings.extend(finding(&facts.cluster()?.ns, listed, is_in_trash, &missing));
-    }
-    Ok(findings)
+    let (ns, groups) = (&facts.cluster()?.ns, grouped(missing.map(|it| (listed.in_trash.contains(it.1.uuid), *it))));
+    let found = groups.into_iter().filter_map(|(is_in_trash, group)| finding(ns, listed, is_in_trash, &group));
+    found.map(|it| with_restores(facts, it)).collect()
+}
+
+/// With the PVCs that wait to be restored from its snapshots.
+fn with_restores(facts: &Facts<'_>, finding: Finding) -> Result<Finding, Gap> {
+    let is_restore = |Claim { metadata, spec, .. }: &Claim| {
+        spec.data_source.kind == kinds::VOLUME_SNAPSHOT.kind
+            && finding.objects.contains(&ObjectRef::new(
+                kinds::VOLUME_SNAPSHOT,
+                &metadata.namespace,
+                &spec.data_source.name,
+            ))
+    };
+    let pvcs = optional(unprovisioned(facts))?.into_iter().flatten().filter(|(pvc, _)| is_restore(pvc));
+    let pvcs = Vec::from_iter(pvcs.map(|(pvc, _)| &pvc.metadata));
+    let places = pvcs.iter().map(|it| claim_place(&it.namespace, &it.name));
+    Ok(finding.also(pvcs.iter().map(|it| ObjectRef::of::<Claim>(it))).at(places).lacks(Some(&[])))
 }
 
 fn finding(ns: &str, listed: &Listed<'_>, is_in_trash: bool, missing: &[Snapshot<'_>]) -> Option<Finding> {
@@ -159,9 +202,13 @@ fn finding(ns: &str, listed: &Listed<'_>, is_in_trash: bool, missing: &[Snapshot
     };
     let remedy =
         Remedy::proved(remedy).step(Command::reads(format!("kubectl -n {ns} exec deploy/rook-ceph-tools -- {read}")));
-    let evidence = missing.iter().take(CONFIRMED).map(|(content, handle)| {
+    let evidence = missing.iter().take(QUOTED).map(|(content, _)| {
         let object = ObjectRef::of::<SnapshotContent>(&content.metadata);
-        Evidence::field(&object, "status.snapshotHandle", format!("{} is not in `{command}`", handle.uuid))
+        Evidence::field(
+            &object,
+            "status.snapshotHandle",
+            format!("{}: `{command}` lacks it", content.status.snapshot_handle),
+        )
     });
     Some(about(Severity::Warning, &objects, summary, remedy)?.evidence(evidence))
 }

@@ -20,9 +20,15 @@ pub struct Entry {
     pub id: String,
     #[serde(default)]
     pub monitors: Vec<String>,
+    #[serde(default)]
+    rbd: serde_json::Value,
 }
 
 impl Entry {
+    pub fn rados_namespace(&self) -> Option<&str> {
+        self.rbd["radosNamespace"].as_str().filter(|it| !it.is_empty())
+    }
+
     /// Its monitors that the cluster does not have.
     pub fn stale(&self, endpoints: &BTreeSet<&str>) -> Vec<&str> {
         let is_gone = |mon: &&str| !endpoints.contains(host(mon)) && !is_masked(mon);

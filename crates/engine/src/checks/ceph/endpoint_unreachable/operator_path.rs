@@ -10,13 +10,16 @@ use crate::shell::Command;
 pub(super) fn finding(
     facts: &Facts<'_>,
     store: &ObjectRef,
-    (url, error): (&str, &Text),
+    (url, error, curl_exit): (&str, &Text, u8),
     test: &Evidence,
 ) -> Result<Option<Finding>, Gap> {
     let Some([operator, neighbour]) = optional(gateway::fails_only_for_operator(facts, url))?.flatten() else {
         return Ok(None);
     };
-    if let Some(finding) = super::operator_dns::finding(facts, store, test)? {
+    // The resolver may be what does not answer.
+    if curl_exit == gateway::TIMEOUT
+        && let Some(finding) = super::operator_dns::finding(facts, store, test)?
+    {
         return Ok(Some(finding));
     }
     let cause = say!(

@@ -60,9 +60,17 @@ pub(crate) fn look<'s>(facts: &Facts<'s>) -> Result<Sight<'s>, Gap> {
         sight.find(Some(&deployed));
     }
     sight.find_hosts(facts)?;
-    let starting = facts.each(&mut sight.lost, |facts, osd| is_osd_starting(facts, osd.id))?;
+    let starting = facts
+        .each(&mut sight.lost, |facts, osd| Ok(is_osd_starting(facts, osd.id)? || has_become_ready(facts, osd)?))?;
     starting.seen.into_iter().for_each(|(osd, is_starting)| osd.is_starting = is_starting);
     Ok(sight)
+}
+
+/// Its pod is opened later than it was listed.
+fn has_become_ready(facts: &Facts<'_>, osd: &Lost<'_>) -> Result<bool, Gap> {
+    let Some(OsdPods { rows, .. }) = osd.pods.as_ref().filter(|_| osd.ceph.is_none()) else { return Ok(false) };
+    let [row] = rows[..] else { return Ok(false) };
+    Ok(row.status == "Running" && !row.is_well() && facts.fresh().pod(&row.ns, &row.name)?.is_ready())
 }
 
 impl<'s> Sight<'s> {
