@@ -116,12 +116,9 @@ pub(crate) fn faults<'p, 's>(probed: &'p Probed<'s>) -> Vec<Fault<'p, 's>> {
     let targets = Vec::from_iter(failures.iter().map(|it| it.to.address));
     failures.retain(|it| {
         let is_single = targets.iter().filter(|to| **to == it.to.address).count() == 1;
-        !(is_single
-            && !connects(it.result)
-            && !is_lost(it.result)
-            && it.from.requester.is_some()
-            && !it.from.is_client()
-            && fails_alone(it))
+        let is_refused = !connects(it.result) && !is_lost(it.result);
+        let is_of_daemon = it.from.requester.is_some() && !it.from.is_client();
+        !(is_single && is_refused && is_of_daemon && fails_alone(it))
     });
     while let Some(first) = failures.first() {
         let mechanism = first.mechanism;
