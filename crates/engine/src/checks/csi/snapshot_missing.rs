@@ -37,7 +37,7 @@ check! {
     /// # References
     /// ceph-csi: docs/design/proposals/rbd-snap-clone.md.
     "CSI030" "snapshot-missing" Csi,
-    needs: [Discovery, Claims, Volumes, StorageClasses, MonPods, Objects],
+    needs: [Discovery, Volumes, StorageClasses, MonPods, Objects],
     breaks: Backend,
 }
 
