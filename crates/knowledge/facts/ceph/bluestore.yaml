@@ -122,9 +122,9 @@ messages:
   means: bluestore_allocation_from_file was switched off, but this OSD has tracked its free space in a file since Quincy
   cure: Remove bluestore_allocation_from_file from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and the configuration database. The OSD then starts.
   look: ['Setting bluestore_allocation_from_file']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluestore_allocation_from_file', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluestore_allocation_from_file":null},"osd":{"bluestore_allocation_from_file":null}}}}''', if: 'if spec.cephConfig has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd bluestore_allocation_from_file'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global bluestore_allocation_from_file'}
   seen: '_init_alloc::NCB::cct->_conf->bluestore_allocation_from_file is set to FALSE with an active NULL-FM'
@@ -135,13 +135,12 @@ messages:
   means: the BlueStore cache ratios add up to more than 1
   cure: Remove the settings bluestore_cache_meta_ratio, bluestore_cache_kv_ratio and bluestore_cache_kv_onode_ratio from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config", or lower them until their sum is 1 at most. Then delete the pod.
   look: ['Setting bluestore_cache_kv_ratio', 'Setting bluestore_cache_meta_ratio']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluestore_cache_meta_ratio', 'CephCluster spec.cephConfig.*.bluestore_cache_kv_ratio', 'CephCluster spec.cephConfig.*.bluestore_cache_kv_onode_ratio', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has them'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_cache_meta_ratio', if: 'with the section in which it is set, mostly osd or global'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_cache_kv_ratio', if: 'and'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_cache_kv_onode_ratio', if: 'and'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when they are corrected everywhere'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-0) _set_cache_sizes bluestore_cache_meta_ratio (0.45) + bluestore_cache_kv_ratio (0.99) + bluestore_cache_kv_onode_ratio (0.04) = 1.48; must be <= 1.0'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/os/bluestore/BlueStore.cc
 - id: ceph-bluestore-cache-ratio-must-range-0-1
@@ -150,9 +149,9 @@ messages:
   means: bluestore_cache_{kind}_ratio is set to {ratio}, but it is a ratio and must be between 0 and 1
   cure: Remove bluestore_cache_{kind}_ratio from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override or "ceph config", wherever it is set; BlueStore divides its cache well on its own. Then delete the pod.
   look: ['Setting bluestore_cache_{kind}_ratio']
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluestore_cache_{kind}_ratio":null},"osd":{"bluestore_cache_{kind}_ratio":null}}}}''', if: 'if spec.cephConfig has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd bluestore_cache_{kind}_ratio'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global bluestore_cache_{kind}_ratio'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when it is gone everywhere'}
@@ -205,9 +204,9 @@ messages:
   says: 'ENOSPC from bluestore, misconfigured cluster'
   in: [rook-ceph-osd]
   means: the OSD's disk is completely full, past all limits that should have stopped the writes
-  cure: Enlarge the disk or its PVC, which lets the OSD start again. Otherwise add OSDs and leave this one stopped until all PGs are active+clean without it. If someone raised the full ratios, set them back to their defaults once all OSDs are below those; any earlier, that stops writes.
+  cure: Enlarge the disk or its PVC, which lets the OSD start again. Otherwise add OSDs and leave this one stopped until all PGs are active+clean without it. If someone raised the full ratios, set them back to their defaults once all OSDs are below those; any earlier, that stops writes. The size of a PVC is set in its device set, under spec.storage.storageClassDeviceSets of the CephCluster.
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-3) ENOSPC from bluestore, misconfigured cluster'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueStore.cc
@@ -237,9 +236,9 @@ messages:
     interrupts: a mon or OSD that has run a newer major version does not start with an older one, so check "ceph versions" first
     advice: Only if no mon has run Ceph 18, set spec.cephVersion.image back to Ceph 17. Replace the Filestore OSDs there one at a time, each when `ceph osd safe-to-destroy` agrees, and then upgrade.
   look: ['Setting osd_objectstore']
+  possible_fields: ['CephCluster spec.cephConfig.*.osd_objectstore', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"osd_objectstore":null},"osd":{"osd_objectstore":null}}}}''', if: 'if spec.cephConfig has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {disrupts: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephVersion":{"image":"quay.io/ceph/ceph:v17.2.8"}}}''', if: 'if the OSD itself is Filestore, and no mon has run Ceph 18 yet'}
   seen: 'create: FileStore has been deprecated and is no longer supported'
   source: https://github.com/ceph/ceph/blob/v18.2.7/src/os/ObjectStore.cc
@@ -261,9 +260,8 @@ messages:
   means: bluestore_fsck_on_mount is set, and the check at startup found {count} errors on this OSD, so it does not start
   cure: 'Remove bluestore_fsck_on_mount and bluestore_fsck_on_mount_deep from spec.cephConfig, the ConfigMap rook-config-override and "ceph config"; the OSD then starts again. Its data is partly damaged: mark it out, and replace it once all PGs are active+clean without it.'
   look: ['Setting bluestore_fsck_on_mount']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluestore_fsck_on_mount', 'CephCluster spec.cephConfig.*.bluestore_fsck_on_mount_deep', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has them'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_fsck_on_mount', if: 'with the section in which it is set, mostly osd or global'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_fsck_on_mount_deep', if: 'and'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-2) _mount fsck found 3 errors'
@@ -301,11 +299,10 @@ messages:
   means: bluestore_min_alloc_size is set to 0x{size} bytes, which is not a power of 2
   cure: Remove bluestore_min_alloc_size, bluestore_min_alloc_size_hdd and bluestore_min_alloc_size_ssd from spec.cephConfig and the ConfigMap rook-config-override; 4096 is the default and right for nearly all disks. Then restart the operator, which prepares the disk again.
   look: ['Setting bluestore_min_alloc_size']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluestore_min_alloc_size', 'CephCluster spec.cephConfig.*.bluestore_min_alloc_size_hdd', 'CephCluster spec.cephConfig.*.bluestore_min_alloc_size_ssd', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has them'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_min_alloc_size', if: 'as Rook leaves them in Ceph, also with _hdd and _ssd'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'then'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when they are gone everywhere'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-0/) mkfs min_alloc_size 0x1800 is not power of 2 aligned!'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/os/bluestore/BlueStore.cc
 - id: ceph-missing-column-families
@@ -386,9 +383,9 @@ messages:
   means: 'bdev_aio is set to false, and an OSD cannot work without asynchronous I/O'
   cure: Remove bdev_aio from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config", then delete the pod. If it was set because of io_setup errors, raise fs.aio-max-nr on the node instead.
   look: ['Setting bdev_aio']
+  possible_fields: ['CephCluster spec.cephConfig.*.bdev_aio', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bdev_aio":null},"osd":{"bdev_aio":null}}}}''', if: 'if spec.cephConfig has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd bdev_aio'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global bdev_aio'}
   - {changes: 'echo ''fs.aio-max-nr = 1048576'' > /etc/sysctl.d/90-ceph-aio.conf && sysctl -p /etc/sysctl.d/90-ceph-aio.conf', on: '{node}', if: 'if it was set because of io_setup errors, and the limit is lower now'}
@@ -497,9 +494,9 @@ messages:
   means: 'osd_max_object_size is set to {size}, and BlueStore cannot store objects above {most} bytes'
   cure: Remove osd_max_object_size from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config". Its default of 128 MiB is enough for RBD, CephFS and object stores, which all split their data into small objects.
   look: ['Setting osd_max_object_size']
+  possible_fields: ['CephCluster spec.cephConfig.*.osd_max_object_size', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"osd_max_object_size":null},"osd":{"osd_max_object_size":null}}}}''', if: 'if spec.cephConfig has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd osd_max_object_size'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global osd_max_object_size'}
   seen: 'bluestore(/var/lib/ceph/osd/ceph-0) mkfs osd_max_object_size 8589934592 > bluestore max 4294967295'

@@ -80,9 +80,8 @@ messages:
   refuted_by: ['Ceph no osdmap.num_up_osds']
   means: no OSD was found for this PG; the CRUSH rule of the pool may require a device class or failure domain that has none
   cure: If OSDs are up, compare spec.deviceClass and spec.failureDomain of the pool with `ceph osd tree`. If none fits, correct a new pool; for one with data bring its OSDs back instead. Without any OSD, look at the prepare jobs first. With OSDs and a correct rule, fail over to another mgr.
-  look: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.failureDomain']
+  possible_fields: ['CephBlockPool/{pool} spec.deviceClass', 'CephBlockPool/{pool} spec.failureDomain']
   run:
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'if the pool is new, and no OSD fits its deviceClass or failureDomain'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail', if: 'with OSDs and a correct rule'}
   seen: 'pg 2.5 is stuck inactive for 5m, current state unknown, last acting []'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/troubleshooting/troubleshooting-pg.rst

@@ -113,9 +113,9 @@ messages:
   lasts: true
   means: pid_file is set to {file}, and the container has no such directory or may not write there
   cure: Remove pid_file from the ConfigMap rook-config-override; daemons in containers need none. Then delete the pods that do not start.
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for one such daemon after the other'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when it is removed, for one such daemon after the other'}
   seen: 'open: failed to open pid file ''/var/run/ceph/osd/0.pid'': (2) No such file or directory'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/global/pidfile.cc
 - id: ceph-feature-set-mismatch-my-server-missing
@@ -171,9 +171,9 @@ messages:
   weak: true
   means: 'the ConfigMap rook-config-override has a section [{section}], which Ceph ignores, so its settings have no effect'
   cure: Check that the settings are still wanted, as they have had no effect so far. Put a dot between type and name of the daemon, as in [osd.0], then delete the pods that should pick them up, one at a time, and let Ceph recover in between.
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for one such daemon after the other'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when it is corrected, for one such daemon after the other'}
   seen: 'ERROR! old-style section name(s) found: osd0. Please use the new style section names that include a period.'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/common/config.cc
 - id: ceph-parse-error-expected-line-position
@@ -181,8 +181,8 @@ messages:
   lasts: true
   means: 'ceph.conf has a line {line} which Ceph cannot read, usually because the last line of the custom settings has no newline'
   cure: 'Correct the text in the ConfigMap rook-config-override (with Helm configOverride in the values of rook-ceph-cluster): one setting per line, and a newline after the last. Then delete the pods that crash. Do not restart any running daemon before that, or it crashes the same way.'
+  field: 'ConfigMap/{ns}/rook-config-override data.config'
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when the text is correct, for each pod that crashes'}
   seen: "global_init: error reading config file. parse error: expected '<empty_line>' in line 10 at position 21"
   source: https://github.com/gavinmcfall/home-ops/pull/1950
@@ -191,9 +191,9 @@ messages:
   lasts: true
   means: ceph.conf gives {option} the value {value}, which Ceph cannot read, so the default applies
   cure: Correct {option} in the ConfigMap rook-config-override, or remove it there; numbers take no unit, sizes as 4294967296. Then restart the daemons, one at a time, and let Ceph recover in between.
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
-  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'then, for one daemon after the other, letting Ceph recover in between'}
+  - {disrupts: 'kubectl -n {ns} delete pod <pod>', if: 'when it is corrected, for one daemon after the other, letting Ceph recover in between'}
   seen: 'parse error setting "osd_max_backfills" to "many"'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/common/config.cc
 - id: ceph-permission-denied-var-lib-ceph-crash

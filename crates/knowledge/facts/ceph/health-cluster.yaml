@@ -196,10 +196,10 @@ messages:
   says: 'MGR_MODULE_ERROR'
   means: a mgr module crashed with an exception and stays down until the mgr restarts
   cure: Fail over to another mgr. If the module fails again, read its exception with `ceph crash ls`, and disable the module in spec.mgr.modules of the CephCluster until a release fixes it.
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph mgr fail'}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph crash ls-new', if: 'if the module fails again, for its exception'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'then, to disable it in spec.mgr.modules'}
   seen: '[ERR] MGR_MODULE_ERROR: Module ''balancer'' has failed: …'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst
 - id: ceph-module-crash-dictionary-changed-size-during

@@ -287,8 +287,8 @@ messages:
   means: there are fewer OSDs than configured replicas; in a new cluster the prepare jobs found no usable disk
   cure: 'Name the empty disks that are meant for Ceph in spec.storage of the CephCluster, then restart the operator. Do not widen a filter: Rook overwrites every matching disk that looks empty. The log of the rook-ceph-osd-prepare pods names each disk that was skipped, and why.'
   look: ['Pods {ns} app=rook-ceph-osd-prepare']
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when spec.storage selects empty disks'}
   seen: '[WRN] TOO_FEW_OSDS: OSD count 0 < osd_pool_default_size 3'
   source: https://github.com/ceph/ceph/blob/v20.2.4/doc/rados/operations/health-checks.rst

@@ -34,9 +34,9 @@ messages:
   means: 'the daemon must listen on {address}, which its host or container does not have: the host got a new address, or the storage interface is missing'
   cure: Delete the pod, so that it starts with the current address; with Multus it then gets its interface. If the message persists, remove the fixed addresses (public_addr, cluster_addr) of this daemon only from ConfigMap rook-config-override and "ceph config dump".
   look: ['Setting public_addr', 'Setting cluster_addr']
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the message stays, to take public_addr and cluster_addr of this daemon out'}
   seen: 'Processor -- bind unable to bind to v2:192.168.1.5:0/0 on any port in range 6800-7568: (99) Cannot assign requested address'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/msg/async/AsyncMessenger.cc
 - id: ceph-blocklisted-fenced-respawning

@@ -319,8 +319,7 @@ messages:
   lasts: true
   means: '"ceph orch apply osd" names certain hosts, which the module for Rook cannot do'
   cure: Add the nodes and their empty disks under spec.storage of the CephCluster instead, and keep what is listed there. Rook overwrites these disks.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
+  possible_fields: ['CephCluster spec.storage']
   seen: 'The Rook orchestrator only supports a host_pattern of * for placements'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/rook/rook_cluster.py
 - id: ceph-oomkilled-in-mgr

@@ -118,10 +118,9 @@ messages:
   lasts: true
   means: 'the second cluster does not list this one as its peer, so snapshots cannot be copied from there'
   cure: 'Exchange the bootstrap tokens in both directions: write the token of each cluster into a Secret of the other, and name it in spec.mirroring.peers.secretNames of the CephBlockPool there.'
-  look: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
+  possible_fields: ['CephBlockPool/{pool} spec.mirroring.peers.secretNames']
   run:
   - {changes: 'kubectl -n {ns} create secret generic <secret> --from-file=token=<file> --from-literal=pool={pool}', if: 'in each cluster, with the token of the other in a file'}
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'then, to name it in spec.mirroring.peers.secretNames'}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: init: failed to retrieve mirror peer uuid from remote pool'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-fatal-runtime-error
@@ -197,8 +196,6 @@ messages:
   risky:
     loses: these snapshots exist only in the second cluster, so copy what is needed from them first
     advice: Delete them there; the mirror continues automatically.
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephfilesystem <name>', if: 'in the second cluster, to take the path out of spec.mirroring.snapshotSchedules'}
   seen: 'cephfs::mirror::PeerReplayer(afc319ba) build_snap_map: snap_path=//.snap/scheduled-2026-01-04-09_00_00_UTC has invalid metadata in remote snapshot'
   source: https://github.com/rook/rook/issues/13510
 - id: ceph-key-error-directory-count
@@ -311,7 +308,6 @@ messages:
   look: ['CephBlockPool/{pool} spec.mirroring.snapshotSchedules']
   run:
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- rbd mirror image snapshot {pool}/<rbd image>', if: 'in the cluster with the primary image'}
-  - {changes: 'kubectl -n {ns} edit cephblockpool {pool}', if: 'there, to set spec.mirroring.snapshotSchedules'}
   seen: 'rbd::mirror::image_replayer::snapshot::Replayer: 0x55f3e7d2cd00 scan_remote_mirror_snapshots: remote image does not contain mirror snapshots'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/tools/rbd_mirror/image_replayer/snapshot/Replayer.cc
 - id: ceph-should-absolute-path

@@ -245,8 +245,8 @@ messages:
   lasts: true
   means: this version rejects the filesystem map, which an older version wrote without what the check expects
   cure: Set mon_mds_skip_sanity to true for the monitors in the ConfigMap rook-config-override (section [mon]), then delete the pod of this monitor. Remove the setting again when all monitors and MDS run the new version.
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-mon,mon={mon}', if: 'when [mon] has mon_mds_skip_sanity = true'}
   seen: "src/mds/FSMap.cc: In function 'void FSMap::sanity(bool) const' thread 7f2d309085c0"
   source: https://github.com/rook/rook/issues/9373

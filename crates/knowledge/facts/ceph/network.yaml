@@ -331,11 +331,10 @@ messages:
   means: ms_type is set to {type}, a network transport that this Ceph version no longer has
   cure: Remove ms_type from the ConfigMap rook-config-override, spec.cephConfig of the CephCluster and "ceph config". Ceph uses async+posix by default. Then delete the pods that do not start.
   look: ['Setting ms_type']
+  possible_fields: ['CephCluster spec.cephConfig.*.ms_type', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> ms_type', if: 'with the section in which it is set, mostly global'}
-  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'then, for each daemon that does not start'}
+  - {disrupts: 'kubectl -n {object_ns} rollout restart {workload}', if: 'when it is gone everywhere, for each daemon that does not start'}
   seen: 'unrecognized ms_type ''simple'''
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/msg/Messenger.cc
 - id: ceph-using-msgr-protocol

@@ -46,9 +46,9 @@ messages:
   lasts: true
   means: 'there is no CephNFS named {nfs}'
   cure: 'Use a name that `ceph nfs cluster ls` shows. If it shows none although a CephNFS is there, let Rook answer for it: enable the module rook of the manager and run `ceph orch set backend rook`. Do not do so with Ceph 20.2.2 to 20.2.4, where that module crashes.'
+  possible_fields: ['CephCluster spec.mgr.modules']
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph nfs cluster ls'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it shows none although a CephNFS is there, and Ceph is not 20.2.2 to 20.2.4, to enable rook in spec.mgr.modules'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph orch set backend rook', if: 'when the module runs'}
   seen: 'Error ENOENT: Cluster ''my-nfs'' does not exist'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/pybind/mgr/nfs/export.py

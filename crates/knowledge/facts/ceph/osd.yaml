@@ -483,9 +483,9 @@ messages:
   in: [rook-ceph-osd]
   lasts: true
   means: 'the disk of this OSD is so full that it cannot start'
-  cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. If that is impossible, keep it stopped until all PGs are active+clean without it, then replace it with a larger one.
+  cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. If that is impossible, keep it stopped until all PGs are active+clean without it, then replace it with a larger one. The size of a PVC is set in its device set, under spec.storage.storageClassDeviceSets of the CephCluster.
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: ' ** ERROR: osd init failed: (28) No space left on device'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/ceph_osd.cc

@@ -404,9 +404,8 @@ messages:
   risky:
     loses: an offline repair rewrites the store of the OSD and can damage it further, so copy the disk first if PGs depend on it
     advice: If it still cannot start, stop it with `kubectl rook-ceph maintenance start` and run ceph-objectstore-tool with --op trim-pg-log-dups for each of its PGs.
-  look: ['CephCluster spec.resources.osd']
+  possible_fields: ['CephCluster spec.resources.osd']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to raise spec.resources.osd.limits.memory'}
   - {disrupts: 'kubectl rook-ceph -n {ns} maintenance start rook-ceph-osd-{osd}', if: 'if it still cannot start, with the plugin rook-ceph'}
   seen: read_log_and_missing WARN num of dups exceeded 6000. You can be hit by THE DUPS BUG https://tracker.ceph.com/issues/53729. Consider ceph-objectstore-tool --op trim-pg-log-dups
   source: https://github.com/rook/rook/issues/12735

@@ -90,7 +90,6 @@ messages:
     advice: Or remove the key from the other user with "radosgw-admin key rm".
   run:
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- radosgw-admin user info --access-key=<access-key> --rgw-realm={store} --rgw-zonegroup={store} --rgw-zone={store} | grep user_id', if: 'to see whose key it is'}
-  - {changes: 'kubectl -n {ns} edit secret <secret>', if: 'to give this user another one'}
   seen:
   - 'KeyExists tx00000f3c8a5b9d1e7a2c4-0066b1f2a3-4f2a-my-store 4f2a-my-store-my-store'
   - 'failed to reconcile keys for user "app": failed to create key "APPKEY1" for user "app": KeyExists tx0000 my-store'

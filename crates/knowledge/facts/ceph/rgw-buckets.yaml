@@ -97,8 +97,6 @@ messages:
   lasts: true
   means: 'the address {endpoint} of a bucket notification cannot be used, so no events are sent'
   cure: 'Correct spec.endpoint of the CephBucketTopic: the URI needs the scheme of its type (http, amqp, kafka) and a host, and user and password only over TLS, unless rgw_allow_notification_secrets_in_cleartext is true.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephbuckettopic <name>', if: 'to correct spec.endpoint'}
   seen: 'WARNING: failed to create push endpoint: kafka://user:pw@kafka:9092. error: user/password are only allowed over secure connection'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_notify.cc
 - id: ceph-insufficient-capacity
@@ -173,9 +171,8 @@ messages:
   lasts: true
   means: the tiebreaker monitor is in {bucket}, where other monitors are too, so it cannot decide when that location is cut off
   cure: 'Set arbiter true on the zone without OSDs in mon.stretchCluster.zones of the CephCluster, and label only the node of the arbiter with it. The other two hold the data. Relabel one node at a time, while all mons are in quorum: a mon or PV that is bound to the old label loses its node.'
-  look: ['CephCluster spec.mon.stretchCluster.zones']
+  possible_fields: ['CephCluster spec.mon.stretchCluster.zones']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for one node with a wrong zone at a time, while all mons are in quorum'}
   seen: 'Error EINVAL: The named tiebreaker monitor e is in the same CRUSH bucket zone-a as other monitors'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc
@@ -231,9 +228,8 @@ messages:
   lasts: true
   means: the monitors are in more than two data zones and the arbiter, and stretch mode works only with two
   cure: In the CephCluster list exactly two data zones and one arbiter under mon.stretchCluster.zones, and keep the zones that hold OSDs. Let Rook fail over a monitor in another zone, one at a time and while all others are in quorum; do not delete any.
-  look: ['CephCluster spec.mon.stretchCluster.zones']
+  possible_fields: ['CephCluster spec.mon.stretchCluster.zones']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}'}
   - {changes: 'kubectl label node <node> topology.kubernetes.io/zone=<zone> --overwrite', if: 'for one node with a wrong zone at a time, while all mons are in quorum'}
   seen: 'Error EINVAL: There are too many monitor buckets for stretch mode, found zone-a,zone-b,zone-d'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/mon/MonmapMonitor.cc

@@ -50,8 +50,6 @@ messages:
   lasts: true
   means: 'zone {zone} has no address in the multisite configuration, so this gateway cannot synchronize with it'
   cure: 'Give its CephObjectZone an address that the other site can reach, under customEndpoints. It takes effect when the operator of that cluster has committed it.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephobjectzone {zone}', if: 'in the cluster of that zone, to set spec.customEndpoints'}
   seen: 'WARNING: can''t generate connection for zone 5e2c9b11 id zone-b: no endpoints defined'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/services/svc_zone.cc
 - id: ceph-cannot-sync-mismatch-between-num-shards-master
@@ -166,9 +164,9 @@ messages:
   means: 'the realm that this gateway is told to use (rgw_realm) does not exist or cannot be read; since Ceph 19 it then does not start'
   cure: Bring all placement groups to active+clean, and restart the operator, which recreates a missing realm. Remove rgw_realm from spec.gateway.rgwConfig, from rook-config-override and from "ceph config dump", if someone set it there.
   look: ['Setting rgw_realm', 'CephObjectStore/{store} spec.gateway.rgwConfig.rgw_realm']
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_realm":null}}}}''', if: 'if rgwConfig sets it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> rgw_realm', if: 'if it was set by hand in Ceph'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when all PGs are active+clean'}
   seen: 'failed to load realm: (2) No such file or directory'
@@ -264,8 +262,6 @@ messages:
   weak: true
   means: a zone of this multisite setup has no address at which the others can reach it, so its logs grow and nothing is trimmed
   cure: Set spec.customEndpoints of the CephObjectZone to an address that the other zones can reach, in each cluster. Rook then commits it to the period.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectzone <zone>', if: 'in each cluster, to set spec.customEndpoints'}
   seen: 'ERROR: Cluster is is misconfigured!  Zone zone-b (9acfb13c) in Zonegroup zonegroup-a ( 9fa31092) in Realm id ( 82f3d4a4)  has no endpoints! Trimming is impossible.'
   source: https://github.com/rook/rook/issues/15177
 - id: ceph-no-rest-connection-master-zone
@@ -273,8 +269,6 @@ messages:
   lasts: true
   means: 'the setup of the object stores names no address at which this zone could reach the gateways of the master zone'
   cure: On the cluster of the master zone, set spec.customEndpoints of the CephObjectZone to an address that this cluster can reach. When the operator has committed it, the zones pick it up.
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephobjectzone <zone>', if: 'in the cluster of the master zone, to set spec.customEndpoints'}
   seen: 'no REST connection to master zone'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/driver/rados/rgw_sync.cc
 - id: ceph-no-rgw-zone-configured-selected-realm
@@ -368,9 +362,7 @@ messages:
   says: 'ZonegroupDefaultPlacementMisconfiguration'
   means: the zone group has no default placement, so no bucket can be created
   cure: 'Compare default_placement in "radosgw-admin zonegroup get" with the placements of the zone. Without spec.sharedPools set it to one of them and commit the period; with it, restart the operator, which sets it. Mark another entry of poolPlacements default only in a store without users or buckets: Rook points the existing ones at other pools or namespaces.'
-  look: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}', if: 'to mark an entry default, only if the store has no users or buckets'}
+  possible_fields: ['CephObjectStore/{store} spec.sharedPools.poolPlacements.*.name']
   seen: '<Code>ZonegroupDefaultPlacementMisconfiguration</Code>'
   source: https://github.com/ceph/ceph/pull/62350
 - id: ceph-zonegroup-should-master-zone

@@ -4,9 +4,8 @@ messages:
   in: [rook-ceph-rgw]
   means: the gateway has as many connections open as its open file limit allows
   cure: Raise spec.gateway.instances of the CephObjectStore so that more gateways share the clients, and let clients reuse their connections. LimitNOFILE of the container runtime sets the limit of each pod.
-  look: ['CephObjectStore/{store} spec.gateway.instances']
+  possible_fields: ['CephObjectStore/{store} spec.gateway.instances']
   run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
   - {reads: 'systemctl show containerd -p LimitNOFILE', on: '{node}'}
   seen: 'debug 2025-03-01T08:00:00.000+0000 7f1c2d3e4f00  1 accept failed: Too many open files'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
@@ -103,9 +102,7 @@ messages:
   lasts: true
   means: 'another program on the node is using {address}, usually a second gateway: on the host network two of them cannot be on one node'
   cure: Keep the gateways apart with a podAntiAffinity (topologyKey kubernetes.io/hostname) in spec.gateway.placement of the CephObjectStore, lower spec.gateway.instances to the number of nodes, or give this object store another port. Clients must then use the new port.
-  look: ['CephObjectStore/{store} spec.gateway.instances', 'CephObjectStore/{store} spec.gateway.port']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephobjectstore {store}'}
+  possible_fields: ['CephObjectStore/{store} spec.gateway.placement', 'CephObjectStore/{store} spec.gateway.instances', 'CephObjectStore/{store} spec.gateway.port']
   seen: '-1 failed to bind address 0.0.0.0:80: Address already in use'
   source: https://github.com/lsst-it/k8s-cookbook/commit/fd3a59f5
 - id: ceph-failed-bind-address-permission-denied
@@ -138,10 +135,10 @@ messages:
   means: rgw_frontends was set by hand, and {endpoint} in it is not an address
   cure: 'Remove rgw_frontends from the ConfigMap rook-config-override and gateway.rgwConfig, as Rook sets it. If you need it, write an IP address and a port: names are not allowed there.'
   look: ['Setting rgw_frontends']
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_frontends":null}}}}''', if: 'if rgwConfig has it'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwCommandFlags":{"rgw_frontends":null}}}}''', if: 'if rgwCommandFlags has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   seen: 'failed to parse endpoint=localhost:8080'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_asio_frontend.cc
 - id: ceph-failed-reserve-notification-queue-error-28
@@ -177,10 +174,10 @@ messages:
   means: rgw_frontends was set by hand with spaces around the port, so the gateway does not listen where it should
   cure: 'Remove rgw_frontends from the ConfigMap rook-config-override and gateway.rgwConfig: Rook sets it from gateway.port and gateway.securePort of the CephObjectStore.'
   look: ['Setting rgw_frontends']
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwConfig":{"rgw_frontends":null}}}}''', if: 'if rgwConfig has it'}
   - {changes: 'kubectl -n {ns} patch cephobjectstore {store} --type merge -p ''{"spec":{"gateway":{"rgwCommandFlags":{"rgw_frontends":null}}}}''', if: 'if rgwCommandFlags has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   seen: 'WARNING: radosgw frontend config found unexpected spacing around ''port'''
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/rgw/rgw_appmain.cc
 - id: ceph-initialization-timeout-failed

@@ -3,9 +3,9 @@ messages:
   says: 'ceph_abort_msg("bluefs enospc")'
   lasts: true
   means: the OSD's disk has no free extent left that is large enough for its database, so the OSD cannot start
-  cure: 'Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it.'
+  cure: 'Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it. The size of a PVC is set in its device set, under spec.storage.storageClassDeviceSets of the CephCluster.'
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: '/src/os/bluestore/BlueFS.cc: 2768: ceph_abort_msg("bluefs enospc")'
   source: https://github.com/ceph/ceph/blob/v20.2.4/src/os/bluestore/BlueFS.cc
@@ -17,9 +17,9 @@ messages:
   means: bluefs_shared_alloc_size is set to a value that is not a multiple of this OSD's minimum allocation size
   cure: Remove bluefs_shared_alloc_size from spec.cephConfig of the CephCluster, the ConfigMap rook-config-override and "ceph config"; or set it to 65536, its default. Then delete the pod. The data is not touched.
   look: ['Setting bluefs_shared_alloc_size']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluefs_shared_alloc_size', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluefs_shared_alloc_size":null},"osd":{"bluefs_shared_alloc_size":null}}}}''', if: 'if spec.cephConfig has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd bluefs_shared_alloc_size'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global bluefs_shared_alloc_size'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when it is gone everywhere'}
@@ -45,9 +45,9 @@ messages:
   means: bluestore_kvbackend is set to something other than rocksdb, the only database that an OSD can use
   cure: Remove bluestore_kvbackend from spec.cephConfig of the CephCluster and the ConfigMap rook-config-override. Then restart the operator, which prepares the disk again.
   look: ['Setting bluestore_kvbackend']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluestore_kvbackend', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
   - {changes: 'kubectl -n {ns} patch cephcluster {cluster} --type merge -p ''{"spec":{"cephConfig":{"global":{"bluestore_kvbackend":null},"osd":{"bluestore_kvbackend":null}}}}''', if: 'if spec.cephConfig has it'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has it'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm osd bluestore_kvbackend'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm global bluestore_kvbackend'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is gone everywhere'}
@@ -71,9 +71,9 @@ messages:
   says: 'bluefs _allocate allocation failed, needed {bytes}'
   in: [rook-ceph-osd]
   means: the OSD's disk has no free extent left that is large enough for its database, so the OSD cannot start
-  cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it.
+  cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Small disks of 20 GB fill up long before 100 %. If the disk cannot grow, keep the OSD as it is until all PGs are active+clean without it. The size of a PVC is set in its device set, under spec.storage.storageClassDeviceSets of the CephCluster.
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: 'debug 2026-01-10T09:59:05.434+0000 7ff21a9db080 -1 bluefs _allocate allocation failed, needed 0x80cbb'
   source: https://github.com/rook/rook/issues/12433
@@ -81,9 +81,9 @@ messages:
   says: 'bluefs _allocate unable to allocate {bytes}'
   in: [rook-ceph-osd]
   means: the OSD's disk has no free extent left that is large enough for its database
-  cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Then add OSDs, and keep disks below 85 %.
+  cure: Enlarge the disk, or the storage request of its PVC; the OSD grows into it at the next start. Then add OSDs, and keep disks below 85 %. The size of a PVC is set in its device set, under spec.storage.storageClassDeviceSets of the CephCluster.
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.resources.requests.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for an OSD on a PVC, to raise the storage request of its device set'}
   - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when the disk or PVC has grown'}
   seen: 'bluefs _allocate unable to allocate 0x90000 on bdev 1, allocator name block, allocator type hybrid, capacity 0x4ffc00000, block size 0x10000, free 0x0'
   source: https://github.com/rook/rook/issues/9885
@@ -133,12 +133,11 @@ messages:
   means: the database of the OSD is to be compressed with {type}, which this Ceph image cannot do
   cure: 'Set compression=kLZ4Compression in bluestore_rocksdb_options, or remove that setting and bluestore_rocksdb_options_annex from spec.cephConfig and the ConfigMap rook-config-override. If it is not set at all, the image is a custom build: use quay.io/ceph/ceph. Keep the version that runs: an older Ceph can damage mons and OSDs.'
   look: ['Setting bluestore_rocksdb_options', 'Setting bluestore_rocksdb_options_annex']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluestore_rocksdb_options', 'CephCluster spec.cephConfig.*.bluestore_rocksdb_options_annex', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has them'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_rocksdb_options', if: 'with the section in which it is set, mostly osd or global'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_rocksdb_options_annex', if: 'and'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when they are corrected everywhere'}
   seen: 'rocksdb: Invalid argument: Compression type ZSTD is not linked with the binary.'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/kv/RocksDBStore.cc
 - id: ceph-corruption-bad-table-magic-number
@@ -332,12 +331,11 @@ messages:
   means: 'the option {option} in the settings for the database of the OSD has a value that RocksDB does not know'
   cure: Remove {option} from bluestore_rocksdb_options and bluestore_rocksdb_options_annex, in spec.cephConfig of the CephCluster, in the ConfigMap rook-config-override or in "ceph config"; preferably remove both settings, as Ceph's own are tuned. Then delete the pod. The data is not touched.
   look: ['Setting bluestore_rocksdb_options', 'Setting bluestore_rocksdb_options_annex']
+  possible_fields: ['CephCluster spec.cephConfig.*.bluestore_rocksdb_options', 'CephCluster spec.cephConfig.*.bluestore_rocksdb_options_annex', 'ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if spec.cephConfig has them'}
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if the ConfigMap has them'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_rocksdb_options', if: 'with the section in which it is set, mostly osd or global'}
   - {changes: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph config rm <section> bluestore_rocksdb_options_annex', if: 'and'}
-  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'then'}
+  - {disrupts: 'kubectl -n {ns} delete pod -l app=rook-ceph-osd,ceph-osd-id={osd}', if: 'when they are corrected everywhere'}
   seen: 'rocksdb: Invalid argument: Error parsing:: compression'
   source: https://github.com/ceph/ceph/blob/v20.2.0/src/kv/RocksDBStore.cc
 - id: ceph-stop-unrecognized-op

@@ -21,9 +21,8 @@ messages:
   risky:
     loses: replacing or removing an OSD erases its replicas, so first wait until all PGs are active+clean without it and "ceph osd safe-to-destroy" agrees
     advice: Mark the OSDs in the arbiter zone out, and remove them once their data has moved.
-  look: ['CephCluster spec.placement.osd']
+  possible_fields: ['CephCluster spec.placement.osd']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'only when no OSD in the arbiter zone holds data'}
   - {disrupts: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd out osd.<id>', if: 'for each OSD in the arbiter zone', hazard: lower-redundancy}
   - {reads: 'kubectl -n {ns} exec deploy/rook-ceph-tools -- ceph osd safe-to-destroy osd.<id>', if: 'before it is removed'}
   seen: 'Error EINVAL: there are 3datacenter''s in the cluster but stretch mode currently only works with 2'

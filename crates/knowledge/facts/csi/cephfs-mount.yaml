@@ -107,9 +107,8 @@ messages:
   lasts: true
   means: fuseMountOptions has {option}, which is not a ceph-fuse mount option
   cure: 'Remove {option} from fuseMountOptions of the StorageClass or of the configuration of the CSI driver. Options are written there without dashes, separated by commas. Existing volumes keep what their StorageClass had: see spec.csi.volumeAttributes of the PersistentVolume.'
-  look: ['StorageClass/{storageclass} parameters.fuseMountOptions', 'CephCluster spec.csi.cephfs.fuseMountOptions']
+  possible_fields: ['StorageClass/{storageclass} parameters.fuseMountOptions', 'CephCluster spec.csi.cephfs.fuseMountOptions']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the CephCluster has {option}'}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if the StorageClass has it, without {option} in the file'}
   seen: 'ceph-fuse[649388]: starting ceph client fuse: unknown option `setuser=appops'' ceph-fuse[649388]: fuse failed to start'

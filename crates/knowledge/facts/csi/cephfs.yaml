@@ -181,8 +181,7 @@ messages:
   means: CephFS has no directory for the subvolume group that the CSI driver is told to use, often because a path was written where its name belongs
   cure: 'Write only the name of the subvolume group, such as csi, into the configuration of the driver (subvolumeGroup), not /volumes/csi. With Rook create the CephFilesystemSubVolumeGroup and use its status.info.clusterID in the StorageClass. Do not change the group of a clusterID that has volumes: they are no longer found.'
   look: ['StorageClass/{storageclass} parameters.clusterID']
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without Rook, to correct subvolumeGroup'}
+  possible_fields: ['ConfigMap/ceph-csi-config data.config\.json']
   seen: 'rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "error in open /volumes/_/volumes/kube"'
   source: 'https://github.com/ceph/ceph-csi/issues/3428'
 - id: csi-not-ready-operation

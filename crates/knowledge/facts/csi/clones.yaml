@@ -167,7 +167,6 @@ messages:
   cure: 'Give the namespace the annotation volsync.backube/privileged-movers: "true", which lets the mover run as root. Or set moverSecurityContext of the ReplicationDestination to the user and group of the application. Then restore again.'
   run:
   - {changes: 'kubectl annotate namespace {object_ns} --overwrite volsync.backube/privileged-movers=true', if: 'if the mover may run as root', hazard: loosen-security}
-  - {changes: 'kubectl -n {object_ns} edit replicationdestinations.volsync.backube <name>', if: 'or for moverSecurityContext'}
   seen: 'ignoring error for /config: lchown /data/config: operation not permitted'
   source: 'https://github.com/onedr0p/home-ops/issues/5197'
 - id: csi-must-same-volume-mode-cloning

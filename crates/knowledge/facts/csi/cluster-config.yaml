@@ -22,11 +22,10 @@ messages:
   lasts: true
   means: the pods of this cluster cannot reach the monitors of the external Ceph cluster
   cure: 'Open ports 3300 and 6789 (monitors) and 6800-7568 (OSDs, MDS, mgr) of the Ceph nodes for the addresses of the Kubernetes nodes. If monitors of the external cluster were moved, correct their addresses in the ConfigMap rook-ceph-mon-endpoints, which the import script does not overwrite, and restart the operator.'
-  look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
+  possible_fields: ['ConfigMap/rook-ceph-mon-endpoints data.data']
   run:
   - {changes: 'firewall-cmd --add-service=ceph-mon --add-service=ceph && firewall-cmd --permanent --add-service=ceph-mon --add-service=ceph', on: 'each host of Ceph', if: 'if firewalld closes them', hazard: loosen-security}
-  - {changes: 'kubectl -n {ns} edit configmap rook-ceph-mon-endpoints', if: 'if monitors were moved'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when the addresses of moved monitors are corrected'}
   seen: 'failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/CRDs/Cluster/external-cluster/external-cluster.md
 - id: csi-connecting-rados-ret-110-connection-timed-out
@@ -84,9 +83,9 @@ messages:
   if: ['CephCluster no spec']
   means: 'the CSI configuration has cluster {id} without any monitor address'
   cure: 'Write the addresses of the monitors into config.json of the ConfigMap ceph-csi-config (with Helm csiConfig in the values of the chart).'
+  field: 'ConfigMap/ceph-csi-config data.config\.json'
   run:
   - {reads: 'ceph mon dump', on: 'a host of Ceph'}
-  - {changes: 'kubectl -n {ns} edit configmap ceph-csi-config', if: 'with these addresses, without Helm'}
   seen: 'failed to fetch monitor list using clusterID (pve): empty monitor list for cluster ID (pve) in config'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - id: csi-error-fetching-configuration-cluster-id
@@ -107,10 +106,9 @@ messages:
   lasts: true
   means: the configuration of the CSI driver still points it at the network of a holder pod, which Rook no longer starts
   cure: Restart rook-ceph-operator, which rewrites the configuration. If netNamespaceFilePath is still in it, remove it from the ConfigMap by hand. Without holder pods the nodes themselves must reach the Ceph daemons, so with Multus give each node a route to the public network.
+  possible_fields: ['ConfigMap/rook-ceph-csi-config data.csi-cluster-config-json', 'ConfigMap/ceph-csi-config data.config\.json']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-config', if: 'if netNamespaceFilePath stays in it'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'the same with the CSI operator'}
   seen: 'MountVolume.MountDevice failed for volume "pvc-1" : rpc error: code = Internal desc = rbd: map failed with error failed to get stat for /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns stat /var/lib/kubelet/plugins/rook-ceph.rbd.csi.ceph.com/rook-ceph.net.ns: no such file or directory'
   source: https://github.com/ceph/ceph-csi/issues/3113
 - id: csi-missing-configuration-cluster-id
@@ -130,9 +128,9 @@ messages:
   means: 'clusterID {id}, named by the StorageClass or volume, is not in the configuration of the CSI driver'
   cure: 'Add an entry with clusterID {id} and the addresses of the monitors to config.json of the ConfigMap ceph-csi-config (with Helm csiConfig in the values of the chart). If {id} is not the fsid of the Ceph cluster, recreate the StorageClass with that instead.'
   look: ['StorageClass/{storageclass} parameters.clusterID']
+  possible_fields: ['ConfigMap/ceph-csi-config data.config\.json']
   run:
   - {reads: 'ceph fsid && ceph mon dump', on: 'a host of Ceph'}
-  - {changes: 'kubectl -n {ns} edit configmap ceph-csi-config', if: 'if {id} is that fsid, without Helm'}
   - {reads: 'kubectl get storageclass {storageclass} -o yaml > {storageclass}.yaml'}
   - {changes: 'kubectl replace --force -f {storageclass}.yaml', if: 'if it is not, with the fsid as clusterID in the file'}
   seen: 'failed to fetch monitor list using clusterID (pve): missing configuration for cluster ID "pve"'

@@ -113,9 +113,7 @@ messages:
   means: the ceph.conf that the CSI pods are given has an error in it, so they cannot reach any Ceph cluster
   cure: 'Correct the ConfigMap csi-ceph-conf-override (without Rook: ceph-config). Then restart the Rook operator, which gives the CSI pods the new file.'
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap csi-ceph-conf-override'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is corrected'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-config', if: 'instead, without Rook'}
   seen: 'failed to read config file "/etc/ceph/ceph.conf": rados: ret=-22, Invalid argument'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/conn_pool.go
 - id: csi-fuse-unknown-option-o-nonempty
@@ -153,9 +151,7 @@ messages:
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_CEPHFS_PLUGIN_VOLUME and CSI_CEPHFS_PLUGIN_VOLUME_MOUNT', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.cephfs.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes', hazard: stop-io}
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_VOLUME', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_VOLUME_MOUNT', 'Driver/{operator_ns}.cephfs.csi.ceph.com spec.nodePlugin.volumes']
   seen:
   - 'modprobe: FATAL: Module ceph not found in directory /lib/modules/5.15.0-1060-kvm'
   - 'rpc error: code = Internal desc = an error (exit status 1) occurred while running modprobe args: [ceph]'
@@ -182,9 +178,9 @@ messages:
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_RBD_PROVISIONER_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PROVISIONER_RESOURCE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until then, for the keys that end in _RESOURCE', hazard: stop-io}
   seen: 'OOMKilled'
   source: https://github.com/rook/rook/commit/23840defd
 - id: csi-panic-runtime-error
@@ -263,9 +259,9 @@ messages:
   lasts: true
   means: config.json, the list of Ceph clusters of the CSI driver, is not valid JSON or not in the format the driver expects
   cure: If Rook manages the driver, restart rook-ceph-operator, which writes the list again. If you wrote the ConfigMap yourself, make it a list of objects with clusterID and monitors, and check it with jq; one extra comma breaks it.
+  possible_fields: ['ConfigMap/ceph-csi-config data.config\.json']
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook manages the driver'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'if you wrote the ConfigMap yourself'}
   seen: 'unmarshal failed (invalid character ''}'' looking for beginning of object key string), raw buffer response: [{"clusterID": "a", }]'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/util/csiconfig.go
 - id: csi-wrong-peer-want-got

@@ -305,8 +305,8 @@ messages:
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_RESOURCE']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_RESOURCE', hazard: stop-io}
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com --type merge -p ''{"spec":{"nodePlugin":{"resources":{"plugin":{"limits":{"memory":"2Gi"}}}}}}''', if: 'from Rook 1.20, if the limit is lower now, unless rbd-nbd is in use (the node plugins restart)', hazard: stop-io}
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [luksOpen /dev/rbd4 luks-rbd-0001-0009-rook-ceph-1 --disable-keyring -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
@@ -319,8 +319,7 @@ messages:
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'until the upgrade, for CSI_RBD_PLUGIN_RESOURCE', hazard: stop-io}
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_RESOURCE']
   seen: 'an error (signal: killed) occurred while running cryptsetup args: [-q luksFormat --type luks2 --hash sha256 /dev/rbd0 -d /dev/stdin]'
   source: https://github.com/ceph/ceph-csi/commit/0ec6e10bf
 - id: csi-unsupported-encryption-type-only-supported-file

@@ -47,8 +47,7 @@ messages:
   means: csi-resizer runs alongside a driver that cannot expand volumes, so it keeps exiting
   cure: 'Remove the container csi-resizer from this controller pod. If the driver is a Ceph driver, its image is older than the sidecars: use the images of one Rook version.'
   look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own, to remove csi-resizer'}
+  possible_fields: ['Object spec.containers.*.name']
   seen: 'CSI driver neither supports controller resize nor node resize'
   source: https://github.com/kubernetes-csi/external-resizer/blob/v2.2.1/pkg/resizer/csi_resizer.go
 - id: csi-failed-get-device-stagingtarget-path

@@ -34,7 +34,6 @@ messages:
   means: the KMS for encrypted volumes lacks the setting {option}
   cure: Add {option} to its entry in the ConfigMap rook-ceph-csi-kms-config; credentials, such as an access key or a certificate, belong in the secret that the entry names. Waiting volumes are retried automatically.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'for a setting'}
   - {changes: 'kubectl -n {operator_ns} patch secret <name> --type merge -p ''{"stringData":{"{option}":"<value>"}}''', if: 'for a login, in the secret that the entry names'}
   seen: 'invalid encryption kms configuration: configuration option not set: vaultAddress'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
@@ -43,8 +42,6 @@ messages:
   lasts: true
   means: the secret with the credentials for the KMS has no CLIENT_CERT, or for KMIP no CLIENT_KEY, which ceph-csi reports by the same name
   cure: Add what is missing to the secret ceph-csi-kmip-credentials or ceph-csi-azure-credentials in the namespace of the CSI pods, or to the one that the entry in rook-ceph-csi-kms-config names. Waiting volumes are retried automatically.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit secret <name>', if: 'to add CLIENT_CERT or CLIENT_KEY'}
   seen: 'invalid encryption kms configuration: configuration option not set: CLIENT_CERT'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kmip.go
 - id: csi-configuration-option-not-valid-expected-float64
@@ -52,8 +49,6 @@ messages:
   lasts: true
   means: '{option} of the KMS for encrypted volumes is quoted, but must be a number'
   cure: Remove the quotes from {option} in the ConfigMap rook-ceph-csi-kms-config. Waiting volumes are retried automatically.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected float64 for "READ_TIMEOUT", but got string'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms_util.go
 - id: csi-configuration-option-not-valid-expected-string
@@ -61,8 +56,6 @@ messages:
   lasts: true
   means: '{option} of the KMS for encrypted volumes is unquoted, and ceph-csi accepts only a string there'
   cure: Put the value of {option} in the ConfigMap rook-ceph-csi-kms-config in quotes, "true" instead of true. Waiting volumes are retried automatically.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'configuration option not valid: expected string for "vaultCAVerify", but got bool'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - id: csi-could-not-convert-contents
@@ -70,8 +63,6 @@ messages:
   lasts: true
   means: the key {id} of the KMS ConfigMap does not hold valid JSON
   cure: 'Put all KMS entries into one key config.json of the ConfigMap rook-ceph-csi-kms-config, as the documentation of Rook has it, or correct the JSON under {id}. Keep every ID and its settings: existing volumes need them.'
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'could not convert contents of "vault-test" to s config section'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-could-not-find-kms-provider
@@ -108,7 +99,6 @@ messages:
   means: the address of the key management service, {name}, matches no Service or host
   cure: 'Correct the address of this KMS in the ConfigMap rook-ceph-csi-kms-config (vaultAddress or VAULT_ADDR): <service>.<namespace>.svc for one in the cluster. Then restart the CSI provisioner.'
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   - {disrupts: 'kubectl -n {operator_ns} delete pod -l ''app in (csi-rbdplugin-provisioner,{operator_ns}.rbd.csi.ceph.com-ctrlplugin,csi-cephfsplugin-provisioner,{operator_ns}.cephfs.csi.ceph.com-ctrlplugin)''', if: 'when the address is corrected'}
   seen: 'invalid encryption kms configuration: failed connecting to Vault: failed to get the authentication token: Put "https://vault.secrets.svc.cluster.local:8200/v1/auth/kubernetes/login": dial tcp: lookup vault.secrets.svc.cluster.local on 10.96.0.10:53: no such host'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
@@ -132,8 +122,6 @@ messages:
   lasts: true
   means: the entry {id} in the list of KMS entries is a plain string, but must be an object with settings
   cure: 'Write the entry {id} in the ConfigMap rook-ceph-csi-kms-config as a JSON object with encryptionKMSType and the settings of that kind.'
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'invalid encryption kms configuration: failed to convert KMS configuration section: vault-test'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-failed-decrypt-dek-cipher-message-authentication
@@ -193,8 +181,6 @@ messages:
   lasts: true
   means: the KMS that encryptionKMSID names has no encryptionKMSType, so ceph-csi does not know its type
   cure: Add encryptionKMSType to its entry in the ConfigMap rook-ceph-csi-kms-config, for example vault, vaulttokens or metadata. For existing volumes it must be the type that they were created with.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
   seen: 'failed to get KMS provider, missingconfiguration option "encryptionKMSType" or "KMS_PROVIDER"'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-failed-get-serviceaccount-serviceaccounts
@@ -211,9 +197,6 @@ messages:
   lasts: true
   means: the list of KMS entries for encrypted volumes is not valid JSON, usually due to an extra or missing comma or quote
   cure: 'Correct config.json in the ConfigMap rook-ceph-csi-kms-config (without Rook: ceph-csi-encryption-kms-config). The pods reread it after a minute, and waiting volumes are retried automatically.'
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-encryption-kms-config', if: 'instead, without Rook'}
   seen: 'invalid encryption kms configuration: failed to parse KMS configuration: invalid character ''}'' looking for beginning of object key string'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/kms.go
 - id: csi-failed-parse-vaultcaverify
@@ -221,9 +204,6 @@ messages:
   lasts: true
   means: vaultCAVerify of the KMS for encrypted volumes is neither "true" nor "false"
   cure: 'Set vaultCAVerify to "true" or "false" in the ConfigMap rook-ceph-csi-kms-config, or in the ConfigMap ceph-csi-kms-config of the namespace that has its own. With "false" the certificate of Vault is not checked.'
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config'}
-  - {changes: 'kubectl -n {claim_ns} edit configmap ceph-csi-kms-config', if: 'if the namespace of the PVC has its own'}
   seen: 'failed to parse ''vaultCAVerify'': strconv.ParseBool: parsing "yes": invalid syntax'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/vault.go
 - id: csi-get-ca-certificate-secret-parse-certificates
@@ -308,7 +288,6 @@ messages:
   means: 'the keys of these volumes are locked with a passphrase from the CSI secret, and that secret has none'
   cure: Put encryptionPassphrase into a secret of your own, not into rook-csi-*, which Rook overwrites. Name it under secretName and secretNamespace in the entry of rook-ceph-csi-kms-config. It then applies to all volumes of that entry, so it must be the passphrase that the existing ones were created with.
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-kms-config', if: 'to name a secret of your own under secretName and secretNamespace, if all volumes of this entry have that passphrase'}
   - {changes: 'kubectl -n <namespace> patch secret <name> --type merge -p ''{"stringData":{"encryptionPassphrase":"<passphrase>"}}''', if: 'for that secret of your own, with the very passphrase of the volumes that exist'}
   seen: 'invalid encryption kms configuration: missing "encryptionPassphrase" in storageclass secret'
   source: https://github.com/ceph/ceph-csi/blob/v3.12.2/internal/kms/secretskms.go
@@ -350,8 +329,7 @@ messages:
   says: ['"POD_NAMESPACE" is not set in the environment', 'failed to get Secret /']
   means: 'encrypted volumes look for their keys in the namespace of the CSI driver, and the driver container does not know it'
   cure: 'Add the environment variable POD_NAMESPACE from metadata.namespace to the containers of the driver, as the manifests of ceph-csi and Rook have it.'
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own'}
+  possible_fields: ['Object spec.containers.*.env.*.name']
   seen:
   - 'failed to get KMS configuration: "POD_NAMESPACE" is not set in the environment'
   - 'failed to get secrets: failed to get Secret /kms-login: the server could not find the requested resource'

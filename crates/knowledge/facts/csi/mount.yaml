@@ -269,10 +269,9 @@ messages:
   lasts: true
   means: 'Rook 1.18.0 writes the ClientProfile of the CSI driver once and never changes it, so later mount options ({value}) do not reach the nodes'
   cure: Upgrade Rook to 1.18.1 or later. Until then write the options into mountOptions of the StorageClass, or into the ClientProfile by hand. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  possible_fields: ['StorageClass/{storageclass} mountOptions', 'ClientProfile/{ns} spec.cephFs.kernelMountOptions']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.11', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} edit clientprofiles.csi.ceph.io <name>', if: 'until then, for spec.cephFs.kernelMountOptions'}
-  - {changes: 'kubectl edit storageclass {storageclass}', if: 'or in mountOptions, for new volumes'}
   seen: 'an error (exit status 32) occurred while running mount args: [-t ceph 10.43.0.10:3300:/volumes/csi/csi-vol-1/1 /var/lib/kubelet/globalmount -o name=csi-cephfs-node,secretfile=/tmp/csi/keys/keyfile-1,mds_namespace=myfs,_netdev] stderr: mount error 110 = Connection timed out'
   source: https://github.com/rook/rook/pull/16399
 - id: csi-mount-error-16-device-resource-busy
@@ -323,9 +322,7 @@ messages:
   means: 'the monitors are given by name, and the kernel of this node, which mounts the volume, cannot resolve names of Kubernetes services'
   cure: Specify the monitors by IP address in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config) or in the volume.
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>', if: 'for a CephConnection of your own'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without its operator'}
+  possible_fields: ['CephConnection/{ns} spec.monitors', 'ConfigMap/ceph-csi-config data.config\.json']
   seen: 'mount error 3 = No such process'
   source: https://github.com/coreos/coreos-kubernetes/issues/838
 - id: csi-mountpath-invalid-value-must-unique
@@ -426,9 +423,9 @@ messages:
   risky:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, so drain a node that has any first
     advice: Then delete its node plugin pod, and uncordon the node.
+  possible_fields: ['ConfigMap/ceph-csi-config data.config\.json']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config'}
-  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'then, for the node plugin on {node}, unless ceph-fuse or rbd-nbd is in use'}
+  - {disrupts: 'kubectl -n {operator_ns} delete pod <pod>', if: 'when it is corrected, for the node plugin on {node}, unless ceph-fuse or rbd-nbd is in use'}
   seen: 'an error (exit status 234) occurred while running mount args: [-t ceph v2:192.0.2.1:3300/0,v1:192.0.2.1:6789/0:/volumes/csi/a /b] stderr: unable to get monitor info from DNS SRV with service name: ceph-mon'
   source: https://github.com/ceph/ceph-csi/issues/3309
 - id: csi-staging-path-does-not-exist-microk8s-whose-kubelet

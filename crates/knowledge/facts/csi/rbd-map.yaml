@@ -179,9 +179,7 @@ messages:
   means: 'the monitors are given by name, and the kernel of this node, which maps the image, cannot resolve names of Kubernetes services'
   cure: Specify the monitors by IP address in the configuration of the CSI driver (spec.monitors of the CephConnection, or ConfigMap ceph-csi-config).
   look: ['ConfigMap/rook-ceph-mon-endpoints data.data']
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io <name>', if: 'for a CephConnection of your own'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap ceph-csi-config', if: 'for ceph-csi without its operator'}
+  possible_fields: ['CephConnection/{ns} spec.monitors', 'ConfigMap/ceph-csi-config data.config\.json']
   seen: 'rbd: sysfs write failed rbd: map failed: (3) No such process'
   source: https://github.com/torvalds/linux/blob/v6.12/net/ceph/messenger.c
 - id: csi-rbd-map-failed-5-input-kernel-node-refuses

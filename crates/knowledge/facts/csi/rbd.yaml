@@ -212,9 +212,7 @@ messages:
   lasts: true
   means: NixOS keeps its kernel modules in a different directory from the one that the CSI plugin sees
   cure: 'Mount /run/current-system/kernel-modules/lib/modules and /nix of the host into the plugin, by CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT of ConfigMap rook-ceph-operator-config, from Rook 1.20 by nodePlugin.volumes of the Driver. The pods restart automatically. A change to the node plugins restarts them: stop pods with ceph-fuse or rbd-nbd mounts first.'
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_RBD_PLUGIN_VOLUME and CSI_RBD_PLUGIN_VOLUME_MOUNT', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {operator_ns}.rbd.csi.ceph.com', if: 'from Rook 1.20, for nodePlugin.volumes', hazard: stop-io}
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_VOLUME', 'ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_VOLUME_MOUNT', 'Driver/{operator_ns}.rbd.csi.ceph.com spec.nodePlugin.volumes']
   seen: 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-1060-kvm'
   source: 'https://github.com/rook/rook/blob/v1.20.6/Documentation/Getting-Started/Prerequisites/prerequisites.md'
 - id: csi-module-rbd-not-found-directory

@@ -17,10 +17,9 @@ messages:
     interrupts: restarting a node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, and a change to its settings restarts it on all nodes
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['Node/{node_name} spec.taints.*.key']
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_TOLERATIONS', 'Driver/{driver} spec.nodePlugin.tolerations']
   run:
   - {disrupts: 'kubectl -n {operator_ns} delete pod <node plugin pod>', if: 'if the node plugin of {driver} runs on {node_name}, unless ceph-fuse or rbd-nbd is in use'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if none does, up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin.tolerations', hazard: stop-io}
   seen: 'CSINode worker-1 does not contain driver rook-ceph.rbd.csi.ceph.com'
   source: https://github.com/kubernetes-csi/external-attacher/blob/v4.12.0/pkg/controller/csi_handler.go
 - id: csi-csinode-does-not-contain-driver-csi-ceph
@@ -92,9 +91,7 @@ messages:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
   look: ['Pods {operator_ns} app={driver}-nodeplugin']
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, for CSI_PLUGIN_TOLERATIONS and CSI_PLUGIN_NODE_AFFINITY', hazard: stop-io}
-  - {disrupts: 'kubectl -n {operator_ns} edit drivers.csi.ceph.io {driver}', if: 'from Rook 1.20, for nodePlugin', hazard: stop-io}
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_TOLERATIONS', 'ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'Driver/{driver} spec.nodePlugin.tolerations', 'Driver/{driver} spec.nodePlugin.affinity']
   seen: '0/3 nodes are available: 3 rook-ceph.rbd.csi.ceph.com CSI driver is not installed on the node.'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
 - id: csi-error-invalid-driver-name

@@ -230,8 +230,7 @@ messages:
   lasts: true
   means: snapshot-controller 8.2 and later no longer supports this flag
   cure: Use --feature-gates=CSIVolumeGroupSnapshot=true instead of --enable-volume-group-snapshots in its Deployment or in the values of its chart, or leave it out.
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without Helm'}
+  possible_fields: ['Object spec.containers.*.args']
   seen: 'flag provided but not defined: -enable-volume-group-snapshots'
   source: https://github.com/kubernetes-csi/external-snapshotter/blob/v8.6.0/CHANGELOG/CHANGELOG-8.2.md
 - id: csi-not-yet-bound-pv-will-not-attempt

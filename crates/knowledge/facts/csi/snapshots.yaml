@@ -81,9 +81,9 @@ messages:
   lasts: true
   means: csi-snapshotter runs alongside the driver {driver}, which cannot take snapshots, so it keeps exiting
   cure: 'Remove the container csi-snapshotter from this controller pod; for Rook and the CSI operator disable the snapshotter of this driver (snapshotPolicy: none in the Driver). If {driver} should be able to, its image is too old.'
+  possible_fields: ['Object spec.containers.*.name']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch drivers.csi.ceph.io {driver} --type merge -p ''{"spec":{"snapshotPolicy":"none"}}''', if: 'from Rook 1.20, or with the CSI operator alone'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for manifests of your own, to remove csi-snapshotter'}
   seen: 'CSI driver cephfs.csi.ceph.com does not support ControllerCreateSnapshot'
   source: https://github.com/ceph/ceph-csi/issues/1593
 - id: csi-ensure-image-cleanup

@@ -24,9 +24,7 @@ messages:
   says: 'does not support block volume provisioning'
   means: the provisioner of this StorageClass creates only volumes with a filesystem, and OSDs need raw block devices
   cure: 'Name a StorageClass that can create block volumes in volumeClaimTemplates of the device set, keeping the template names, then delete the PVCs that are Pending and were never bound. For unused disks of the nodes themselves name them in spec.storage.nodes instead, without PVCs: Rook overwrites them.'
-  look: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
+  possible_fields: ['CephCluster spec.storage.storageClassDeviceSets.*.volumeClaimTemplates.*.spec.storageClassName']
   seen: rancher.io/local-path does not support block volume provisioning
   source: https://github.com/rancher/local-path-provisioner/issues/463
 - id: csi-duplicate-label-found-domain-labels
@@ -168,13 +166,10 @@ messages:
   risky:
     interrupts: a change to the node plugins restarts them on all nodes, which hangs ceph-fuse and rbd-nbd mounts
     advice: Where those are in use, first set the update strategy of the node plugins to OnDelete, and drain each node before you delete its plugin pod.
-  look:
-  - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE'
-  - 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE'
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_PROVISIONER_IMAGE', 'ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_PROVISIONER_IMAGE":null}}''', if: 'if the nodes reach the public registries'}
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":null}}''', if: 'likewise, unless ceph-fuse or rbd-nbd is in use (all node plugins restart)'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if other images of CSI are set there too', hazard: stop-io}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": error generating accessibility requirements: no available topology found'
   source: https://github.com/ceph/ceph-csi/issues/4777
 - id: csi-internal-error-occurred-default-storageclasses-found

@@ -65,9 +65,9 @@ messages:
   lasts: true
   means: metrics are disabled for kube-ovn-controller, and this version probes their port to see whether it is healthy, so it is never Ready and is restarted repeatedly
   cure: Enable the metrics (networking.ENABLE_METRICS of the chart, or the argument --enable-metrics), or upgrade to 1.13.3 or later.
+  possible_fields: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.ENABLE_METRICS=true', if: 'with chart v1'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to set --enable-metrics=true'}
   seen: '"failed to probe the socket" err="dial tcp 192.168.10.11:10660: connect: connection refused"'
   source: https://github.com/kubeovn/kube-ovn/pull/4886
 - id: kube-ovn-fatal-error-concurrent-map
@@ -216,7 +216,5 @@ messages:
   lasts: true
   means: an IPv6 address in a Kube-OVN object is written in uppercase, which Kube-OVN rejects
   cure: 'Write the address that the message names in lowercase: fd00::a instead of fd00::A.'
-  run:
-  - {changes: 'kubectl edit <kind> <name>', if: 'for the object that holds the address'}
   seen: 'subnet cidr block FD00:10:16::/112 v6 ip address can not contain upper case'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/validator.go

@@ -578,9 +578,9 @@ messages:
   lasts: true
   means: kube-ovn-controller is told to give up on the OVN database sooner than it may take to connect to it, and rejects that
   cure: 'Set --ovsdb-inactivity-timeout of Deployment kube-ovn-controller above --ovsdb-con-timeout, or remove both: the defaults work.'
+  possible_fields: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.OVSDB_CON_TIMEOUT=3 --set func.OVSDB_INACTIVITY_TIMEOUT=10', if: 'with chart v1, for the defaults'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm'}
   seen: '"failed to parse config" err="OVS DB inactivity timeout value should be greater than reconnect timeout value"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/config.go
 - id: kube-ovn-pkg-controller-gc-chassis

@@ -4,9 +4,7 @@ messages:
   lasts: true
   means: the manifest does not mount /var/log/kube-ovn, into which this version writes its log {file}, as with the manifest of kube-ovn-speaker before 1.14.16
   cure: Mount the host directory /var/log/kube-ovn (type DirectoryOrCreate) at the same path in the DaemonSet.
-  look: ['DaemonSet/kube-ovn-speaker spec.template.spec.containers.*.volumeMounts.*.mountPath']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
+  possible_fields: ['DaemonSet/kube-ovn-speaker spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'failed to create log file: open /var/log/kube-ovn/kube-ovn-speaker.log: no such file or directory'
   source: https://github.com/kubeovn/kube-ovn/pull/5959
 - id: kube-ovn-found-another-leader-exiting-process-restart
@@ -39,8 +37,7 @@ messages:
   lasts: true
   means: the manifest of kube-ovn-speaker is older than the image, which needs the name of its node
   cure: Add the variable NODE_NAME with valueFrom.fieldRef.fieldPath spec.nodeName to DaemonSet kube-ovn-speaker.
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-ovn-speaker'}
+  possible_fields: ['DaemonSet/kube-ovn-speaker spec.template.spec.containers.*.env.*.name']
   seen: '"failed to parse config" err="missing required flags: --node-name must be specified (usually via NODE_NAME env from downward API)"'
   source: https://github.com/kubeovn/kube-ovn/pull/6669
 - id: kube-ovn-two-same-name-chassises-one-db-insane

@@ -169,8 +169,6 @@ messages:
   lasts: true
   means: an IPPool names {range}, which is not a valid address, so it allocates no addresses to pods
   cure: 'Write ranges with two dots (10.16.0.10..10.16.0.20), or as address with mask, into spec.ips of the IPPool.'
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'for the pool with {range}'}
   seen: 'Warning UpdateIPAMFailed invalid IP address "10.16.0.10-10.16.0.20"'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ip.go
 - id: kube-ovn-invalid-ip-range-greater
@@ -178,9 +176,7 @@ messages:
   lasts: true
   means: 'the range {range} of an IPPool or in excludeIps of a Subnet ends before it begins'
   cure: 'Write the smaller address first: {last}..{first}.'
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'if the range is that of a pool'}
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if it stands in excludeIps'}
+  possible_fields: ['Subnet/{subnet} spec.excludeIps']
   seen: 'invalid ip range "10.16.0.20..10.16.0.10": 10.16.0.20 is greater than 10.16.0.10'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/ip_range_list.go
 - id: kube-ovn-invalid-node-local-dns-ip
@@ -190,10 +186,10 @@ messages:
   lasts: true
   means: Kube-OVN was given {ip} as the address of the DNS cache on the nodes, which is not a valid address, and kube-ovn-controller exits
   cure: Write plain addresses with commas into networking.NODE_LOCAL_DNS_IP (chart v1) or networking.nodeLocalDnsIp (chart v2), and apply it again. Without Helm correct --node-local-dns-ip of Deployment kube-ovn-controller.
+  possible_fields: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set networking.NODE_LOCAL_DNS_IP=<address>', if: 'with chart v1'}
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn-v2 --version <kube-ovn version> --reuse-values --set networking.nodeLocalDnsIp=<address>', if: 'with chart v2'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --node-local-dns-ip'}
   seen:
   - 'invalid node local dns ip: "169.254.25.10/32"'
   - 'node dns ip 169.254.25.10/32 is not valid ip'
@@ -268,9 +264,6 @@ messages:
   says: 'ippool {pool} has conflict IPs with ippool {other}:'
   means: 'the IPPools {pool} and {other} share addresses'
   cure: Remove the shared addresses from spec.ips of one of the two IPPools.
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io {pool}', if: 'for one of the two'}
-  - {changes: 'kubectl edit ippools.kubeovn.io {other}', if: 'or'}
   seen: 'ippool storage has conflict IPs with ippool web: 10.16.0.10-10.16.0.20 '
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-ips-kubeovn-forbidden-cannot-set-blockownerdeletion
@@ -351,7 +344,6 @@ messages:
   cure: Create two IPPools, one with the IPv4 and one with the IPv6 addresses, or set enableAddressSet to false.
   run:
   - {changes: 'kubectl patch ippools.kubeovn.io <name> --type merge -p ''{"spec":{"enableAddressSet":false}}''', if: 'if no rule needs the address set'}
-  - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'otherwise, to leave one family in it and create a second pool for the other'}
   seen: 'failed to build address set entries for ippool dual: mixed IPv4 and IPv6 addresses are not supported in OVN address set'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-namespace-network-annotations-empty
@@ -377,8 +369,6 @@ messages:
   lasts: true
   means: 'all addresses of IPPool {pool} are taken'
   cure: 'Add addresses to spec.ips of IPPool {pool}, or delete pods that nobody needs. Addresses of StatefulSets stay taken while the StatefulSet exists.'
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io {pool}'}
   seen: 'no free v4 ip in ip pool storage-pool'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-no-free-v6-ip-pool
@@ -387,8 +377,6 @@ messages:
   lasts: true
   means: 'all IPv6 addresses of IPPool {pool} are taken, or it has none'
   cure: 'Add IPv6 addresses to spec.ips of IPPool {pool}; a pool for a dual-stack subnet needs addresses of both families.'
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io {pool}'}
   seen: 'no free v6 ip in ip pool storage-pool'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-no-ip-pool-subnet
@@ -397,9 +385,7 @@ messages:
   lasts: true
   means: the pod requests IPPool {pool}, which does not belong to its subnet {subnet}
   cure: 'Compare spec.subnet of the IPPool with annotation ovn.kubernetes.io/logical_switch of the pod. Correct one of them, or the namespaces of the IPPool.'
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io {pool}', if: 'if subnet or namespaces of the pool are wrong'}
-  - {changes: 'kubectl -n <namespace> edit <workload of the pod>', if: 'if the annotation of the pod is'}
+  possible_fields: ['Object metadata.annotations.ovn\.kubernetes\.io/logical_switch']
   seen: 'no ip pool storage-pool in subnet ovn-default'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/ipam/subnet.go
 - id: kube-ovn-noavailable-address
@@ -510,8 +496,6 @@ messages:
   lasts: true
   means: 'the range {range} of an IPPool begins with an IPv4 and ends with an IPv6 address, or the other way round'
   cure: 'Write one range for each IP family into spec.ips of the IPPool.'
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'for the pool with {range}'}
   seen: 'range "10.16.0.10..fd00::20" mixes IPv4 and IPv6 addresses'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-range-start-greater-than-end
@@ -519,8 +503,6 @@ messages:
   lasts: true
   means: 'the range {range} of an IPPool ends before it begins'
   cure: 'Write the smaller address first in spec.ips of the IPPool.'
-  run:
-  - {changes: 'kubectl edit ippools.kubeovn.io <name>', if: 'for the pool with {range}'}
   seen: 'invalid IP pool: range "10.16.0.20..10.16.0.10" start is greater than end'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/util/ippool.go
 - id: kube-ovn-requested-ip-family-does-not-match-subnet
@@ -581,8 +563,5 @@ messages:
   means: the NAT gateway allocates IPv4 addresses only, but its external Subnet {subnet} has none
   cure: 'Name a Subnet with an IPv4 range in externalSubnet of the IptablesEIP, and in externalSubnets of the VpcNatGateway.'
   look: ['Subnet/{subnet} spec.cidrBlock']
-  run:
-  - {changes: 'kubectl edit iptables-eips.kubeovn.io <name>', if: 'to correct externalSubnet'}
-  - {changes: 'kubectl edit vpc-nat-gateways.kubeovn.io <name>', if: 'and externalSubnets'}
   seen: 'subnet ovn-vpc-external-network does not support ipv4'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/vpc_nat_gw_eip.go

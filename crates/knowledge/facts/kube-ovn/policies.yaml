@@ -4,8 +4,6 @@ messages:
   lasts: true
   means: 'the AdminNetworkPolicies {first} and {second} both have priority {priority}, so Kube-OVN does not apply the second'
   cure: Give {second} another spec.priority; a smaller number wins. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
-  run:
-  - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {second}', hazard: stop-io, if: 'if the policy lets the traffic of Ceph through'}
   seen: 'can not create anp with same priority 10, exist one is deny-all, new created is allow-dns'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-can-not-create-cnp-priority-already-exists
@@ -14,8 +12,6 @@ messages:
   lasts: true
   means: 'the ClusterNetworkPolicies {policy} and {other} both have priority {priority} in one tier, so Kube-OVN does not apply the first'
   cure: Give {policy} a priority of its own. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
-  run:
-  - {changes: 'kubectl edit clusternetworkpolicies.policy.networking.k8s.io {policy}', hazard: stop-io, if: 'if the policy lets the traffic of Ceph through'}
   seen: 'can not create cnp deny-web with priority 10, cnp allow-dns already exists with the same priority'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/cluster_network_policy.go
 - id: kube-ovn-cannot-find-device-net1
@@ -35,9 +31,9 @@ messages:
   releases: 'kube-ovn =1.13.0'
   means: Kube-OVN 1.13.0 treats every Service of type LoadBalancer as one of its own, but {service} is served by another program, such as MetalLB
   cure: 'Upgrade Kube-OVN to 1.13.1 or later. Until then set --enable-lb-svc=false for kube-ovn-controller (func.ENABLE_LB_SVC in the chart) if none of your Services gets its address from Kube-OVN. The Service itself works.'
+  possible_fields: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set func.ENABLE_LB_SVC=false', if: 'if no Service gets its address from Kube-OVN, with the chart'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'or without Helm, to set --enable-lb-svc=false'}
   seen: 'E1125 08:11:42.310000 1 service.go:350] failed to check annotation change for lb svc rook-ceph/rgw-external: deployments.apps "lb-svc-rgw-external" not found'
   source: https://github.com/kubeovn/kube-ovn/pull/4748
 - id: kube-ovn-createaclfailed
@@ -116,8 +112,7 @@ messages:
   lasts: true
   means: Service {service} requests the address {ip}, which is not a valid address
   cure: 'Correct spec.loadBalancerIP of Service {service} to a free address of its external Subnet, or leave it out.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit service {service}', if: 'to correct or remove loadBalancerIP'}
+  possible_fields: ['Service/{service} spec.loadBalancerIP']
   seen: 'Warning ValidateSvcFailed invalid static loadbalancerIP 10.0.0.300 for svc web'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/service_lb.go
 - id: kube-ovn-ipblock-except-cidr-not-contained-main
@@ -292,8 +287,6 @@ messages:
   lasts: true
   means: the AdminNetworkPolicy {policy} has a priority above {most}, the highest that Kube-OVN has room for, so it is not enforced
   cure: Give AdminNetworkPolicy {policy} a priority between 0 and {most}. Smaller numbers come first. The policy then takes effect, so check first that it lets the traffic of Ceph and its clients through.
-  run:
-  - {changes: 'kubectl edit adminnetworkpolicies.policy.networking.k8s.io {policy}', hazard: stop-io, if: 'if the policy lets the traffic of Ceph through'}
   seen: 'the priority of anp deny-all is greater than max value 99'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/admin_network_policy.go
 - id: kube-ovn-provider-name-should-namespace

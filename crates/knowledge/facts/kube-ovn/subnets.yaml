@@ -245,14 +245,9 @@ messages:
   lasts: true
   means: the pod or its namespace requests Subnet {subnet}, which joins the nodes to the pod network and accepts no pods
   cure: 'Name another Subnet in the annotation ovn.kubernetes.io/logical_switch of the pod or namespace, or remove {subnet} from where it is bound to the namespace; then delete the pod, so that it gets a new address.'
-  look:
-  - 'Namespace/{object_ns} metadata.annotations.ovn\.kubernetes\.io/logical_switch'
-  - 'Subnet/{subnet} spec.namespaces'
+  possible_fields: ['Namespace/{object_ns} metadata.annotations.ovn\.kubernetes\.io/logical_switch', 'Subnet/{subnet} spec.namespaces', 'Object metadata.annotations.ovn\.kubernetes\.io/logical_switch']
   run:
-  - {changes: 'kubectl edit subnets.kubeovn.io {subnet}', if: 'if the Subnet is bound to the namespace'}
-  - {changes: 'kubectl edit namespace {object_ns}', if: 'if the annotation of the namespace names it'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'if that of the pod does'}
-  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'then, if the pod is still there'}
+  - {disrupts: 'kubectl -n {object_ns} delete pod {pod}', if: 'when it is corrected, if the pod is still there'}
   seen: 'stage=reconcileRouteSubnets error=NodeSwitch subnet join is unavailable for pod'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/pod.go
 - id: kube-ovn-not-valid-gateway-type

@@ -55,9 +55,9 @@ messages:
   lasts: true
   means: Kube-OVN is installed in VLAN mode with a VLAN ID that does not exist
   cure: Set networking.vlan.VLAN_ID in the values of the chart to the number of the physical network (0 if it has no tag), and apply it again. Without Helm correct --default-vlan-id of Deployment kube-ovn-controller.
+  possible_fields: ['Deployment/kube-ovn-controller spec.template.spec.containers.*.args']
   run:
   - {disrupts: 'helm -n kube-system upgrade kube-ovn kubeovn/kube-ovn --version <kube-ovn version> --reuse-values --set-string networking.vlan.VLAN_ID=<number>', if: 'with chart v1'}
-  - {disrupts: 'kubectl -n kube-system edit deployment kube-ovn-controller', if: 'without Helm, to correct --default-vlan-id'}
   seen: 'init default vlan failed: the default vlan id is not between 1-4095'
   source: https://github.com/kubeovn/kube-ovn/blob/v1.16.2/pkg/controller/init.go
 - id: kube-ovn-delete-external-bridge-br

@@ -44,8 +44,6 @@ messages:
   lasts: true
   means: a cluster policy does not allow this certificate, so it is never issued
   cure: 'Check the CertificateRequestPolicy objects (approver-policy) or ask whoever runs the approval: the names, the duration or the issuer of the Certificate do not match. Correct them in the Certificate.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit certificates.cert-manager.io <name>', if: 'to correct names, duration or issuer'}
   seen: 'The CertificateRequest was denied by an approval controller'
   source: https://github.com/cert-manager/cert-manager/blob/master/pkg/controller/certificaterequests/util/reporter.go
 - id: kubernetes-challenge-propagation-wrong-status-code-expected-200

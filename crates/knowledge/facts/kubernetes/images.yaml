@@ -6,8 +6,7 @@ messages:
   means: the nodes have a name server with a link-local address (fe80::), which pods cannot reach
   cure: Set a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the forward line of the Corefile (ConfigMap coredns). Then restart the CoreDNS pods one at a time.
   run:
-  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to name an ordinary address in the line forward'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or after the change on the nodes'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'when the Corefile or the nodes name an ordinary address'}
   seen: '[ERROR] plugin/errors: 2 quay.io. A: dial udp [fe80::1%eth0]:53: connect: invalid argument'
   source: https://github.com/coredns/coredns/pull/6635
 - id: kubernetes-access-requested-resource-not-authorized
@@ -215,10 +214,9 @@ messages:
 - id: kubernetes-exec-user-process-caused-format-error
   says: exec user process caused{...}exec format error
   means: the image was built for a different CPU architecture than that of this node
-  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
+  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. The placement of a Ceph daemon is in spec.placement of the CephCluster.
   look: ['Node status.nodeInfo.architecture']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'standard_init_linux.go:207: exec user process caused "exec format error"'
   source: https://github.com/ceph/ceph-csi/issues/253
 - id: kubernetes-executable-file-not-found
@@ -460,19 +458,17 @@ messages:
   says: 'no image found in image index for architecture "{arch}"'
   lasts: true
   means: the image does not exist for {arch}, the CPU architecture of this node
-  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
+  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. The placement of a Ceph daemon is in spec.placement of the CephCluster.
   look: ['Node status.nodeInfo.architecture']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'choosing image instance: no image found in image index for architecture "arm64", variant "v8", OS "linux"'
   source: https://github.com/cri-o/cri-o/blob/v1.36.3/internal/storage/image.go
 - id: kubernetes-no-match-platform-manifest
   says: 'no match for platform in manifest'
   means: the image does not exist for the CPU architecture of this node
-  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move.
+  cure: Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. The placement of a Ceph daemon is in spec.placement of the CephCluster.
   look: ['Node status.nodeInfo.architecture']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
+  possible_fields: ['CephCluster spec.placement']
   seen: 'failed to pull and unpack image "example.com/ceph:v19": no match for platform in manifest: not found'
   source: https://github.com/containerd/containerd/blob/v2.3.4/core/images/image.go
 - id: kubernetes-no-policy-json-file-found-any-following

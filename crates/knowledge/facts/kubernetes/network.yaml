@@ -157,8 +157,6 @@ messages:
   means: the name server {server} responds with an error (SERVFAIL) when it is queried for {host}
   cure: For names in the cluster check the log of the CoreDNS pods and whether they reach the API server. For other names fix the name servers to which CoreDNS forwards (forward in its ConfigMap, usually /etc/resolv.conf of the node).
   look: ['Pods kube-system k8s-app=kube-dns']
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'if forward names a broken name server'}
   seen: 'dial tcp: lookup quay.io on 10.96.0.10:53: server misbehaving'
   source: https://github.com/golang/go/blob/go1.26.8/src/net/dnsclient_unix.go
 - id: kubernetes-network-not-ready
@@ -228,8 +226,7 @@ messages:
   means: the node of this CoreDNS pod has no name server in its /etc/resolv.conf, so CoreDNS exits at startup and no name is resolved in the cluster
   cure: Set a name server in /etc/resolv.conf of the nodes and delete the CoreDNS pods. In a network without any, remove the forward line from the Corefile (ConfigMap coredns); names inside the cluster then still resolve.
   run:
-  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'in a network without any name server, to remove the line forward'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or when the nodes have a name server'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'when the nodes have a name server, or the line forward is removed'}
   seen: 'plugin/forward: no nameservers found'
   source: https://github.com/coredns/coredns/issues/5764
 - id: kubernetes-plugin-forward-not-ip-address-file
@@ -238,8 +235,7 @@ messages:
   means: 'CoreDNS cannot use the name server {address}: usually a link-local IPv6 address with its interface (fe80::...%eth0), which the router announces to the nodes'
   cure: Set a name server with an ordinary address in /etc/resolv.conf of the nodes, or in the forward line of the Corefile (ConfigMap coredns). Then delete the CoreDNS pods.
   run:
-  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to name an ordinary address in the line forward'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or after the change on the nodes'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'when the Corefile or the nodes name an ordinary address'}
   seen: 'plugin/forward: not an IP address or file: "fe80::1234:ff:fe00:1%ens3"'
   source: https://github.com/coredns/coredns/issues/3528
 - id: kubernetes-socket-address-family-not-supported-protocol

@@ -95,10 +95,10 @@ messages:
 - id: kubernetes-exec-format-error
   says: 'exec {program}: exec format error'
   means: '{program} was built for a different CPU architecture than that of this node'
-  cure: 'Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. If the architecture is right, the file was damaged: delete the image on the node and let it be pulled again.'
+  cure: 'Use an image that is built for this architecture, of no older version than the one that runs. Or keep the pod off these nodes by its placement, but not if they hold mons or OSDs, which cannot move. If the architecture is right, the file was damaged: delete the image on the node and let it be pulled again. The placement of a Ceph daemon is in spec.placement of the CephCluster.'
   look: ['Node status.nodeInfo.architecture']
+  possible_fields: ['CephCluster spec.placement']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a daemon of Ceph, if these nodes hold no mon or OSD, to exclude them in spec.placement'}
   - {changes: 'crictl rmi <image>', on: '{node}', if: 'if the image is built for this processor'}
   seen: 'exec /usr/local/bin/rook: exec format error'
   source: https://github.com/rook/rook/issues/1696
@@ -162,7 +162,6 @@ messages:
   cure: Correct the field in the file that "path:" names, usually /var/lib/kubelet/config.yaml, and restart the kubelet. On kubeadm clusters correct ConfigMap kubelet-config too, or the next upgrade brings it back.
   run:
   - {disrupts: 'systemctl restart kubelet', on: '{node}', if: 'after correcting the file'}
-  - {changes: 'kubectl -n kube-system edit configmap kubelet-config', if: 'with kubeadm, for the same correction'}
   seen: '"command failed" err="failed to validate kubelet configuration, error: invalid configuration: imageGCLowThresholdPercent (--image-gc-low-threshold) 90 must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) 85, path: &TypeMeta{Kind:,APIVersion:,}"'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubelet/app/server.go
 - id: kubernetes-fsnotify-watcher-too-many-open-files

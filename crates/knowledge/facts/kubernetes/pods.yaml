@@ -48,8 +48,7 @@ messages:
   means: CoreDNS forwards queries to itself, so it stops, and no name is resolved in the cluster
   cure: 'Give the kubelets a resolv.conf without 127.0.0.53: resolvConf: /run/systemd/resolve/resolv.conf. Or set a real name server at "forward ." in ConfigMap coredns of kube-system. Then restart CoreDNS. Set resolvConf only on nodes that have this file.'
   run:
-  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'to set a real name server at forward'}
-  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'after that, or after the change at the kubelets'}
+  - {disrupts: 'kubectl -n kube-system rollout restart deployment coredns', if: 'when the kubelets or the Corefile are corrected'}
   seen: 'plugin/loop: Loop (127.0.0.1:55953 -> :53) detected for zone ".", see https://coredns.io/plugins/loop#troubleshooting. Query: "HINFO 1.2."'
   source: https://github.com/coredns/coredns/blob/59365d76dc70a9f812a6957283a1bbd4aeb8ea4d/plugin/loop/README.md
 - id: kubernetes-error-syncing-load-balancer

@@ -184,7 +184,6 @@ messages:
   cure: 'Add the key to the Secret, or restart the operator that writes it. The pod starts automatically afterwards. If it is rook-ceph-mon, do not restart the operator, as it may start a new cluster: restore the key from a backup.'
   run:
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'if Rook writes the Secret, unless it is rook-ceph-mon'}
-  - {changes: 'kubectl -n {object_ns} edit secret <name>', if: 'else, to add the key'}
   seen: 'MountVolume.SetUp failed for volume "keyring" : references non-existent secret key: keyring'
   source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/volume/secret/secret.go
 - id: kubernetes-remounting-filesystem-read-only

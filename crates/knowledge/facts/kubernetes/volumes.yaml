@@ -203,8 +203,7 @@ messages:
   risky:
     loses: deleting a PVC can delete its data, so copy it or set its PV to Retain first
     advice: If nobody needs {claim}, delete it instead, and the pod continues.
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'to rename the volume in a workload of your own'}
+  possible_fields: ['Object spec.volumes.*.name']
   seen: 'PVC apps/web-scratch was not created for pod apps/web (pod is not owner)'
   source: https://github.com/kubernetes/component-helpers/blob/v0.36.1/storage/ephemeral/ephemeral.go
 - id: kubernetes-pvc-protection-resource-instances

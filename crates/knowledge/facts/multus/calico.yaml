@@ -20,9 +20,6 @@ messages:
   means: Calico does not recognize the names of the NICs of this node, so it guesses an MTU of 1460, which is too large in a VPN and too small for jumbo frames
   cure: 'Set mtuIfacePattern in FelixConfiguration default to a pattern that matches the NICs of all nodes (for example ^((en|wl|ww|sl|ib)[opsx].*|eth.*|bond.*)). Or set the MTU by hand, to at most the smallest between any two nodes less the tunnel header: spec.calicoNetwork.mtu of Installation default, or veth_mtu in ConfigMap calico-config. Pods pick it up when they are recreated.'
   run:
-  - {changes: 'kubectl edit felixconfigurations.crd.projectcalico.org default', if: 'to set mtuIfacePattern'}
-  - {changes: 'kubectl edit installations.operator.tigera.io default', if: 'or, to set spec.calicoNetwork.mtu with the Tigera operator'}
-  - {changes: 'kubectl -n kube-system edit configmap calico-config', if: 'or, to set veth_mtu without it'}
   - {reads: 'ip link', on: '{node}'}
   seen: 'Failed to auto-detect host MTU - no interfaces matched the MTU interface pattern. To use auto-MTU, set mtuIfacePattern to match your host''s interfaces'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/dataplane/linux/int_dataplane.go
@@ -97,7 +94,6 @@ messages:
   cure: 'Raise maxBlocksPerHost in IPAMConfig default; without it (or with 0) the limit is 20 blocks. Look for leaked addresses with "calicoctl ipam check" first. With a blockSize of /30 to /32 twenty blocks are few addresses: use /26 in an additional IPPool, in an unused part of the pod range of the cluster.'
   run:
   - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
-  - {changes: 'kubectl edit ipamconfigs.crd.projectcalico.org default', if: 'if the blocks are really full, to raise maxBlocksPerHost'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'failed to request IPv4 addresses: cannot allocate new block due to per host block limit'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
@@ -130,7 +126,6 @@ messages:
   run:
   - {disrupts: 'ip link set dev <interface> mtu <{mtu} plus the tunnel header>', on: '{node}', if: 'if the switch carries it, until the next boot', hazard: stop-io}
   - {changes: 'kubectl patch installations.operator.tigera.io default --type merge -p ''{"spec":{"calicoNetwork":{"mtu":null}}}''', if: 'or, to let Calico measure it'}
-  - {changes: 'kubectl edit felixconfigurations.crd.projectcalico.org default', if: 'if it looks at a wrong interface, to set mtuIfacePattern'}
   - {reads: 'ip link', on: '{node}'}
   seen: 'felix/int_dataplane.go 1513: Configured MTU is larger than detected host interface MTU hostMTU=1460 mtu=8000'
   source: https://github.com/projectcalico/calico/issues/12530
@@ -237,9 +232,9 @@ messages:
   says: 'error getting ClusterInformation: connection is unauthorized'
   means: the token that Calico uses on this node has expired, or another network plugin left its files there
   cure: 'Restart the calico-node pod of this node; it writes a new token, and waiting pods start automatically. If that does not help, check whether ServiceAccount calico-cni-plugin has a deletionTimestamp: remove its finalizer tigera.io/cni-protector, and the operator recreates it. If Calico was replaced by another network, delete 10-calico.conflist and calico-kubeconfig in /etc/cni/net.d of every node.'
+  possible_fields: ['ServiceAccount/calico-system/calico-cni-plugin metadata.finalizers']
   run:
   - {disrupts: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}'}
-  - {changes: 'kubectl -n calico-system edit serviceaccount calico-cni-plugin', if: 'if that does not help and the service account has a deletionTimestamp, to remove the finalizer tigera.io/cni-protector'}
   - {changes: 'rm /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig', on: '{node}', if: 'only if Calico was replaced by another network, and likewise on every node'}
   seen: 'plugin type="calico" failed (add): error getting ClusterInformation: connection is unauthorized: Unauthorized'
   source: https://github.com/projectcalico/calico/issues/5712
@@ -368,8 +363,7 @@ messages:
   says: 'if any Felix-Typha TLS config parameters are specified, they _all_ must be'
   means: calico-node has only some of the settings for its encrypted connection to Typha, and it needs all of them
   cure: Set FELIX_TYPHAKEYFILE, FELIX_TYPHACERTFILE, FELIX_TYPHACAFILE and FELIX_TYPHACN in DaemonSet calico-node, or none of them. The Tigera operator sets them all automatically.
-  run:
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'without the Tigera operator'}
+  possible_fields: ['Object spec.containers.*.env.*.name']
   seen: 'if any Felix-Typha TLS config parameters are specified, they _all_ must be - except that either TyphaCN or TyphaURISAN may be left unset'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/felix/config/config_params.go
 - id: multus-invalid-blocksize-version
@@ -385,9 +379,7 @@ messages:
   lasts: true
   means: the name of the network in the configuration of Calico has characters that it does not allow
   cure: Use only letters a to z, digits and the characters _ . - in the field name of 10-calico.conflist (ConfigMap calico-config), or of spec.config in the NetworkAttachmentDefinition that calls Calico.
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap calico-config', if: 'if the name is in the configuration of Calico'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if it is in a definition that calls Calico'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'plugin type="calico" failed (add): invalid characters detected in the given network name. Only letters a-z, numbers 0-9, and symbols _.- are supported'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/internal/pkg/utils/utils.go
 - id: multus-invalid-cidr-specified
@@ -440,7 +432,6 @@ messages:
   cure: 'Run "calicoctl ipam check --show-problem-ips" first: addresses of pods that are gone fill blocks, too. Then raise maxBlocksPerHost in IPAMConfig default (20 if it is not set).'
   run:
   - {changes: 'calicoctl ipam release --ip=<address>', if: 'for an address that the check calls leaked', hazard: stop-io}
-  - {changes: 'kubectl edit ipamconfigs.crd.projectcalico.org default', if: 'if the blocks are really full, to raise maxBlocksPerHost'}
   - {reads: 'calicoctl ipam check --show-problem-ips'}
   seen: 'Assigned 0 out of 1 requested IPv4 addresses; Need to allocate an IPAM block but could not - limit of 20 blocks reached for this node'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/libcalico-go/lib/ipam/ipam.go
@@ -624,8 +615,6 @@ messages:
   means: 'felix did not report in time that the rules of the new pod are in place, for which the CNI configuration of Calico waits (policy_setup_timeout_seconds)'
   cure: Bring the calico-node pod of {node} to Ready. If it is, check that endpointStatusPathPrefix in FelixConfiguration default is not empty and names the directory in the message.
   look: ['Pods calico-system k8s-app=calico-node', 'Pods kube-system k8s-app=calico-node']
-  run:
-  - {changes: 'kubectl edit felixconfigurations.crd.projectcalico.org default', if: 'if calico-node is Ready, to correct endpointStatusPathPrefix'}
   seen: 'timed out waiting for endpoint status file ''/var/run/calico/endpoint-status/k8s-web'': context deadline exceeded'
   source: https://github.com/projectcalico/calico/blob/v3.32.1/cni-plugin/pkg/wait/wait.go
 - id: multus-typha-discovery-enabled-but-failed
@@ -706,8 +695,6 @@ messages:
   lasts: true
   means: 'Calico has no enabled address pool, so the Tigera operator does not install its network'
   cure: 'Add a pool to spec.calicoNetwork.ipPools of Installation default, with the pod range of the cluster as cidr; or create an IPPool, or enable the one that exists.'
-  run:
-  - {changes: 'kubectl edit installations.operator.tigera.io default'}
   seen: 'TigeraStatus calico Degraded: waiting for enabled IP pools to be created'
   source: https://github.com/tigera/operator/blob/5bbfe79f37285d8315cf2100824c0fa9c972f10c/pkg/controller/installation/core_controller.go
 - id: multus-waiting-tigera-api-server-ready

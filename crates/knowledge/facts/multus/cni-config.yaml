@@ -4,11 +4,7 @@ messages:
   lasts: true
   means: the CNI configuration directory that Multus is configured to use does not exist in its container
   cure: Make --cni-conf-dir and the mount path of volume cni point to the same directory. On k3s its host path is /var/lib/rancher/k3s/agent/etc/cni/net.d.
-  look:
-  - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.args'
-  - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath'
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args', 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'cni-conf-dir is not found: stat /host/etc/cni/net.d: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-cni-plugin-not-initialized
@@ -25,18 +21,14 @@ messages:
   lasts: true
   means: Multus is configured to use a ready-made configuration (--multus-conf-file), and that file is not in its pod
   cure: Set --multus-conf-file=auto in the arguments of the DaemonSet, so that Multus writes the configuration itself. Or mount the ConfigMap with the file at that path.
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args']
   seen: 'multus-conf-file is not found: stat /tmp/multus-conf/00-multus.conf: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-could-not-find-plugin-configuration
   says: 'could not find a plugin configuration in {dir}'
   means: Multus waits for the configuration of the main network of the cluster in {dir}, and none has appeared
   cure: Fix the pod of the main network (Calico, Cilium, Flannel, Kube-OVN) on this node first; install one only if the cluster has none. If it writes to another directory, as on K3s and RKE2, mount that directory into the Multus pod.
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the main network runs and writes to another directory'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   seen: 'failed to find the primary CNI plugin: could not find a plugin configuration in /host/etc/cni/net.d'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/generator.go
 - id: multus-default-gateway-cache-not-supported-version-1

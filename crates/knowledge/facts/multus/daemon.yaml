@@ -24,9 +24,8 @@ messages:
   lasts: true
   means: the CNI plugin directory that the DaemonSet of Multus mounts does not exist on this node
   cure: 'If Multus runs on other nodes, create the directory on this one. Otherwise point the volume cnibin of the DaemonSet to the directory that the container runtime uses: usually /opt/cni/bin, /var/lib/rancher/k3s/data/cni on k3s, /var/snap/microk8s/current/opt/cni/bin on MicroK8s.'
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the path is wrong for all nodes'}
   - {reads: 'grep -rn "bin_dir" /etc/containerd /var/lib/rancher/*/agent/etc/containerd 2>/dev/null', on: '{node}'}
   seen: 'Failed to verify options: cni-bin-dir is not found: stat /host/opt/cni/bin: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
@@ -114,8 +113,7 @@ messages:
   says: 'error getting node name for perNodeCertificate'
   means: the DaemonSet of Multus lacks the variable MULTUS_NODE_NAME that per-node certificates need
   cure: 'Add env MULTUS_NODE_NAME with fieldRef spec.nodeName to container kube-multus of DaemonSet kube-multus-ds, as in the manifest of the release.'
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.env.*.name']
   seen: 'error getting node name for perNodeCertificate, please check manifest to have MULTUS_NODE_NAME'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/kubeconfig.go
 - id: multus-error-getting-pod-unauthorized
@@ -162,9 +160,7 @@ messages:
   lasts: true
   means: multusConfigFile of the Multus daemon names {file}, which it cannot read or cannot copy into the CNI directory
   cure: 'Mount {file} into the container kube-multus, or set multusConfigFile to auto in ConfigMap multus-daemon-config: Multus then writes the file itself.'
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'to set multusConfigFile to auto'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'or, to mount the file'}
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json', 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'failed to copy the user provided configuration /tmp/multus-conf/00-multus.conf: failed to open (READ only) file /tmp/multus-conf/00-multus.conf'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-failed-get-context-cluster-kube-config
@@ -181,11 +177,7 @@ messages:
   says: 'failed to get context for the kubeconfig {file}: stat'
   means: 'the file {file} does not exist on the node: Multus wrote it to a different directory than its configuration specifies'
   cure: Set --multus-kubeconfig-file-host (thin) to the path of the file on the host. On k3s that is /var/lib/rancher/k3s/agent/etc/cni/net.d/multus.d/multus.kubeconfig, matching the host path of volume cni. Then restart the Multus pods.
-  look:
-  - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.args'
-  - 'DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path'
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args', 'DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   seen: 'Multus: error getting k8s client: GetK8sClient: failed to get context for the kubeconfig /etc/cni/net.d/multus.d/multus.kubeconfig: stat /etc/cni/net.d/multus.d/multus.kubeconfig: no such file or directory'
   source: https://github.com/bitnami/charts/issues/30606
 - id: multus-failed-load-bootstrap-kubeconfig
@@ -193,10 +185,7 @@ messages:
   lasts: true
   means: the Multus daemon is set to get a certificate of its own for this node (perNodeCertificate) and does not find {file}, which it uses to request it
   cure: 'Mount the file at {file} in the container kube-multus, or correct bootstrapKubeconfig in ConfigMap multus-daemon-config. Without perNodeCertificate Multus uses its service account.'
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'to correct bootstrapKubeconfig'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'or, to mount the file'}
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json', 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'failed to load bootstrap kubeconfig /var/lib/kubelet/kubeconfig: stat /var/lib/kubelet/kubeconfig: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/kubeconfig.go
 - id: multus-failed-persist-multus-configuration
@@ -204,12 +193,8 @@ messages:
   in: ['kube-multus', 'multus', 'rke2-multus']
   means: 'the Multus daemon cannot write its file 00-multus.conf into the CNI directory of this node: the directory is missing, full or read-only'
   cure: 'Compare cniConfigDir in ConfigMap multus-daemon-config with the mounts of DaemonSet kube-multus-ds: both must point to the directory that the container runtime of the node reads (/etc/cni/net.d, on k3s a different one). Then check free space and SELinux on the node.'
-  look:
-  - 'ConfigMap/multus-daemon-config data.daemon-config\.json'
-  - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath'
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json', 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'if cniConfigDir is wrong'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if the mount is wrong'}
   - {reads: 'df -h /etc/cni/net.d; ls -ldZ /etc/cni/net.d', on: '{node}'}
   seen: 'failed to persist the multus configuration: open /host/etc/cni/net.d/00-multus.conf: permission denied'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
@@ -217,11 +202,7 @@ messages:
   says: 'failed to prepare the cni-socket for communicating with the shim'
   means: Multus cannot create the directory of its socket on this node
   cure: Let the Multus container run privileged and mount the host path /run at the parent of socketDir (by default /host/run). On hosts with SELinux look for a denial.
-  look:
-  - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext'
-  - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath'
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext', 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'failed to prepare the cni-socket for communicating with the shim: failed to create pod info socket directory /host/run/multus: permission denied'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-failed-run-multus-daemon-root
@@ -229,11 +210,7 @@ messages:
   lasts: true
   means: the Multus daemon was started as an ordinary user, and it needs root
   cure: 'Give container kube-multus of DaemonSet kube-multus-ds securityContext privileged: true without runAsUser and runAsNonRoot, as in the manifest of the release. If a policy mutates the pod, exempt its namespace.'
-  look:
-  - 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext'
-  - 'DaemonSet/kube-multus-ds spec.template.spec.securityContext'
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.securityContext', 'DaemonSet/kube-multus-ds spec.template.spec.securityContext']
   seen: 'failed to run multus-daemon with root: <nil>, now running in uid: 1000'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/multus-daemon/main.go
 - id: multus-flag-provided-but-not-defined-cni-version
@@ -251,9 +228,7 @@ messages:
   lasts: true
   means: the Multus daemon does not see the network namespaces of new pods, since this system keeps them in a directory other than /run/netns, as Talos does
   cure: In DaemonSet kube-multus-ds set the host path of volume host-run-netns to /var/run/netns (on Talos) and keep mountPropagation HostToContainer. Waiting pods start automatically.
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   seen: 'cannot set "" interface name to "eth0": validateIfName: no net namespace /var/run/netns/cni-e05e22ed found: failed to Statfs "/var/run/netns/cni-e05e22ed": no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1260
 - id: multus-host-must-url-port-pair-https
@@ -380,9 +355,7 @@ messages:
   lasts: true
   means: a network daemon on this node does not see the network namespaces of new pods, since /run/netns is mounted into its container without propagation
   cure: 'Find the pod that prints this: Multus, the DHCP daemon or the default network. Give its mount of /run/netns mountPropagation: HostToContainer in the DaemonSet, as the current thick manifest of Multus does. On Talos the host path is /var/run/netns.'
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if it is Multus that prints this, to set mountPropagation'}
-  - {disrupts: 'kubectl -n <namespace> edit daemonset <name>', if: 'if it is another daemon'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPropagation']
   seen: 'failed to open netns "/var/run/netns/cni-1111": unknown FS magic on "/var/run/netns/cni-1111": 1021994'
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/pull/802'
 - id: multus-usr-src-multus-cni-bin-generate-kubeconfig

@@ -172,9 +172,9 @@ messages:
   means: the flannel plugin is not in the plugin directory of this node; the reference plugins no longer contain it since version 1.0
   cure: 'Restart the kube-flannel pod of this node: its init container install-cni-plugin copies the file. On k3s the plugins are links into /var/lib/rancher/k3s/data, which thick Multus does not see: mount that directory into its pods too, or use thin Multus.'
   look: ['Pods kube-flannel app=flannel']
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   run:
   - {disrupts: 'kubectl delete pod -A -l app=flannel --field-selector spec.nodeName={node}'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'on k3s with thick Multus, to mount /var/lib/rancher/k3s/data'}
   seen: 'plugin type="flannel" failed (add): failed to find plugin "flannel" in path [/opt/cni/bin]'
   source: https://github.com/ryan4yin/k8s-gitops/issues/10
 - id: multus-failed-read-net-conf
@@ -271,11 +271,10 @@ messages:
   in: ['kube-flannel', 'flannel']
   means: Flannel is set to write its rules with nftables (EnableNFTables), and this node has no nft or a kernel without it
   cure: 'Load the module nf_tables on the node and make it load at boot. If its kernel has none, set EnableNFTables to false in net-conf.json of ConfigMap kube-flannel-cfg and restart the kube-flannel pods.'
-  look: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
+  possible_fields: ['ConfigMap/kube-flannel/kube-flannel-cfg data.net-conf\.json']
   run:
   - {changes: 'modprobe nf_tables && echo nf_tables >> /etc/modules-load.d/cni.conf', on: '{node}'}
-  - {changes: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg', if: 'if the kernel has none, to set EnableNFTables to false'}
-  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'after that change, to restart every Flannel pod'}
+  - {disrupts: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds', if: 'if EnableNFTables was set to false, to restart every Flannel pod'}
   seen: 'no nftables support: could not run nftables command'
   source: https://github.com/flannel-io/flannel/blob/v0.28.9/pkg/trafficmngr/nftables/nftables.go
 - id: multus-node-pod-cidr-not-assigned
@@ -295,9 +294,9 @@ messages:
   means: Flannel is not running on this node, so its plugin does not know the range of the node; or Flannel was removed, and its old configuration file is still there
   cure: Bring the kube-flannel pod of this node to Running; it writes the file, and waiting pods start automatically. If Flannel was removed, delete 10-flannel.conflist in /etc/cni/net.d. With thick Multus mount the host path /run/flannel into its pod.
   look: ['Pods kube-flannel app=flannel']
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   run:
   - {changes: 'rm /etc/cni/net.d/10-flannel.conflist', on: '{node}', if: 'only if Flannel was removed'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'if Flannel runs, with thick Multus, to mount /run/flannel'}
   seen: 'plugin type="flannel" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory'
   source: https://github.com/flannel-io/flannel/issues/2232
 - id: multus-re-create-vxlan

@@ -28,9 +28,8 @@ messages:
   lasts: true
   means: K3s keeps the network configuration in /var/lib/rancher/k3s/agent/etc/cni/net.d, and Multus looks in a different directory on the node
   cure: 'Give the installed Multus the directories of K3s: confDir /var/lib/rancher/k3s/agent/etc/cni/net.d and binDir /var/lib/rancher/k3s/data/cni (before October 2024 /var/lib/rancher/k3s/data/current/bin).'
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'without a chart, to correct the host paths of cni and cnibin'}
   - {reads: 'ls /var/lib/rancher/k3s/agent/etc/cni/net.d', on: '{node}'}
   seen: 'failed to find the primary CNI plugin: could not find a plugin configuration in /host/etc/cni/net.d'
   source: https://docs.k3s.io/networking/multus-ipams
@@ -68,11 +67,8 @@ messages:
 - id: multus-entry-ips-field-not-cidr-notation-got
   says: 'an entry in the ''ips'' field is NOT in CIDR notation, got: ''{ip}'''
   means: the pod requests the address {ip} without a prefix length, which the static IPAM plugin needs
-  cure: Write the address in annotation k8s.v1.cni.cncf.io/networks with its prefix length, such as {ip}/24.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: Write the address in annotation k8s.v1.cni.cncf.io/networks with its prefix length, such as {ip}/24. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="macvlan" failed (add): an entry in the ''ips'' field is NOT in CIDR notation, got: ''192.168.20.9'''
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-error-dialing-dhcp-daemon
@@ -174,11 +170,8 @@ messages:
   says: 'the ''ip'' field is expected to be in CIDR notation, got: ''{ip}'''
   lasts: true
   means: the pod requests the address {ip} without a prefix length
-  cure: Write it with the prefix length in the annotation k8s.v1.cni.cncf.io/networks, such as {ip}/24.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: Write it with the prefix length in the annotation k8s.v1.cni.cncf.io/networks, such as {ip}/24. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="static" failed (add): the ''ip'' field is expected to be in CIDR notation, got: ''192.168.20.7'''
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/plugins/ipam/static/main.go
 - id: multus-ipam-config-missing-key
@@ -270,11 +263,8 @@ messages:
 - id: multus-plugin-type-macvlan-set-up-address-already
   says: 'plugin type="macvlan"{...}failed to set "{iface}" UP: address already in use'
   means: another interface on the same master already has the MAC address that this pod requests
-  cure: 'Remove mac from the annotation k8s.v1.cni.cncf.io/networks of the pod template, or give each pod its own: a Deployment with several replicas and a fixed MAC can run only one pod per node.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: 'Remove mac from the annotation k8s.v1.cni.cncf.io/networks of the pod template, or give each pod its own: a Deployment with several replicas and a fixed MAC can run only one pod per node. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.'
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="macvlan" name="public-net" failed (add): failed to set "net1" UP: address already in use'
   source: https://github.com/containernetworking/plugins/blob/v1.9.1/pkg/ipam/ipam_linux.go
 - id: multus-range-set-overlaps

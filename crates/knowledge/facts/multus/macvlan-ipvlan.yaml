@@ -30,9 +30,7 @@ messages:
   says: 'Multus cni version is "{wanted}" while master plugin cni version is'
   means: the argument --cni-version of Multus differs from the cniVersion of the default network
   cure: Remove --cni-version from the arguments of DaemonSet kube-multus-ds; Multus then takes the version of the default network automatically.
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.args']
   seen: 'failed to create multus config: Multus cni version is "0.3.1" while master plugin cni version is "1.0.0"'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/cmd/thin_entrypoint/main.go
 - id: multus-container-interface-no-veth-peer
@@ -66,11 +64,8 @@ messages:
   says: 'failed to create macvlan: cannot assign requested address'
   lasts: true
   means: 'the MAC address that the annotation gives the pod is not unicast: its first byte is odd, which marks multicast'
-  cure: 'Choose a MAC whose first byte is 02, 06, 0a or 0e, in the field mac of annotation k8s.v1.cni.cncf.io/networks, or leave mac out.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: 'Choose a MAC whose first byte is 02, 06, 0a or 0e, in the field mac of annotation k8s.v1.cni.cncf.io/networks, or leave mac out. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.'
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'plugin type="macvlan" failed (add): failed to create macvlan: cannot assign requested address'
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/issues/1378'
 - id: multus-failed-create-macvlan-device-resource-busy

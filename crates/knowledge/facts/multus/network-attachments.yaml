@@ -4,11 +4,8 @@ messages:
   - 'k8s args: failed to parse IP address "{ip}"'
   - 'k8s args: failed to parse CIDR "{ip}"'
   means: the annotation k8s.v1.cni.cncf.io/networks of the pod requests the address {ip}, which is not valid
-  cure: 'Correct ips in that annotation of the pod template: a list of addresses such as ["192.168.20.9/24"].'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: 'Correct ips in that annotation of the pod template: a list of addresses such as ["192.168.20.9/24"]. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.'
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen:
   - 'Multus: [apps/web-0/11]: error loading k8s delegates k8s args: failed to parse IP address "192.168.20.300"'
   - 'Multus: [apps/web-0/11]: error loading k8s delegates k8s args: failed to parse CIDR "192.168.20.9/33": invalid CIDR address: 192.168.20.9/33'
@@ -25,11 +22,8 @@ messages:
 - id: multus-does-not-support-ecmp-default-route
   says: 'multus does not support ECMP for default-route'
   means: the annotation of the pod specifies two default gateways of one address family for an interface
-  cure: Keep one gateway per address family in default-route of annotation k8s.v1.cni.cncf.io/networks. Ceph pods need no default route through the storage network.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: Keep one gateway per address family in default-route of annotation k8s.v1.cni.cncf.io/networks. Ceph pods need no default route through the storage network. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'multus does not support ECMP for default-route'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/types/conf.go
 - id: multus-empty-subnet-network-attachment-definition
@@ -43,13 +37,9 @@ messages:
 - id: multus-error-setting-default-gateway-network-unreachable
   says: 'error setting default gateway: network is unreachable'
   means: default-route in the annotation of the pod names a gateway that is not in the range of that network
-  cure: 'Set default-route in annotation k8s.v1.cni.cncf.io/networks to an address in the range of the NetworkAttachmentDefinition, or remove it. Ceph pods need no default route through the storage network.'
-  look:
-  - 'Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks'
-  - 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: 'Set default-route in annotation k8s.v1.cni.cncf.io/networks to an address in the range of the NetworkAttachmentDefinition, or remove it. Ceph pods need no default route through the storage network. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.'
+  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'Multus: [rook-ceph/web-0/11]: error setting default gateway: network is unreachable'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/multus/multus.go
 - id: multus-error-setting-networks-status
@@ -81,11 +71,10 @@ messages:
   says: 'getNetDelegate: cannot find network:'
   means: a network that the configuration of Multus names exists neither as NetworkAttachmentDefinition nor as file on the node
   cure: 'Create it in the namespace of Multus (kube-system), or correct clusterNetwork and defaultNetworks in the configuration of Multus and restart its pods.'
-  look: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json']
   run:
   - {changes: 'kubectl -n kube-system apply -f <file>', if: 'to create the network'}
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'or, to correct clusterNetwork and defaultNetworks of thick Multus'}
-  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'after that change, to restart every Multus pod'}
+  - {disrupts: 'kubectl -n kube-system rollout restart daemonset kube-multus-ds', if: 'if the configuration was corrected, to restart every Multus pod'}
   seen: 'getNetDelegate: cannot find network: storage-net '
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-loaddelegatenetconf-error-unmarshalling-delegate
@@ -147,18 +136,14 @@ messages:
   lasts: true
   means: the NetworkAttachmentDefinition is empty, so its configuration is a file on the node, and the manifest of this release does not expose that directory to the Multus daemon
   cure: Mount the host directory /etc/cni/multus/net.d at the same path in the container kube-multus of the DaemonSet, as the manifest of 4.2.1 does, or write the configuration into spec.config of the definition.
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'GetNetworkDelegates: failed getting the delegate: GetCNIConfig: err in GetCNIConfigFromFile: No networks found in /etc/cni/multus/net.d'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/19f9283db
 - id: multus-parse-interface-name-must-less-than-15
   says: 'Failed to parse interface name: must be less than 15 chars'
   means: the interface name after the @ in annotation k8s.v1.cni.cncf.io/networks is too long or contains a forbidden character
-  cure: 'Shorten the interface name to at most 14 letters and digits in the annotation of the pod template.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: 'Shorten the interface name to at most 14 letters and digits in the annotation of the pod template. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.'
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkObjectName: Failed to parse interface name: must be less than 15 chars and not contain ''/'' or spaces. interface name ''storage-network0'''
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parse-pod-network-attachment-selection-annotation
@@ -172,11 +157,8 @@ messages:
   says: 'parsePodNetworkAnnotation: failed to mac'
   lasts: true
   means: the annotation k8s.v1.cni.cncf.io/networks of the pod contains an invalid MAC address
-  cure: 'Correct mac in the annotation of the pod template: six pairs of hexadecimal digits with colons, such as 02:23:45:67:89:01.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: 'Correct mac in the annotation of the pod template: six pairs of hexadecimal digits with colons, such as 02:23:45:67:89:01. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.'
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkAnnotation: failed to mac: address 02:23:45: invalid MAC address'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-parsepodnetworkobjectname-invalid-network-object
@@ -223,10 +205,7 @@ messages:
   releases: 'multus <4.1'
   lasts: true
   means: the pod moves its default route to another network (default-route in its annotation), and this version fails when no other route is left
-  cure: Upgrade Multus to 4.1.0 or later. Until then, remove default-route from the annotation k8s.v1.cni.cncf.io/networks, and set the route in the network itself if all its pods should have it.
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: Upgrade Multus to 4.1.0 or later. Until then, remove default-route from the annotation k8s.v1.cni.cncf.io/networks, and set the route in the network itself if all its pods should have it. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'error setting default gateway in cache: addDefaultGWCacheBytes: wrong routes format: <nil>'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/commit/5fe124932

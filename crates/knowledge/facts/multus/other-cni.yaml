@@ -25,8 +25,6 @@ messages:
   lasts: true
   means: another machine in the network already uses {ip}, the address that Spiderpool assigned to the pod
   cure: Add the addresses that other machines use to spec.excludeIPs of the SpiderIPPool; the pod then gets another one. The MAC address at the end of the message shows which machine it is.
-  run:
-  - {changes: 'kubectl edit spiderippools.spiderpool.spidernet.io <pool>', if: 'to add {ip} to spec.excludeIPs'}
   seen: 'ip conflict: pod''s interface net1 with an conflicting ip 10.6.0.21, 10.6.0.21 is located at 00:50:56:b4:0d:fe'
   source: https://github.com/spidernet-io/spiderpool/blob/48ef3615cd26639c00a937902228914241a91d65/pkg/networking/networking/ipam_detection.go
 - id: multus-dial-unix-var-run-antrea-cni-sock
@@ -43,9 +41,6 @@ messages:
   says: 'error adding container to network {...}gateway {gateway} is unreachable'
   means: Spiderpool tests the gateway {gateway} before it starts a pod, and nothing responds there
   cure: Correct spec.gateway of the SpiderIPPool, or VLAN and cabling of the master interface on this node. If the Ceph network has no gateway, remove it from the pool or set enableGatewayDetection to false in ConfigMap spiderpool-conf.
-  run:
-  - {changes: 'kubectl edit spiderippools.spiderpool.spidernet.io <pool>', if: 'to correct or remove spec.gateway'}
-  - {changes: 'kubectl -n <namespace> edit configmap spiderpool-conf', if: 'or, if the network has no gateway, to set enableGatewayDetection to false'}
   seen: 'error adding container to network "storage": gateway 10.6.0.1 is unreachable'
   source: https://github.com/spidernet-io/spiderpool/blob/48ef3615cd26639c00a937902228914241a91d65/pkg/networking/networking/ipam_detection.go
 - id: multus-failed-find-kubelet-cgroup-path
@@ -173,7 +168,6 @@ messages:
   means: all addresses of the SpiderIPPools that this pod may use are allocated
   cure: Add addresses that no node or other machine has to spec.ips of the pool, or specify a second pool for the network. If ALLOCATED-IP-COUNT is far above the number of pods, restart spiderpool-controller, which frees the addresses of pods that are gone.
   run:
-  - {changes: 'kubectl edit spiderippools.spiderpool.spidernet.io <pool>', if: 'to add addresses to spec.ips'}
   - {disrupts: 'kubectl -n <namespace> rollout restart deployment spiderpool-controller', if: 'if far more addresses are allocated than pods exist'}
   seen: 'spiderpool IP allocation error: [POST /ipam/ip][500] postIpamIpFailure  failed to allocate IP addresses in standard mode: failed to allocate any IPv4 IP address to eth0 from IPPools [storage-v4]: all IP addresses used out'
   source: https://github.com/spidernet-io/spiderpool/issues/1034
@@ -199,9 +193,6 @@ messages:
   lasts: true
   means: the SpiderIPPool {pool} is reserved for other {what}s than that of this pod, and no other pool is left
   cure: Widen the affinity in the spec of SpiderIPPool {pool}, or specify a matching pool in annotation ipam.spidernet.io/ippools of the pod template.
-  run:
-  - {changes: 'kubectl edit spiderippools.spiderpool.spidernet.io {pool}', if: 'to widen the affinity'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'or, to name another pool'}
   seen: 'no IPPool available, all IPv4 IPPools [storage-v4] of net1 filtered out: unmatched Node affinity of IPPool storage-v4'
   source: https://github.com/spidernet-io/spiderpool/blob/0d9ea2f84b2ffbfc5a61a30ab3b1977fd4cd6477/pkg/ipam/allocate.go
 - id: multus-waiting-ovs-port-binding

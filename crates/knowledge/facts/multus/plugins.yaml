@@ -327,9 +327,7 @@ messages:
   lasts: true
   means: the bond network requests a larger MTU than its member interfaces support
   cure: If the bond works on other nodes, drain this one and raise the MTU of its interfaces (physical NIC, then virtual functions, then bond). If no pod uses the network yet, you can lower mtu in the NetworkAttachmentDefinition of the bond instead.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'if no pod uses the network yet, to lower mtu'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: invalid MTU (9000). The requested MTU for bond is bigger than that of the slave link (net1), slave MTU (1500)
   source: https://github.com/k8snetworkplumbingwg/bond-cni/blob/258926ad54a78e3dc070ab416cf79055e79c279a/bond/bond.go
 - id: multus-set-up-nftables-rules-port-mappings-operation

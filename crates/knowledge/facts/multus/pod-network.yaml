@@ -22,10 +22,7 @@ messages:
   says: 'failed to add watch on "{dir}" for cni config: no such file or directory'
   means: the directory {dir}, where Multus should find the default network, does not exist in its container
   cure: Set multusAutoconfigDir in ConfigMap multus-daemon-config to the directory where the default network writes its configuration, as the container sees it, and mount that directory in DaemonSet kube-multus-ds. On k3s it is under /var/lib/rancher/k3s/agent/etc/cni.
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap multus-daemon-config', if: 'to correct multusAutoconfigDir'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'to mount that directory'}
+  possible_fields: ['ConfigMap/multus-daemon-config data.daemon-config\.json', 'DaemonSet/kube-multus-ds spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'failed to add watch on "/host/etc/cni/net.d" for cni config: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/server/config/manager.go
 - id: multus-add-watch-readinessindicator-no-such-file-directory
@@ -52,10 +49,9 @@ messages:
   in: [kube-multus-ds, multus, install-multus-binary, rke2-multus]
   means: the init container overwrites the Multus binary with cp while the container runtime is running that same file, as it does after a reboot
   cure: Give DaemonSet kube-multus-ds the image of Multus 4.2.3 or later, and its init container install-multus-binary the command from that manifest (install_multus -d /host/opt/cni/bin -t thick), which swaps the file safely. Until then delete /opt/cni/bin/multus-shim on the node; the next attempt of the init container then works.
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command']
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.command']
   run:
   - {changes: 'rm -f /opt/cni/bin/multus-shim', on: '{node}'}
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds', if: 'for good, to use the image and the install-multus-binary command of 4.2.3 or later'}
   seen: "cp: cannot create regular file '/host/opt/cni/bin/multus-shim': Text file busy"
   source: https://github.com/k8snetworkplumbingwg/multus-cni/issues/1221
 - id: multus-cannot-stat-usr-src-multus-cni-bin
@@ -252,8 +248,7 @@ messages:
   lasts: true
   means: Talos ships only a few CNI plugins itself, and {plugin} is not among them
   cure: Add an init container with the image ghcr.io/siderolabs/install-cni (command /install-cni.sh, directory /opt/cni/bin of the node mounted at /host/opt/cni/bin) to DaemonSet kube-multus-ds. Waiting pods start automatically.
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.initContainers.*.image']
   seen: 'error adding container to network "macvlan-static": failed to find plugin "macvlan" in path [/opt/cni/bin]'
   source: https://github.com/siderolabs/talos/discussions/7583
 - id: multus-failed-pin-namespaces-no-space-left-device
@@ -310,9 +305,7 @@ messages:
   lasts: true
   means: 'Multus cannot ask the kubelet which NICs it assigned to the pod: the socket in /var/lib/kubelet/pod-resources is not in its container'
   cure: Mount the kubelet directory at /var/lib/kubelet in DaemonSet kube-multus-ds, as the thick manifest does. Where the kubelet uses a different directory (k0s, MicroK8s), set that as the host path.
-  look: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset kube-multus-ds'}
+  possible_fields: ['DaemonSet/kube-multus-ds spec.template.spec.volumes.*.hostPath.path']
   seen: 'getKubernetesDelegate: failed to get a ResourceClient instance: getKubeletClient: error getting grpc client'
   source: 'https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go'
 - id: multus-getpodresources-failed-list-pod-resources
@@ -402,11 +395,10 @@ messages:
   lasts: true
   means: the nodes cannot reach the pods in the Ceph public network, or those pods cannot reply to them; volumes would not mount
   cure: 'Give every node that has none an interface with an unused address in that network (a macvlan "shim" on the same NIC, since macvlan never talks to its own host) and a route to the pod range over it. Add a route back to the node range under ipam.routes of the NetworkAttachmentDefinition. With IPv6 use Rook 1.19.9, 1.20.4 or later: older tools fail there in any case.'
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'ip link add public-shim link <master interface> type macvlan mode bridge && ip addr add <address of the node with length> dev public-shim && ip link set public-shim up', on: 'every node', if: 'if the node has no interface in that network, with an unused address, until its next boot'}
   - {changes: 'ip route add <range of the pods> dev public-shim', on: 'each node', if: 'and there'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'to add the route back under ipam.routes'}
   seen: 'RESULT: multus validation test failed: multus validation test timed out: number of ''Ready'' host checkers [0] is not the number expected [3]'
   source: https://github.com/rook/rook/pull/18141
 - id: multus-oomkilled
@@ -473,8 +465,6 @@ messages:
   lasts: true
   means: another container on the node still has files of the pod mounted, so the pod cannot terminate
   cure: 'Look for pods on the node that mount / or /run of the host without mountPropagation: HostToContainer (agents for logs, metrics or security), correct them and restart them. Leave the CSI node plugins alone. The pod then terminates on its own.'
-  run:
-  - {disrupts: 'kubectl -n <namespace> edit daemonset <name>', if: 'for the agent that mounts / or /run, to set mountPropagation'}
   seen: 'failed to remove volatile sandbox root directory "/run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a": unlinkat /run/containerd/io.containerd.grpc.v1.cri/sandboxes/3f0a/shm: device or resource busy'
   source: https://github.com/containerd/containerd/blob/v2.3.4/internal/cri/server/podsandbox/sandbox_delete.go
 - id: multus-sandbox-container-not-running

@@ -106,10 +106,7 @@ messages:
   says: 'LoadConf(): vlan id {id} invalid: value must be in the range'
   means: the SR-IOV network requests VLAN {id}, and only 0 to 4094 exist
   cure: Correct vlan in the SriovNetwork or the NetworkAttachmentDefinition. A definition that an SriovNetwork created is changed only there.
-  look: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
-  run:
-  - {changes: 'kubectl -n <namespace of the operator> edit sriovnetworks.sriovnetwork.openshift.io {nad}', if: 'if an SriovNetwork created the definition'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'otherwise'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'SRIOV-CNI failed to load netconf: LoadConf(): vlan id 4095 invalid: value must be in the range 0-4094'
   source: https://github.com/k8snetworkplumbingwg/sriov-cni/blob/v2.10.0/pkg/config/config.go
 - id: multus-no-devices-device-pool-skipping-creating-resource
@@ -128,11 +125,8 @@ messages:
 - id: multus-parsepodnetworkannotation-failed-validate-infiniband
   says: 'parsePodNetworkAnnotation: failed to validate infiniband GUID'
   means: the annotation k8s.v1.cni.cncf.io/networks contains an invalid InfiniBand GUID
-  cure: 'Write infiniband-guid in the annotation of the pod template as eight pairs of digits with colons, such as c2:11:22:33:44:55:66:77, or remove it.'
-  look: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'for a pod of Ceph, under spec.network.selectors'}
-  - {changes: 'kubectl -n {object_ns} edit {workload}', if: 'for another pod'}
+  cure: 'Write infiniband-guid in the annotation of the pod template as eight pairs of digits with colons, such as c2:11:22:33:44:55:66:77, or remove it. For a Ceph pod, the annotation comes from spec.network.selectors of the CephCluster.'
+  possible_fields: ['Object metadata.annotations.k8s\.v1\.cni\.cncf\.io/networks', 'CephCluster spec.network.selectors']
   seen: 'parsePodNetworkAnnotation: failed to validate infiniband GUID: address c2:11:22: invalid MAC address'
   source: https://github.com/k8snetworkplumbingwg/multus-cni/blob/v4.3.0/pkg/k8sclient/k8sclient.go
 - id: multus-pci-address-already-allocated

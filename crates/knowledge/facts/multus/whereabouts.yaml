@@ -33,8 +33,7 @@ messages:
   in: ['whereabouts']
   means: 'whereabouts was not told the name of its node, or a wrong one, so addresses of deleted pods are never freed'
   cure: In the DaemonSet of whereabouts set NODENAME from spec.nodeName (fieldRef), as its manifest does.
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset whereabouts'}
+  possible_fields: ['DaemonSet/whereabouts spec.template.spec.containers.*.env.*.name']
   seen: 'could not create the pod networks controller: Could not find node with node name ''''.: resource name may not be empty'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/controlloop/pod.go
 - id: multus-could-not-parse-exclude-range
@@ -228,9 +227,7 @@ messages:
   lasts: true
   means: whereabouts finds its whereabouts.conf in none of the directories where it looks, and this version crashes as a result, so addresses of deleted pods stay allocated
   cure: Mount the volume cni-net-dir of DaemonSet whereabouts at /host/etc/cni/net.d, where the pod writes and looks for whereabouts.d/whereabouts.conf; on k3s and RKE2 only the path on the host differs. Then upgrade whereabouts to 0.6.2 or later, which reports what is missing.
-  look: ['DaemonSet/whereabouts spec.template.spec.containers.*.volumeMounts.*.mountPath']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset whereabouts'}
+  possible_fields: ['DaemonSet/whereabouts spec.template.spec.containers.*.volumeMounts.*.mountPath']
   seen: 'panic: runtime error: invalid memory address or nil pointer dereference goroutine 1 [running]: main.cronExpressionFromFlatFile()'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/commit/b8407eab
 - id: multus-mapping-key-app-already-defined
@@ -289,8 +286,7 @@ messages:
   says: 'no IP ranges in whereabouts config: {nad}'
   means: 'the NetworkAttachmentDefinition {nad} uses whereabouts but names no range, so no node gets addresses for it'
   cure: Add range to the ipam section of {nad}, such as 192.168.20.0/24, and exclude the addresses that are in use.
-  run:
-  - {changes: 'kubectl -n <namespace> edit network-attachment-definitions <name>', if: 'with namespace and name of {nad}'}
+  possible_fields: ['NetworkAttachmentDefinition/{nad} spec.config']
   seen: 'Ignoring net-attach-def with no IP ranges ''rook-ceph/public-net'': no IP ranges in whereabouts config: rook-ceph/public-net'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/types/types.go
 - id: multus-nodeslicepools-whereabouts-cni-cncf-not-found
@@ -298,9 +294,9 @@ messages:
   means: the network gives each node a slice of addresses (node_slice_size), but nothing has created the NodeSlicePool {pool} yet
   cure: Run the node slice controller of whereabouts (node-slice-controller.yaml); it creates the pool from the NetworkAttachmentDefinition. If it is running, its log shows what is blocking it. If no pod has an address from a slice yet, you can remove node_slice_size from the ipam section instead.
   look: ['Pods kube-system app=whereabouts-controller']
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {changes: 'kubectl apply -f https://raw.githubusercontent.com/k8snetworkplumbingwg/whereabouts/<release>/doc/crds/node-slice-controller.yaml', if: 'if there is no node slice controller'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'or, if no pod has an address from a slice, to remove node_slice_size'}
   seen: 'error getting node slice kube-system/public-net nodeslicepools.whereabouts.cni.cncf.io "public-net" not found'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-only-interested-networks-whose-ipam-type-whereabouts
@@ -413,9 +409,9 @@ messages:
   says: 'time limit exceeded while waiting to become leader'
   means: 'whereabouts cannot acquire the cluster-wide lock: too many pods request an address at once, or the API server no longer accepts its token'
   cure: 'Wait a few minutes: the kubelet retries, and the pods come up one after another. If it persists, restart the DaemonSet whereabouts: it writes its kubeconfig on the nodes again, with a new token (0.9 and later renew it automatically). In large clusters node_slice_size (whereabouts 0.9 or later, with its node slice controller) gives each node its own lock; set it only on a network that no running pod uses.'
+  possible_fields: ['NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   run:
   - {disrupts: 'kubectl -n kube-system rollout restart daemonset whereabouts', if: 'if it goes on after some minutes, to restart every whereabouts pod'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'in a large cluster with the node slice controller, if no running pod uses the network, to set node_slice_size'}
   seen: 'error at storage engine: time limit exceeded while waiting to become leader'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-update-reservation-list-server-rejected-our-request
@@ -439,10 +435,8 @@ messages:
   says: 'whereabouts.d/whereabouts.kubeconfig: no such file or directory'
   means: the whereabouts pod has not written its kubeconfig on this node, or wrote it to a different directory than the plugin reads
   cure: Bring the whereabouts pod of this node to Running. On k3s set the host path of volume cni-net-dir in DaemonSet whereabouts to the real CNI directory and configuration_path in ipam to the whereabouts.conf in it.
-  look: ['Pods kube-system app=whereabouts', 'DaemonSet/whereabouts spec.template.spec.volumes.*.hostPath.path']
-  run:
-  - {disrupts: 'kubectl -n kube-system edit daemonset whereabouts', if: 'on k3s, to correct the host path of cni-net-dir'}
-  - {changes: 'kubectl -n {nad_ns} edit network-attachment-definitions {nad}', if: 'and there, to set configuration_path'}
+  look: ['Pods kube-system app=whereabouts']
+  possible_fields: ['DaemonSet/whereabouts spec.template.spec.volumes.*.hostPath.path', 'NetworkAttachmentDefinition/{nad_ns}/{nad} spec.config']
   seen: 'failed to create Kubernetes IPAM manager: open /etc/cni/net.d/whereabouts.d/whereabouts.kubeconfig: no such file or directory'
   source: https://github.com/k8snetworkplumbingwg/whereabouts/blob/v0.9.4/pkg/storage/kubernetes/ipam.go
 - id: multus-whereabouts-pkg-allocate-skip-excluded-subnets

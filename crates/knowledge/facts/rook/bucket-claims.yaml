@@ -267,8 +267,8 @@ messages:
   means: rgw_dns_name is set to a name other than the one by which the operator calls the gateway, so the gateway interprets that host name as a bucket name
   cure: 'Remove rgw_dns_name from "ceph config dump" (ceph config rm), rook-config-override and spec.cephConfig, and restart the gateways and the operator. Since Rook 1.15 list your own host names in spec.hosting.dnsNames of the CephObjectStore, which keeps the name of the Service valid. List there all names that clients use, and do so first: clients that put the bucket into the host name need one of the two settings.'
   look: ['Setting rgw_dns_name']
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config']
   run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override'}
   - {disrupts: 'kubectl -n {ns} rollout restart deployment -l app=rook-ceph-rgw', if: 'when rgw_dns_name is set nowhere'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'afterwards'}
   seen: 'error provisioning bucket: Provision: can''t create ceph user: failed to get ceph user "ceph-user-x1": NoSuchBucket tx000001-0061ea-3a6490-my-store'

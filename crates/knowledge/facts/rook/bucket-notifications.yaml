@@ -53,7 +53,6 @@ messages:
   cure: Create the Secret with that key in the namespace of the topic, or correct userSecretRef and passwordSecretRef in spec.endpoint.kafka. The topic is created automatically afterwards.
   run:
   - {changes: 'kubectl -n <namespace> create secret generic <secret> --from-file=<key>=<file>', if: 'if the Secret is missing'}
-  - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'if its name or key is wrong'}
   seen: 'failed to get secret value from CephBucketTopic "apps/uploads" .spec.endpoint.kafka.passwordSecretRef "&SecretKeySelector{Key:password}"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/topic/provisioner.go
 - id: rook-missing-endpoint-spec
@@ -61,8 +60,6 @@ messages:
   lasts: true
   means: the CephBucketTopic does not specify where the notifications should go
   cure: 'Write one of http, amqp and kafka, each with its uri, under spec.endpoint of the CephBucketTopic.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}
   seen: 'failed to reconcile CephBucketTopic "app/my-topic". invalid CephBucketTopic "app/my-topic": missing endpoint spec'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/topic.go
 - id: rook-missing-topic-inside-arn
@@ -77,16 +74,12 @@ messages:
   lasts: true
   means: 'the CephBucketTopic has more than one endpoint, and a topic can have only one'
   cure: 'Keep one of http, amqp and kafka under spec.endpoint of the CephBucketTopic, and create another CephBucketTopic for each of the others.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}
   seen: 'failed to reconcile CephBucketTopic "app/my-topic". invalid CephBucketTopic "app/my-topic": multiple endpoint specs'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/topic.go
 - id: rook-no-arn-topic-cephbuckettopic-not-provisioned-yet
   says: 'no ARN in topic. CephBucketTopic "{topic}" was not provisioned yet'
   means: a bucket notification uses the CephBucketTopic {topic}, which the object store has not accepted yet
   cure: Correct endpoint or object store of the CephBucketTopic {topic}, as its status indicates; the notification then is set up automatically.
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct its endpoint or object store'}
   seen: 'no ARN in topic. CephBucketTopic "app/my-topic" was not provisioned yet'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/ceph/object/topic/provisioner.go
 - id: rook-object-store-name-mismatch-between-topic-bucket
@@ -150,7 +143,5 @@ messages:
   lasts: true
   means: the address in the CephBucketTopic begins with {scheme}, which does not match the type of its endpoint
   cure: 'Begin spec.endpoint.*.uri of the CephBucketTopic with the scheme of that endpoint: http:// or https:// for http, amqp:// or amqps:// for amqp, kafka:// for kafka.'
-  run:
-  - {changes: 'kubectl -n <namespace> edit cephbuckettopic <topic>', if: 'to correct spec.endpoint'}
   seen: 'failed to reconcile CephBucketTopic "app/my-topic". invalid CephBucketTopic "app/my-topic": URI schema "tcp" no in [kafka]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/apis/ceph.rook.io/v1/topic.go

@@ -72,9 +72,9 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.5'
   means: requireMsgr2 is on, so the mons listen only on port 3300, and this Rook version gives the CSI drivers the old port 6789
   cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  possible_fields: ['CephConnection/{ns} spec.monitors']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.5', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io {ns}', if: 'until the upgrade, to write 3300 for 6789'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/commit/76a7132c5
 - id: rook-connecting-failed-rados-ret-110-network-ceph-encrypted
@@ -83,9 +83,9 @@ messages:
   releases: 'rook >=1.18.0, rook <1.18.5'
   means: the Ceph network is encrypted, so the mons listen only on port 3300, and this Rook version gives the CSI drivers the old port 6789
   cure: Upgrade Rook to 1.18.5 or later. Until then correct the port in spec.monitors of the CephConnection in {ns}. Pending PVCs continue automatically. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
+  possible_fields: ['CephConnection/{ns} spec.monitors']
   run:
   - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.18.5', if: 'on Rook 1.18, without Helm'}
-  - {changes: 'kubectl -n {operator_ns} edit cephconnections.csi.ceph.io {ns}', if: 'until the upgrade, to write 3300 for 6789'}
   seen: 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-110, Connection timed out'
   source: https://github.com/rook/rook/commit/76a7132c5
 - id: rook-connecting-failed-rados-ret-13
@@ -258,9 +258,9 @@ messages:
   risky:
     interrupts: volumes that were failed over cannot be mounted without their mapping, which Rook restores only for peers that it still reaches
     advice: If nobody knows the right content, write [] there and restart the operator, which adds the mirrored pools again.
+  field: 'ConfigMap/rook-ceph-csi-mapping-config data.csi-mapping-config-json'
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap rook-ceph-csi-mapping-config -o yaml > rook-ceph-csi-mapping-config.yaml'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-mapping-config'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-mapping-config --type merge -p ''{"data":{"csi-mapping-config-json":"[]"}}''', if: 'if nobody knows the right content'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to create pool ID mapping config map: failed to extract existing mapping data from the config map "rook-ceph-csi-mapping-config": failed to unmarshal peer cluster mapping config: unexpected end of JSON input'
@@ -289,8 +289,6 @@ messages:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
   look: ['ConfigMap/rook-ceph-operator-config data.CSI_{setting}']
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   seen: 'W | ceph-csi: failed to parse "|\n - name: lib-modules" for "CSI_RBD_PLUGIN_VOLUME". json: cannot unmarshal string into Go value of type []v1.Volume'
   source: https://github.com/rook/rook/commit/e0ad2f978
 - id: rook-failed-parse-csi-cluster-config
@@ -298,9 +296,9 @@ messages:
   lasts: true
   means: the entry csi-cluster-config-json of the ConfigMap rook-ceph-csi-config is not valid JSON, usually after it was edited by hand
   cure: Save the ConfigMap to a file, and correct the JSON. If nobody knows the right content, write [] there and restart the operator, which adds its clusters again, but no entry that was added by hand. Mounted volumes keep working meanwhile.
+  field: 'ConfigMap/rook-ceph-csi-config data.csi-cluster-config-json'
   run:
   - {reads: 'kubectl -n {operator_ns} get configmap rook-ceph-csi-config -o yaml > rook-ceph-csi-config.yaml'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-csi-config'}
   - {changes: 'kubectl -n {operator_ns} patch configmap rook-ceph-csi-config --type merge -p ''{"data":{"csi-cluster-config-json":"[]"}}''', if: 'if nobody knows the right content'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'after that'}
   seen: 'failed to parse current csi cluster config: failed to parse csi cluster config: invalid character ''}'' looking for beginning of object key string'
@@ -324,8 +322,7 @@ messages:
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_RBD_PROVISIONER_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PROVISIONER_RESOURCE']
   seen: 'W | ceph-csi: failed to parse "- name : csi-provisioner\n  resource:\n   requests:\n      memory: 128Mi\n    cpu: 100m\n". error converting YAML to JSON: yaml: line 5: did not find expected key'
   source: https://github.com/rook/rook/blob/v1.19.10/pkg/operator/ceph/csi/util.go
 - id: rook-failed-parse-port-value
@@ -362,10 +359,9 @@ messages:
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
-  look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   run:
   - {disrupts: 'kubectl -n {operator_ns} patch configmap rook-ceph-operator-config --type merge -p ''{"data":{"ROOK_CSI_CEPH_IMAGE":"quay.io/cephcsi/cephcsi:v3.{version}"}}''', if: 'if the image comes from quay.io'}
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'for another registry, if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
   seen: 'Failed to pull image "quay.io/cephcsi/cephcsi:3.12.2": rpc error: code = NotFound desc = failed to pull and unpack image'
   source: https://github.com/rook/rook/commit/55441ee40
 - id: rook-failed-validate-csi-parameters-missing
@@ -387,9 +383,7 @@ messages:
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
-  look: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'up to Rook 1.19, to correct the entries ROOK_CSI_*_IMAGE, if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.ROOK_CSI_CEPH_IMAGE']
   seen: 'flag provided but not defined: -enable-read-affinity'
   source: https://github.com/red-hat-storage/ocs-operator/pull/1915
 - id: rook-flag-provided-but-not-defined-enable-volume
@@ -505,8 +499,7 @@ messages:
   risky:
     interrupts: restarting a CSI node plugin hangs the ceph-fuse and rbd-nbd mounts of its node, while kernel mounts keep working
     advice: This change restarts the node plugins. If such mounts exist, stop their pods first, and start them again afterwards.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config', if: 'if no volume is mounted with ceph-fuse or rbd-nbd', hazard: stop-io}
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_RBD_PLUGIN_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_RBD_PROVISIONER_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PLUGIN_RESOURCE', 'ConfigMap/rook-ceph-operator-config data.CSI_CEPHFS_PROVISIONER_RESOURCE']
   seen: 'W | ceph-csi: resource requirement for "CSI_RBD_PROVISIONER_RESOURCE" will not be applied. error converting YAML to JSON: yaml: line 5: did not find expected key'
   source: https://github.com/rook/rook/blob/v1.7.11/pkg/operator/ceph/csi/util.go
 - id: rook-run-cmdreporter-rook-ceph-csi-detect-version

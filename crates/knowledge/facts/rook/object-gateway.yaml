@@ -387,8 +387,6 @@ messages:
   says: 'RGW REST API failed {method}, connection error (url={scheme}://{host}:{port}/{...}Name or service not known'
   means: the dashboard calls the gateway by the name {host}, usually that of its node, and the cluster DNS cannot resolve this name
   cure: 'Make the cluster DNS resolve {host}, for example with a hosts entry in the ConfigMap coredns. Use the hosts block that is there, or end a new one with fallthrough: without it no other name resolves. Only the object pages of the dashboard need this; buckets work without it.'
-  run:
-  - {changes: 'kubectl -n kube-system edit configmap coredns', if: 'with CoreDNS, for an entry of {host} in a single hosts block that has fallthrough'}
   seen: '[dashboard ERROR rest_client] RGW REST API failed GET, connection error (url=https://node05:443/admin/metadata/user?myself): [errno: -2] Name or service not known'
   source: https://github.com/rook/rook/issues/15336
 - id: rook-rgw-rest-api-failed-ssl-error

@@ -65,8 +65,8 @@ messages:
   scope: disk
   means: a disk of this node fails when it is written, and the prepare job exits there, so the healthy disks of the node get no OSD either
   cure: 'Find the disk: it is the device in the line "ceph-volume raw prepare" or "ln -s" before the error, and the kernel log of the node names it, too. Remove it from spec.storage of the CephCluster (name the good disks, or narrow deviceFilter) or replace it, then restart the operator.'
+  possible_fields: ['CephCluster spec.storage']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to take the faulty disk out of spec.storage'}
   - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when it is taken out or replaced'}
   - {reads: 'dmesg | grep -i "i/o error"', on: '{node}'}
   seen: '-1  ** ERROR: error creating empty object store in /var/lib/ceph/osd/ceph-4/: (5) Input/output error'

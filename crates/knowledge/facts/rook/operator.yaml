@@ -50,9 +50,8 @@ messages:
   says: 'cannot unmarshal affinity:'
   lasts: true
   means: a node affinity in the settings of the operator is written as YAML or JSON, but is not a valid node affinity
-  cure: Write it as labels, for example "role=storage-node; storage=rook,ceph", or as the object that goes under nodeAffinity in a pod, beginning with requiredDuringSchedulingIgnoredDuringExecution. An affinity of the CSI plugins must match every node that mounts volumes.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
+  cure: Write it as labels, for example "role=storage-node; storage=rook,ceph", or as the object that goes under nodeAffinity in a pod, beginning with requiredDuringSchedulingIgnoredDuringExecution. An affinity of the CSI plugins must match every node that mounts volumes. It is set in the ConfigMap rook-ceph-operator-config.
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_NODE_AFFINITY', 'ConfigMap/rook-ceph-operator-config data.DISCOVER_AGENT_NODE_AFFINITY']
   seen: 'failed to parse DISCOVER_AGENT_NODE_AFFINITY. cannot unmarshal affinity: json: cannot unmarshal string into Go value of type v1.NodeAffinity'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-ceph-allow-loop-devices-set-invalid
@@ -125,10 +124,9 @@ messages:
   releases: 'rook <1.19.7'
   means: no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this Rook version looks it up incorrectly
   cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
-  look: ['CephCluster spec.storage.nodes.*.name']
+  possible_fields: ['CephCluster spec.storage.nodes.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the node was removed for good'}
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.7', if: 'otherwise, on Rook 1.19, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.19.7', if: 'if its hostname label differs from its name, on Rook 1.19, without Helm'}
   seen: 'could not get the node for topology labels: could not find node "worker-1" hostname label: unable to parse requirement: <nil>: Invalid value'
   source: https://github.com/rook/rook/commit/d9357dbfd
 - id: rook-could-not-find-node-hostname-label-before-1-20-1
@@ -136,10 +134,9 @@ messages:
   releases: 'rook >=1.20.0, rook <1.20.1'
   means: no node is called {name}; if {name} is only the label kubernetes.io/hostname of a node, this Rook version looks it up incorrectly
   cure: If the node was removed for good, remove it from spec.storage.nodes. If its hostname label differs from its name, upgrade Rook to 1.19.7, 1.20.1 or later. The upgrade restarts the CSI node plugins, which hangs ceph-fuse and rbd-nbd mounts; skip no minor version of Rook.
-  look: ['CephCluster spec.storage.nodes.*.name']
+  possible_fields: ['CephCluster spec.storage.nodes.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the node was removed for good'}
-  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.1', if: 'otherwise, on Rook 1.20, without Helm'}
+  - {disrupts: 'kubectl -n {operator_ns} set image deployment/rook-ceph-operator rook-ceph-operator=docker.io/rook/ceph:v1.20.1', if: 'if its hostname label differs from its name, on Rook 1.20, without Helm'}
   seen: 'could not get the node for topology labels: could not find node "worker-1" hostname label: unable to parse requirement: <nil>: Invalid value'
   source: https://github.com/rook/rook/commit/d9357dbfd
 - id: rook-exec-timeout-waiting-process-return
@@ -322,9 +319,9 @@ messages:
   lasts: true
   means: 'a node affinity in the settings of the operator is written in a form that it cannot read'
   cure: Write it in the ConfigMap rook-ceph-operator-config as one line, like role=storage-node; storage=rook, ceph, or as the YAML of a nodeAffinity with requiredDuringSchedulingIgnoredDuringExecution. An affinity of the CSI plugins must match every node that mounts volumes. Then restart the operator.
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_NODE_AFFINITY', 'ConfigMap/rook-ceph-operator-config data.DISCOVER_AGENT_NODE_AFFINITY']
   run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
-  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator'}
+  - {disrupts: 'kubectl -n {operator_ns} rollout restart deployment rook-ceph-operator', if: 'when that is corrected'}
   seen: 'failed to parse node affinity: failed to process YAML node affinity input: error unmarshaling JSON'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-failed-retrieve-configmap
@@ -406,9 +403,8 @@ messages:
   says: 'invalid label key: {key} err:'
   lasts: true
   means: '{key} in a node affinity of the operator is not a valid label name'
-  cure: Write the affinity as LABEL=VALUE,VALUE; LABEL=VALUE without quotes inside, for example "role=storage-node; topology.kubernetes.io/zone=a,b". An affinity of the CSI plugins must match every node that mounts volumes.
-  run:
-  - {changes: 'kubectl -n {operator_ns} edit configmap rook-ceph-operator-config'}
+  cure: Write the affinity as LABEL=VALUE,VALUE; LABEL=VALUE without quotes inside, for example "role=storage-node; topology.kubernetes.io/zone=a,b". An affinity of the CSI plugins must match every node that mounts volumes. It is set in the ConfigMap rook-ceph-operator-config.
+  possible_fields: ['ConfigMap/rook-ceph-operator-config data.CSI_PLUGIN_NODE_AFFINITY', 'ConfigMap/rook-ceph-operator-config data.CSI_PROVISIONER_NODE_AFFINITY', 'ConfigMap/rook-ceph-operator-config data.DISCOVER_AGENT_NODE_AFFINITY']
   seen: 'failed to parse DISCOVER_AGENT_NODE_AFFINITY. invalid label key: role: err: [name part must consist of alphanumeric characters]'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/operator/k8sutil/node.go
 - id: rook-listen-tcp-9443-bind-address-already-use

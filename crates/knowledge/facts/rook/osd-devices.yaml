@@ -212,8 +212,7 @@ messages:
   lasts: true
   means: spec.storage.directories of the CephCluster is set, and Rook creates OSDs only on disks, partitions or volumes now
   cure: Remove directories from spec.storage and name empty disks there. OSDs in directories must be emptied and removed before that, one at a time.
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'when no OSD lies in a directory any more'}
+  possible_fields: ['CephCluster spec.storage']
   seen: 'E | ceph-cluster-controller: running osds on directory is not supported anymore, use devices instead.'
   source: https://github.com/rook/rook/blob/v1.5.12/pkg/operator/ceph/cluster/cluster.go
 - id: rook-skipping-creation-osds-nodes-node-unschedulable
@@ -313,9 +312,7 @@ messages:
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is free, but neither the devices nor the filters in spec.storage name it
   cure: 'If nothing uses the disk raw, add it to spec.storage.nodes[].devices; prefer /dev/disk/by-id, since short names change when the node restarts. Widen deviceFilter (short names) or devicePathFilter (paths) only if all matches on all nodes are meant for Ceph: Rook overwrites them.'
-  look: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.nodes.*.devices.*.name']
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if the disk is meant for Ceph', hazard: new-osds}
+  possible_fields: ['CephCluster spec.storage.nodes.*.devices.*.name', 'CephCluster spec.storage.deviceFilter']
   seen: 'I | cephosd: skipping device "zd0" that does not match the device filter/list ([{^sd. 1 false true}]). <nil>'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
 - id: rook-skipping-device-gpt-headers

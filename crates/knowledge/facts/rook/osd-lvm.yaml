@@ -217,8 +217,8 @@ messages:
   in: [rook-ceph-osd-prepare]
   means: the disk {device} is an LVM physical volume, perhaps of an OSD created by an old version
   cure: Check with "lvs" on the node what uses its volume group. To use an empty logical volume that nothing else uses for an OSD, name it in spec.storage.nodes[].devices as /dev/vg/lv; Rook overwrites it. Free the disk only if the volume group is empty.
+  possible_fields: ['CephCluster spec.storage.nodes.*.devices.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name an empty, unused logical volume in spec.storage.nodes', hazard: new-osds}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sde3" because it contains a filesystem "LVM2_member"'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go
@@ -241,8 +241,8 @@ messages:
   in: [rook-ceph-osd-prepare]
   means: the disk {device} belongs to an LVM volume group
   cure: 'Check with "lvs" on the node what uses it. A group named ceph-* is an OSD, perhaps of a former cluster: compare its fsid before anything else. To put an OSD on an empty logical volume that nothing else uses, name /dev/vg/lv in spec.storage.nodes[].devices; Rook overwrites it.'
+  possible_fields: ['CephCluster spec.storage.nodes.*.devices.*.name']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'to name an empty, unused logical volume in spec.storage.nodes', hazard: new-osds}
   - {reads: 'lvs -o vg_name,lv_name,lv_size,devices,lv_tags', on: '{node}'}
   seen: 'I | cephosd: skipping device "sdb": ["LVM detected", "Insufficient space (<10 extents) on vgs"].'
   source: https://github.com/rook/rook/blob/v1.20.6/Documentation/Troubleshooting/ceph-common-issues.md

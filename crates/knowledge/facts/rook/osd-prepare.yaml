@@ -198,8 +198,8 @@ messages:
   lasts: true
   means: the device filter {filter} in spec.storage is not a regular expression, so it selects no disk
   cure: 'Write it as a regular expression, such as ^sd[b-d]$, and test it against the names that "lsblk" shows on all nodes. It must match only disks meant for Ceph: the prepare jobs then start again, and overwrite each match without a filesystem.'
+  possible_fields: ['CephCluster spec.storage.deviceFilter', 'CephCluster spec.storage.nodes.*.deviceFilter']
   run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
   - {reads: 'lsblk', on: '{node}'}
   seen: 'E | cephosd: regex failed on device "sdb" and filter "*". error parsing regexp: missing argument to repetition operator: `*`'
   source: https://github.com/rook/rook/blob/v1.20.6/pkg/daemon/ceph/osd/daemon.go

@@ -171,8 +171,7 @@ messages:
   lasts: true
   means: 'the CephCluster selects the disks of this node in two ways at once'
   cure: 'Keep only one of devices, deviceFilter and devicePathFilter for the node in spec.storage: one that selects only disks meant for Ceph, as Rook overwrites them. Existing OSDs stay as they are.'
-  run:
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', hazard: new-osds}
+  possible_fields: ['CephCluster spec.storage']
   seen: 'Error: only one of --data-devices, --data-device-filter and --data-device-path-filter can be specified'
   source: https://github.com/rook/rook/blob/v1.20.6/cmd/rook/ceph/osd.go
 - id: rook-osd-belonging-different-ceph-cluster

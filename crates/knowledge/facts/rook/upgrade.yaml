@@ -364,9 +364,7 @@ messages:
   means: 'the list of mon addresses that this program got (mon_host) is malformed, or has a name that does not resolve'
   cure: 'Remove mon_host from the ConfigMap rook-config-override and from spec.cephConfig, since Rook sets it itself. If it is in neither, check the addresses that the message quotes, and that any names among them resolve in the pod.'
   look: ['CephCluster spec.cephVersion.image']
-  run:
-  - {changes: 'kubectl -n {ns} edit configmap rook-config-override', if: 'if mon_host stands in rook-config-override'}
-  - {changes: 'kubectl -n {ns} edit cephcluster {cluster}', if: 'if it stands in spec.cephConfig'}
+  possible_fields: ['ConfigMap/{ns}/rook-config-override data.config', 'CephCluster spec.cephConfig.*.mon_host']
   seen: 'server name not found: [v2:172.22.253.93:3300 (Name or service not known) unable to parse addrs in ''[v2:172.22.253.93:3300,v1:172.22.253.93:6789]'''
   source: https://github.com/rook/rook/issues/2873
 - id: rook-unsupported-ceph-version-detected-pursuing
